@@ -49,8 +49,9 @@ export {
 export { describeExitCause } from "./triage/crash.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
+export { describeLoggedErrors } from "./triage/logged-errors.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
-export { findLoggedError, type LoggedError } from "./triage/stack-trace.ts";
+export { findLoggedError, type LoggedError, omitBacktraces } from "./triage/stack-trace.ts";
 export { triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";

@@ -12,8 +12,10 @@ it("the report ends with the missed limits, the measured values and the reasons"
   const [lastParagraph = ""] = out.trimEnd().split("\n\n").slice(-1);
   expect(lastParagraph).toMatch(/^3d: not met\. Median latency \d+ ms; the limit is 400 ms\./);
   expect(lastParagraph).toMatch(/^3e: not met\. 27\.\d+ messages per operation; the limit is 20\.$/m);
-  expect(lastParagraph).toMatch(/^On average, each value cost 56 broadcast messages\. One request per node/m);
   expect(lastParagraph).toMatch(
-    /^Value \d+ took \d+ ms to reach all nodes: n\d+ received it after \d hops\.$/m,
+    /^On average, each value cost 56 broadcast messages\. One request per value/m,
+  );
+  expect(lastParagraph).toMatch(
+    /^Value \d+ took \d+ ms to reach all nodes: n\d+ received it after \d hops\. Each hop followed the/m,
   );
 });

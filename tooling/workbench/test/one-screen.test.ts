@@ -24,7 +24,7 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
   expect(out.match(/invalid|\bfail(ed)?\b/gi)).toEqual(["failed"]);
   expect(out).toMatch(/^✗ 3c +n\d.* never heard of/m);
-  expect(out).toMatch(/^Challenge 3c failed at \S*subtle-nodes\.mjs:\d+ in the healed partition\srun: /m);
+  expect(out).toMatch(/^Challenge 3c failed in the healed partition run\. /m);
   expect(rows.slice(-3).map((row) => row.split(" ")[0])).toEqual(["Page", "More", "Again"]);
 
   const [, command = ""] = /^More +glomers (.*)$/m.exec(out) ?? [];
@@ -59,13 +59,14 @@ it("a malformed reply leads the report of its row, which never says that the run
   const { out, prose } = await run("challenges 1", "subtle-nodes.mjs", "sometimes-malformed");
   expect(out).not.toMatch(/VALID|WARNING/);
   const [, headline = "no headline"] = /^✗ 1 +(.*)$/m.exec(out) ?? [];
-  expect(prose).toContain(`Challenge 1 failed: ${headline}`);
-  expect(prose).toMatch(/The node replied at \S*subtle-nodes\.mjs:\d+\./);
+  expect(prose.split(headline)).toHaveLength(2);
+  expect(out).toMatch(/^Challenge 1 failed\.$/m);
 });
 
 it("a missed limit is a sentence with the measure first", async () => {
-  const { out } = await run("challenges 3d --official", "flooding-broadcast.mjs");
-  expect(out).toMatch(/^Challenge 3d failed: Median latency \d+ ms; the limit is 400 ms\./m);
+  const { out, prose } = await run("challenges 3d --official", "flooding-broadcast.mjs");
+  expect(prose).toMatch(/✗ 3d .*Median latency \d+ ms; the limit is 400 ms\./);
+  expect(prose).toContain("Each hop followed the suggested topology");
   expect(out).not.toContain("VALID");
 });
 
@@ -89,4 +90,25 @@ it("a failed test ends with Maelstrom's line, and --verbose adds the rest withou
   const verbose = await run(`${command} --verbose`, "configurable-broadcast.mjs", "--mode", "silent");
   expect(verbose.out).toMatch(/^Messages /m);
   expect(verbose.out).not.toContain("--verbose");
+});
+
+it.each([
+  ["replies all the same", "break;"],
+  ["loops for ever", "if (tries > 1) for (;;);"],
+])("an error is on the screen with its line and count, if the node then %s", async (_, ending) => {
+  const source = `import { createInterface } from "node:readline";
+    createInterface({ input: process.stdin }).on("line", (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      for (let tries = 0; body.type === "echo"; tries++) {
+        try { mesage.send(); } catch (error) { console.error(error); ${ending} }
+      }
+      const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo && "wrong" };
+      console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+    });`;
+  writeFileSync(join(directory.path, "typo.mjs"), source);
+  const env = { GLOMERS_STEP_SECONDS: "2" };
+  const { out } = await glomersInChild(env, directory.path, "challenges", "1", "--module", "typo.mjs");
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /n0 logged \d+ errors like "ReferenceError: mesage is not defined", from typo\.mjs:5\./,
+  );
 });

@@ -36,7 +36,7 @@ test("a run in which every cas is rightly refused is valid, except in Maelstrom'
   const line = `test ${STORE} --node-count 1 --concurrency 2n --rate 5 --time-limit 3 --seed 2`;
   const ours = await run(path, line);
   expect(ours.code).toBe(exitCode.valid);
-  expect(ours.out).not.toContain("that alone fails a run");
+  expect(ours.out).not.toContain("also needs a cas");
   const maelstroms = await run(path, `${line} --maelstrom-compat`);
   expect(maelstroms.code).toBe(exitCode.invalid);
   expect(maelstroms.out).toContain("INVALID  No cas ever succeeded");

@@ -79,9 +79,7 @@ describe("a run in virtual time", () => {
         fixture("same-id.mjs"),
       ],
     );
-    expect(out).toMatch(
-      /^INVALID {2}n0 and n1 both gave out the id 7\.\n {9}What keeps two nodes from making the same id\?$/m,
-    );
+    expect(out).toMatch(/^INVALID {2}n0 and n1 both gave out the id 7\.$/m);
     expect(out.trimEnd().endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻")).toBe(true);
     expect(code).toBe(1);
   });

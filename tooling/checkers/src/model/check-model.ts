@@ -5,16 +5,17 @@
  * the keys take turns, and the check ends with the round in which a key is refuted. That round is completed,
  * so that the report also names the other keys that are as cheap to refute.
  */
+import type { Operation } from "@gossip-glomers/history";
 import { SearchRunner, type SearchStatus } from "../linearizability/search-runner.ts";
 import type { SearchMonitor } from "../search-budget.ts";
 import type { Validity } from "../verdict.ts";
 import { type Counterexample, deferCounterexample } from "./counterexample.ts";
 import { type DeadEnd, describeDeadEnd } from "./dead-end.ts";
 import { createGuidedSearch } from "./guided-search.ts";
-import { type AnyModel, type Partition, partitionCalls } from "./partitions.ts";
+import { type AnyModel, type ModelEntry, type Partition, partitionCalls } from "./partitions.ts";
 import type { RecordedCall } from "./recorded-operations.ts";
 import { ModelSearch } from "./search.ts";
-import { StateMachine } from "./state-machine.ts";
+import { type InternedState, StateMachine } from "./state-machine.ts";
 
 /** The default budget of a key is this many steps, plus `DEFAULT_STEPS_PER_OP` for each operation. */
 const DEFAULT_STEPS = 3_000_000;
@@ -45,6 +46,8 @@ export interface KeyResult extends Pick<Partition, "key"> {
   readonly deadEnd: DeadEnd | null;
   /** Runs the further searches that only a report needs. Null unless the key is invalid. */
   readonly counterexample: (() => Counterexample) | null;
+  /** If the key is valid, lists the invocations of unknown outcome that have to wait in its last state. */
+  readonly listWaiting?: () => readonly Operation[];
 }
 
 /** The search of one key, with its budget. */
@@ -124,7 +127,9 @@ function summarize(
   const { blocked } = search;
   const { steps } = runner;
   if (status === "reached-goal" || blocked === null) {
-    return { key, valid: true, steps, deadEnd: null, counterexample: null };
+    const [lastState] = search.furthest.keys();
+    const listWaiting = () => (lastState === undefined ? [] : listWaitingCalls(model, entries, lastState));
+    return { key, valid: true, steps, deadEnd: null, counterexample: null, listWaiting };
   }
   // A search that only waits for its next turn has no dead end yet, and describing one is expensive.
   const hasEnded = status === "exhausted" || runner.isStopped;
@@ -137,4 +142,16 @@ function summarize(
     deadEnd,
     counterexample: deadEnd && deferCounterexample(model, calls, partition, blocked, deadEnd),
   };
+}
+
+/** An operation has to wait in a state in which the model gives it no transition. */
+function listWaitingCalls(
+  model: AnyModel,
+  entries: readonly ModelEntry[],
+  state: InternedState,
+): readonly Operation[] {
+  const machine = new StateMachine(model);
+  return entries
+    .filter((entry) => !Number.isFinite(entry.completedAt) && machine.transitions(state, entry).length === 0)
+    .map(({ call }) => call.invocation);
 }

@@ -22,38 +22,44 @@ export function describeCall(
   op: AnyOperation,
   isReadOnly = false,
 ): DescribedCall {
-  const text = printCall(op.f, op.input);
-  return { invocation, completion, text, outcome: describeOutcome(recorded, op), isReadOnly };
+  // Only `parse` names a bare value. The key of any other object is part of the data.
+  const isParsed = op.input !== recorded.input || op.output !== recorded.output;
+  const text = printCall(op.f, op.input, isParsed);
+  return { invocation, completion, text, outcome: describeOutcome(recorded, op, isParsed), isReadOnly };
 }
 
-export function printCall(f: string, input: unknown): string {
-  return `${f}(${input === null ? "" : printFields(input)})`;
+export function printCall(f: string, input: unknown, isParsed = false): string {
+  return `${f}(${input === null ? "" : printFields(input, isParsed)})`;
 }
 
-function describeOutcome({ type, error }: RecordedCall["recorded"], op: AnyOperation): DescribedOutcome {
+function describeOutcome(
+  { type, error }: RecordedCall["recorded"],
+  op: AnyOperation,
+  isParsed: boolean,
+): DescribedOutcome {
   if (type === "info") return { type };
   if (type === "fail") return { type, error: error ?? null };
-  const output = printFields(op.output ?? null);
+  const output = printFields(op.output ?? null, isParsed);
   // In Jepsen's histories, an operation without a result completes with its own arguments.
   // A null is a result all the same, as when a read without arguments finds nothing.
-  const repeatsArguments = output !== "null" && output === printFields(op.input);
+  const repeatsArguments = output !== "null" && output === printFields(op.input, isParsed);
   const hasResult = output !== "" && !repeatsArguments;
   return { type, output: hasResult ? output : null };
 }
 
 export function describeTransition(transition: Transition<unknown, unknown>): DescribedOutcome {
   if (transition.error !== undefined) return { type: "fail", error: transition.error };
-  const output = "output" in transition ? printFields(transition.output ?? null) : "";
+  const output = "output" in transition ? printFields(transition.output ?? null, true) : "";
   return { type: "ok", output: output === "" ? null : output };
 }
 
-/** Prints `{a: 1, b: 2}` as `a: 1, b: 2`, and `{a: 1}` as `1`. Any other value is printed as it is. */
-function printFields(value: unknown): string {
+/** Prints `{a: 1, b: 2}` as `a: 1, b: 2`, and a parsed `{a: 1}` as `1`. Any other value is printed as it is. */
+function printFields(value: unknown, isParsed: boolean): string {
   if (!isPlainObject(value)) return printValue(value);
   const names = Object.keys(value);
   // An object with other keys, such as account numbers, is data and not a list of arguments.
   const hasNamedFields = names.every((name) => /^[a-z_]/i.test(name));
   if (!hasNamedFields) return printValue(value);
-  if (names.length === 1) return printValue(Object.values(value)[0]);
+  if (names.length === 1 && isParsed) return printValue(Object.values(value)[0]);
   return printValue(value).slice(1, -1);
 }

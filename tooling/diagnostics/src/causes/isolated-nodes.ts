@@ -2,7 +2,9 @@
  * Recognises nodes that each keep their own state, and never share it. That is a solution for a single node,
  * run on several. The evidence is that every message of the run is from or to a client.
  */
+
 import { isClient, type Run } from "@gossip-glomers/history";
+import { addBlockedGoroutines } from "../concurrency/blocked-goroutines.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { type Advice, phrase } from "../wording/phrase.ts";
 
@@ -20,5 +22,6 @@ export function areNodesIsolated(run: Run): boolean {
  * @param node the node to name as an example
  */
 export function explainIsolatedNodes(run: Run, node: string, advice?: Advice): Cause | undefined {
-  return areNodesIsolated(run) ? cause(phrase("no-messages-between-nodes", { node }), advice) : undefined;
+  if (!areNodesIsolated(run)) return undefined;
+  return addBlockedGoroutines(run, node, cause(phrase("no-messages-between-nodes", { node }), advice));
 }

@@ -8,6 +8,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { addBlockedGoroutines } from "../concurrency/blocked-goroutines.ts";
 import type { Handling } from "../evidence/handling.ts";
 import {
   type Carriers,
@@ -17,7 +18,7 @@ import {
   type TrackedWrite,
 } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
-import { type Advice, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { WriteName } from "./wording.ts";
 
 interface NamedWrite extends TrackedWrite {
@@ -32,12 +33,9 @@ export interface LostWrite {
   readonly reader: string;
   readonly fate: Fate;
   readonly carriers: Carriers;
-  /** States the fate, without advice. */
+  /** States the fate. */
   readonly cause: Cause;
 }
-
-/** A workload's advice for each fate. */
-export type AdviceByFate = { readonly [Kind in Fate["kind"]]?: Advice | undefined };
 
 /** Returns undefined if the trace does not show where the write was lost. */
 export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostWrite | undefined {
@@ -50,13 +48,13 @@ export function locateLoss(run: Run, write: NamedWrite, reading: Reading): LostW
   );
 }
 
-/** If the messages cannot be read, the cause says so instead of giving advice. */
-export function explainLoss({ fate, carriers, cause }: LostWrite, adviceByFate: AdviceByFate = {}): Cause {
+/** If the messages cannot be read, the cause says so. */
+export function explainLoss({ fate, carriers, cause }: LostWrite): Cause {
   const isAboutCarrier = fate.kind === "lost" || fate.kind === "late";
   const isGuess = isAboutCarrier && isUnreadable(carriers);
   return {
     ...cause,
-    advice: isGuess ? phrase("payload-unreadable") : adviceByFate[fate.kind],
+    advice: isGuess ? phrase("payload-unreadable") : undefined,
     isInternal: fate.kind === "received",
   };
 }
@@ -65,7 +63,12 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
   const { name, request, carriers } = write;
   const ends = { ...name, origin: request.dest, to: reading.node };
   const requests = [reading.request, request];
-  if (fate.kind === "never-sent") return { facts: [phrase("write-never-sent", ends)], cited: requests };
+  if (fate.kind === "never-sent") {
+    return addBlockedGoroutines(run, ends.origin, {
+      facts: [phrase("write-never-sent", ends)],
+      cited: requests,
+    });
+  }
 
   const { carrier } = fate;
   const cited = [...requests, carrier];
@@ -91,7 +94,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
             })
           : phrase("write-possibly-lost", { ...ends, ...loss, ...message });
       // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
-      return { facts: [fact], cited, signature: "write-lost" };
+      return addBlockedGoroutines(run, carrier.src, { facts: [fact], cited, signature: "write-lost" });
     }
   }
 }

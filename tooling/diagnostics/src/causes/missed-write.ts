@@ -10,7 +10,7 @@ import { mayConcernKey } from "../evidence/service-keys.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { Cause } from "../finding/cause.ts";
 import { explainIsolatedNodes } from "./isolated-nodes.ts";
-import { type AdviceByFate, explainLoss, locateLoss } from "./lost-write.ts";
+import { explainLoss, locateLoss } from "./lost-write.ts";
 import { type CauseWithFaults, explainRestart } from "./restart.ts";
 import { explainReadWithoutServiceCall, explainStaleServiceRead } from "./service-reads.ts";
 
@@ -22,11 +22,7 @@ export interface MissedWrite {
   readonly value: Datum;
 }
 
-export function explainMissedWrite(
-  run: Run,
-  missed: MissedWrite,
-  advice: AdviceByFate,
-): CauseWithFaults | undefined {
+export function explainMissedWrite(run: Run, missed: MissedWrite): CauseWithFaults | undefined {
   const { write, read, key } = missed;
   const writing = findHandling(run, write);
   const reading = findHandling(run, read);
@@ -37,12 +33,11 @@ export function explainMissedWrite(
 
   const usesService = listServiceCalls(run).length > 0;
   const restart = usesService ? undefined : explainRestart(run, reading.node, write.time, read.time);
-  const isolation =
-    writing.node === reading.node ? undefined : explainIsolatedNodes(run, reading.node, advice["never-sent"]);
+  const isolation = writing.node === reading.node ? undefined : explainIsolatedNodes(run, reading.node);
   return (
     restart ??
     isolation ??
-    explainFate(run, missed, { writing, reading }, advice) ??
+    explainFate(run, missed, { writing, reading }) ??
     explainReadWithoutServiceCall(run, read)
   );
 }
@@ -65,7 +60,6 @@ function explainFate(
   run: Run,
   { key, value }: MissedWrite,
   { writing, reading }: { readonly writing: Handling; readonly reading: Handling },
-  advice: AdviceByFate,
 ): Cause | undefined {
   const flow = ValueFlow.of(run);
   const written = flow.writtenValues.find(value, key);
@@ -83,5 +77,5 @@ function explainFate(
   const carriers = flow.findCarriersTo(reading.node, written);
   const name = { value: String(written.value), key };
   const loss = locateLoss(run, { name, request: writing.request, carriers }, reading);
-  return loss && explainLoss(loss, advice);
+  return loss && explainLoss(loss);
 }

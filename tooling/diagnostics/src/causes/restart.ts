@@ -27,7 +27,6 @@ export function explainRestart(
   if (crash === undefined) return undefined;
   return {
     facts: [phrase("killed-in-between", { node, at: crash.from })],
-    advice: phrase("advice-survive-crash"),
     faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash]),
   };
 }

@@ -101,7 +101,6 @@ export function explainReadWithoutServiceCall(run: Run, read: Operation): Cause 
   return {
     facts: [fact],
     cited: [lastContact.message],
-    advice: phrase("advice-cached-reply"),
     isInternal: true,
   };
 }

@@ -7,7 +7,7 @@ import { explainOverwrite } from "./service-updates.ts";
 test.each<{ stored: ExactJson; next: ExactJson }>([
   { stored: 3, next: 1 },
   { stored: { n0: 3 }, next: { n0: 1 } },
-])("a node that read its own $stored and overwrote it did not race with itself", ({ stored, next }) => {
+])("a node that read its own $stored and overwrote it gets no advice on racing", ({ stored, next }) => {
   const run = new RunBuilder();
   run.send("n0", "lin-kv", { type: "write", key: "sum", value: stored, msg_id: 1 });
   run.send("lin-kv", "n0", { type: "write_ok", in_reply_to: 1 });
@@ -16,5 +16,7 @@ test.each<{ stored: ExactJson; next: ExactJson }>([
   run.send("n0", "lin-kv", { type: "write", key: "sum", value: next, msg_id: 3 });
   run.send("lin-kv", "n0", { type: "write_ok", in_reply_to: 3 });
   const overwrite = listServiceCalls(runOfEvents(run.events)).at(-1);
-  expect(overwrite && explainOverwrite(overwrite)?.advice).toMatchObject({ id: "advice-adds-to-last-read" });
+  const cause = overwrite && explainOverwrite(overwrite);
+  expect(cause?.facts).toMatchObject([{ id: "overwrote-value" }]);
+  expect(cause?.advice).toBeUndefined();
 });

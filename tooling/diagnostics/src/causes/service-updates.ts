@@ -101,7 +101,7 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
   if (overwritten.node === update.node) {
     if (isReordered) return { ...overwrite, advice: phrase("advice-wait-before-storing-again") };
     const hadReadOwnUpdate = lastRead !== undefined && isSameDatum(overwritten.value, lastRead.value);
-    if (!hadReadOwnUpdate) return { ...overwrite, advice: phrase("advice-finish-one-change-first") };
+    if (!hadReadOwnUpdate) return overwrite;
   }
   if (lastRead === undefined) return { ...overwrite, advice: phrase("advice-read-first-and-cas") };
   const advice = phrase("advice-cas-would-notice");
@@ -109,7 +109,7 @@ export function explainOverwrite(update: ServiceCall): Cause | undefined {
 
   // The key had not changed since the node's read, so either that read was stale, or the node ignored it.
   const staleRead = explainStaleServiceRead(lastRead);
-  if (staleRead === undefined) return { ...overwrite, advice: phrase("advice-adds-to-last-read") };
+  if (staleRead === undefined) return overwrite;
   return { ...joinCauses(staleRead, overwrite), advice };
 }
 

@@ -102,7 +102,7 @@ export function explainBlockedHandler(
   return buildCase({
     headline: phrase("handler-blocked", { node, type: typeOf(request), ...waitParams }),
     facts,
-    advice: adviseOnWait(wait, holder, rpc),
+    advice: holder?.wait ? phrase("advice-unlock-before-waiting") : undefined,
     steps: listWitnessSteps(run, { messages, events, symptom }),
     ...citeLines(lines),
     at: request.at,
@@ -114,7 +114,7 @@ export function explainBlockedHandler(
 /** The hooks do not know which handlers have replied. One that has may wait forever by design. */
 function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
   return handlers.flatMap(({ message, age }) => {
-    const request = run.messages.get(message);
+    const request = message === null ? undefined : run.messages.get(message);
     return request !== undefined && awaitsReply(run, request) ? [{ request, age }] : [];
   });
 }
@@ -165,7 +165,7 @@ function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {
     .some((message) => message?.src === node || message?.dest === node);
 }
 
-function describeWait({ on, callee, source }: GoroutineWait): WaitParams {
+export function describeWait({ on, callee, source }: GoroutineWait): WaitParams {
   return { on, callee, line: formatLine(source) };
 }
 
@@ -179,23 +179,4 @@ function describeRpc({ request, lost }: OpenRpc): Phrase {
   const params = { type: typeOf(request), to: request.dest };
   if (lost === undefined) return phrase("rpc-not-answered", params);
   return phrase("rpc-lost", { ...params, isReplyLost: lost !== request });
-}
-
-function adviseOnWait(wait: GoroutineWait, holder: Holder | null, rpc: OpenRpc | null): Phrase | undefined {
-  if (holder !== null) {
-    return phrase(holder.hasEnded ? "advice-lock-still-held" : "advice-unlock-before-waiting");
-  }
-  if (rpc !== null) return phrase("advice-rpc-needs-deadline");
-  switch (wait.on) {
-    case "send":
-      return phrase("advice-who-receives");
-    case "receive":
-      return phrase("advice-who-sends");
-    case "wait-group":
-      return phrase("advice-done-on-every-path");
-    case "cond":
-      return phrase("advice-who-signals");
-    default:
-      return undefined;
-  }
 }

@@ -251,7 +251,7 @@ describe("a blocked handler", () => {
     });
     expect(explain(run)).toEqual([
       'warning blocked-handler: n0 did not answer "generate": its handler waits to send on a channel at main.go:30. ' +
-        "It had waited 5.0 s when the run ended. Does a goroutine still receive from it?",
+        "It had waited 5.0 s when the run ended.",
     ]);
   });
 
@@ -357,7 +357,6 @@ describe("a preemption", () => {
     expect(finding?.story.quotes).toEqual([
       "The same run passes without preemption (--preempt 0).",
       "It released s.mu at main.go:11 and retook it at main.go:12. Another goroutine held it in between.",
-      "Does it act on what it read before unlocking? Then hold the lock throughout.",
       "main.go:11: code of 11",
       "main.go:12: code of 12",
     ]);
@@ -380,10 +379,9 @@ describe("a preemption", () => {
         lockCaller: line(actLine),
       };
       const [finding] = diagnoseAfter("passed", interleave(gap, 1));
-      expect(finding?.story.quotes?.slice(1, 6)).toEqual([
+      expect(finding?.story.quotes?.slice(1, 5)).toEqual([
         "It released s.mu at main.go:20 and retook it at main.go:12. Another goroutine held it in between.",
         sentence,
-        "Does it act on what it read before unlocking? Then hold the lock throughout.",
         "main.go:40: code of 40",
         "main.go:20: code of 20",
       ]);
@@ -419,26 +417,21 @@ describe("a preemption", () => {
       const preemption = { age: duration, duration, source: line(12), message: null, overtakenBy, gap };
       run.events.push({ kind: "preempt", at: unrelated.invocation.time + NS_PER_MS, node: "n1", preemption });
       const [finding] = diagnoseAfter("passed", run);
-      const advice = finding?.story.phrases.because.filter(({ id }) => id.startsWith("advice-"));
-      return { text: [finding?.story.because, ...(finding?.story.quotes ?? [])].join("\n"), advice };
+      return { text: [finding?.story.because, ...(finding?.story.quotes ?? [])].join("\n") };
     }
     const gapFrom = (unlockLine: number) => ({ mutex: "s.mu", unlock: line(unlockLine), lock: line(12) });
 
-    test("is shown with its lines, and replaces the advice", () => {
-      const { text, advice } = overtake(gapFrom(11));
+    test("is shown with its lines", () => {
+      const { text } = overtake(gapFrom(11));
       expect(text).toContain(
         'A goroutine in n1 was preempted at main.go:12 for 3 ms while "generate" was handled.',
       );
-      expect(text).toContain(
-        "Then hold the lock throughout.\nmain.go:11: code of 11\nmain.go:12: code of 12",
-      );
-      expect(advice).toEqual([]);
+      expect(text).toContain("main.go:11: code of 11\nmain.go:12: code of 12");
     });
 
-    test("leaves the advice if it lies between two iterations of a loop", () => {
-      const { text, advice } = overtake(gapFrom(20));
+    test("is shown if it lies between two iterations of a loop", () => {
+      const { text } = overtake(gapFrom(20));
       expect(text).toContain("main.go:20: code of 20");
-      expect(advice).not.toEqual([]);
     });
 
     test("is not shown outside a gap, or if an unrelated message overtook it", () => {

@@ -32,9 +32,8 @@ export function mayNeedPreemption(run: Run, finding: Finding): boolean {
 export function addPreemption(run: Run, finding: Finding): Finding {
   const interleaving = findInterleaving(run, finding.story);
   if (interleaving === undefined) return finding;
-  return suggestsCheckThenAct(run, interleaving, finding.story)
-    ? appendInterleaving(withdrawDiagnosis(finding), interleaving, [phrase("advice-one-critical-section")])
-    : appendInterleaving(finding, interleaving, []);
+  const isCheckThenAct = suggestsCheckThenAct(run, interleaving, finding.story);
+  return appendInterleaving(isCheckThenAct ? withdrawDiagnosis(finding) : finding, interleaving);
 }
 
 /**
@@ -50,16 +49,12 @@ function suggestsCheckThenAct(run: Run, interleaving: Interleaving, story: Story
   return involvesNode && !blamesFault(run, story);
 }
 
-function appendInterleaving(
-  finding: Finding,
-  interleaving: Interleaving,
-  advice: readonly Phrase[],
-): Finding {
+function appendInterleaving(finding: Finding, interleaving: Interleaving): Finding {
   const { story } = finding;
   const { preemption } = interleaving;
   const sentences = describeInterleaving(interleaving);
   const lines = listRelevantLines(preemption);
-  const details = [...sentences, ...advice, ...quoteLines(lines)];
+  const details = [...sentences, ...quoteLines(lines)];
 
   // The first sentence joins the cause if it fits. The rest is quoted.
   const original = story.phrases.because;

@@ -1,6 +1,7 @@
 /** The wording of findings about goroutines. A line reads `main.go:41`. */
 
 import type { GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import { pluralize } from "../wording/english.ts";
 import { formatRoughDuration } from "../wording/time.ts";
 
 export interface AccessParams extends Pick<MemoryAccess, "kind" | "expression"> {
@@ -71,8 +72,12 @@ const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: str
 };
 
 /** `waits for a mutex at main.go:41`. */
-function formatWait({ on, callee, line }: WaitParams): string {
-  return `waits ${on === "call" ? `in ${callee}` : WAIT_OBJECTS[on]} at ${line}`;
+function formatWait(wait: WaitParams): string {
+  return `waits ${formatAwaited(wait)}`;
+}
+
+function formatAwaited({ on, callee, line }: WaitParams): string {
+  return `${on === "call" ? `in ${callee}` : WAIT_OBJECTS[on]} at ${line}`;
 }
 
 function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams): string {
@@ -125,6 +130,10 @@ export const CONCURRENCY_WORDING = {
     `${p.node} did not answer "${p.type}": its handler ${formatWait(p)}.`,
   "waited-until-end": (p: { node: string; time: Nanoseconds }): string =>
     `It had waited ${formatRoughDuration(p.time)} when the run ended.`,
+  "goroutines-blocked": (p: WaitParams & { node: string; count: number; time: Nanoseconds }): string => {
+    const duration = `${p.count === 1 ? "for" : "the first for"} ${formatRoughDuration(p.time)}`;
+    return `${pluralize(p.count, "goroutine")} of ${p.node} waited ${formatAwaited(p)} until the end, ${duration}.`;
+  },
   "mutex-still-held": (p: HoldParams & { node: string; hasEnded: boolean }): string =>
     `${p.lockLine} locked ${p.mutex}${p.hasEnded ? ", and that goroutine has ended" : ""}.`,
   "holder-waits": (p: HoldParams & WaitParams & { node: string }): string =>
@@ -169,17 +178,9 @@ export const CONCURRENCY_WORDING = {
 
   "step-handler-waits": (p: WaitParams): string => `the handler ${formatWait(p)}`,
   "advice-unlock-before-waiting": "Unlock before you wait.",
-  "advice-rpc-needs-deadline":
-    "Give the call a context with a timeout, and then retry or reply with an error.",
-  "advice-who-receives": "Does a goroutine still receive from it?",
-  "advice-who-sends": "Does a goroutine send on it, or close it, on every path?",
-  "advice-done-on-every-path": "Is Done called once for every Add, on every path?",
-  "advice-who-signals": "Is it signalled after every change?",
 
   "step-handler-preempted": (p: { line: string; time: Nanoseconds }): string =>
     `a handler is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
   "step-goroutine-preempted": (p: { line: string; time: Nanoseconds }): string =>
     `a goroutine is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
-  "advice-one-critical-section":
-    "Does it act on what it read before unlocking? Then hold the lock throughout.",
 } as const;

@@ -14,8 +14,7 @@ export function nameReader(run: Run, { index, process }: Operation): string {
 export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): readonly Finding[] {
   if (finalReads.every(isSuccessful)) return [];
   if (!finalReads.some(isSuccessful)) {
-    const because = [phrase("advice-why-last-reads-failed")];
-    return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read"), because }]);
+    return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read") }]);
   }
   const cases: FindingCase[] = [];
   for (const [node, reads] of groupBy(finalReads, ({ invocation }) => nameReader(run, invocation))) {

@@ -50,10 +50,10 @@ describe("a single node", () => {
     expect(run.explainFinalRead("n0", 7)).toMatch(/^7 is the sum of the positive adds alone\./);
   });
 
-  test("is asked about a race if two adds overlapped", () => {
+  test("is told if two adds overlapped", () => {
     const overlapping = new CounterRun();
     overlapping.add("n0", 1, () => overlapping.add("n0", 2));
-    expect(overlapping.explainFinalRead("n0", 1)).toContain("two concurrent adds");
+    expect(overlapping.explainFinalRead("n0", 1)).toContain("before it had answered the previous one");
   });
 
   test("is not asked about a race if its adds were sequential", () => {
@@ -95,8 +95,7 @@ describe("deltas that are lost on their way to a peer", () => {
   test("are named if they sum to what is missing", () => {
     expect(startRun().explainFinalRead("n0", 6)).toBe(
       'Lost "forward" messages to n0 hold 7, exactly what is missing. ' +
-        'n1 had an add of 3, but its "forward" to n0 was lost while the network was cut. ' +
-        "Resend until acknowledged, and count each once.",
+        'n1 had an add of 3, but its "forward" to n0 was lost while the network was cut.',
     );
   });
 
@@ -227,10 +226,10 @@ describe("an add that never left its node", () => {
     return run;
   }
 
-  test.each([true, false])("raises the question of resending only if a message was lost: %s", (isLost) => {
+  test.each([true, false])("is said to be lost only if a message was: %s", (isLost) => {
     const run = startRun();
     if (isLost) run.drop(run.sendInFlight("n1", "n0", { type: "gossip", counts: { n1: 7 } }));
-    expect(run.explainFinalRead("n0", 10)?.includes("if a message is lost")).toBe(isLost);
+    expect(run.explainFinalRead("n0", 10)?.includes("was lost")).toBe(isLost);
   });
 });
 

@@ -37,7 +37,7 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
     const loss = add && locateLossOfAdd(run, add, carriers, read);
     if (loss?.fate.kind !== "lost") continue;
     const sum = phrase("deltas-lost", { ...field, to: read.node, sum: shortfall });
-    return { ...joinCauses({ facts: [sum] }, loss.cause), advice: phrase("advice-resend-and-count-once") };
+    return joinCauses({ facts: [sum] }, loss.cause);
   }
   return undefined;
 }
@@ -62,9 +62,7 @@ export function explainUnreachedAdd(run: Run, read: WrongRead): Cause | undefine
     if (add === undefined) continue;
     const carriers = { messages: listCausalSuccessors(run, add), isCertain: false, isComplete: true };
     const loss = locateLossOfAdd(run, add, carriers, read);
-    if (loss === undefined) continue;
-    const advice = phrase("advice-send-every-add-to-all", { wasMessageLost: loss.fate.kind === "lost" });
-    return explainLoss(loss, { "never-sent": advice, lost: advice, late: advice });
+    if (loss !== undefined) return explainLoss(loss);
   }
   return undefined;
 }

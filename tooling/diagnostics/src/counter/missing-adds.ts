@@ -23,7 +23,7 @@ export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | u
     const earlierAdds = listAddsAt(run, node).filter(({ arrival }) => journal.timeAt(arrival) < at);
     if (earlierAdds.every(({ delta }) => delta === 0)) continue;
     const fact = phrase("killed-after-adds", { node, at, sum: sumDeltas(earlierAdds) });
-    return cause(fact, phrase("advice-persist-sums"));
+    return cause(fact);
   }
   return undefined;
 }
@@ -35,7 +35,7 @@ export function explainKilledNode(run: Run, nodes: readonly string[]): Cause | u
 export function explainPartialSum(run: Run, { node, total }: WrongRead): Cause | undefined {
   const increments = listAdds(run).filter(({ delta }) => delta > 0);
   if (total === sumDeltas(increments)) {
-    return cause(phrase("total-of-positive-adds", { total }), phrase("advice-negative-deltas"));
+    return cause(phrase("total-of-positive-adds", { total }));
   }
   if (total === sumDeltas(listAddsAt(run, node))) return cause(phrase("total-of-own-adds", { node, total }));
   return undefined;
@@ -58,7 +58,6 @@ export function explainConcurrentAdds(run: Run, { node }: WrongRead): Cause | un
     return {
       facts: [fact],
       cited: [earlier.request, later.request],
-      advice: phrase("advice-concurrent-adds"),
     };
   }
   return undefined;

@@ -7,7 +7,6 @@
 import type { Run } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import type { Cause } from "../finding/cause.ts";
-import { phrase } from "../wording/phrase.ts";
 import { listCounterNodes } from "./adds.ts";
 import { explainLostDeltas, explainUnreachedAdd } from "./lost-adds.ts";
 import { explainConcurrentAdds, explainKilledNode, explainPartialSum } from "./missing-adds.ts";
@@ -18,9 +17,7 @@ export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | und
   // A single node has nothing to replicate, so advice about peers would mislead.
   if (nodes.length === 1) return explainSingleNode(run, read);
   return (
-    explainIsolatedNodes(run, read.node, phrase("advice-every-node-needs-every-add")) ??
-    explainUnknownAdds(run, read) ??
-    explainPartialSum(run, read)
+    explainIsolatedNodes(run, read.node) ?? explainUnknownAdds(run, read) ?? explainPartialSum(run, read)
   );
 }
 

@@ -87,10 +87,7 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 
   const abandoned = findAbandonedCas(changes);
   if (abandoned === undefined) return cause(imbalance);
-  return {
-    ...joinCauses(cause(imbalance), describeRefusedCas(abandoned)),
-    advice: phrase("advice-keep-delta-until-stored"),
-  };
+  return joinCauses(cause(imbalance), describeRefusedCas(abandoned));
 }
 
 /** In the order of sending. */

@@ -51,15 +51,3 @@ export function nameHandler(run: Run, operation: Operation): string {
   const node = findHandling(run, operation)?.node ?? run.operationEvents.get(operation.index)?.node;
   return node ?? `process ${operation.process}`;
 }
-
-/** Whether two operations overlapped at their handlers. Overlapping in the history does not imply that. */
-export function wereHandledConcurrently(run: Run, a: Operation, b: Operation): boolean {
-  const first = findHandling(run, a);
-  const second = findHandling(run, b);
-  if (first === null || second === null) return false;
-  const journal = Journal.of(run);
-  return (
-    journal.arrivalPosition(first.request) < second.handlerReplyPosition &&
-    journal.arrivalPosition(second.request) < first.handlerReplyPosition
-  );
-}

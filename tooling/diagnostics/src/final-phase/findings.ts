@@ -1,4 +1,5 @@
 /** Explains the questions that nodes left open in the final phase, and final reads that differ. */
+
 import {
   type CompletedCall,
   type Divergence,
@@ -6,7 +7,7 @@ import {
   formatValue,
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
-import type { Run } from "@gossip-glomers/history";
+import type { Datum, Run } from "@gossip-glomers/history";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -15,7 +16,7 @@ import { listAcknowledged } from "../kafka/exchanges.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { toReadResult } from "../transactions/read-result.ts";
-import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;
@@ -61,7 +62,7 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   if (omission.kind === "unread-write") {
     const writer = findNode(run, omission.write);
     const headline = phrase("final-write-unread", { node, key, writer });
-    return describe(headline, listCallSteps(run, omission.write), describeRead(run, last));
+    return describe(headline, listCallSteps(run, omission.write), describeRead(run, last, key, null));
   }
   const logKey = String(omission.key);
   const commit = listAcknowledged(run, "commit_offsets", logKey).findLast(
@@ -77,7 +78,9 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
   const writes = [first.write, second.write].filter((call) => call !== undefined);
   const steps = [
     ...writes.flatMap((write) => listCallSteps(run, write)),
-    ...reads.flatMap((read) => listCallSteps(run, read, describeRead(run, read))),
+    ...reads.flatMap((read) =>
+      listCallSteps(run, read, describeRead(run, read, formatValue(key), read.value)),
+    ),
   ];
   return {
     headline: phrase("txn-replicas-diverge", {
@@ -87,7 +90,7 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
       otherNode: findNode(run, second),
       otherResult: toReadResult(second.value),
     }),
-    because: explainStaleSource(run, reads) ?? [phrase("advice-make-replicas-converge")],
+    because: explainStaleSource(run, reads) ?? [],
     steps: steps.sort((a, b) => a.at - b.at),
     at: second.completion.time,
     operations: [...writes, ...reads].map(({ completion }) => completion.index),
@@ -111,9 +114,14 @@ function explainStaleSource(run: Run, reads: readonly CompletedCall[]): readonly
 }
 
 /** A read of null completes with the value of its request, which the default step takes for a confirmation. */
-function describeRead(run: Run, read: CompletedCall): StepOverrides {
-  const reply = phrase("reply-value", { value: historyValue(read.completion.value) });
-  return { phrase: phrase("step-replies", { node: findNode(run, read), reply }) };
+function describeRead(run: Run, read: CompletedCall, key: string, value: Datum): StepOverrides {
+  const { index, process } = read.completion;
+  const parties = {
+    node: findNode(run, read),
+    client: run.operationEvents.get(index)?.client ?? `process ${process}`,
+  };
+  const reads = [{ key, result: toReadResult(value) }];
+  return { phrase: phrase("step-txn-returns", { ...parties, hasWrites: false, reads }) };
 }
 
 function listCallSteps(run: Run, call: CompletedCall, reply: StepOverrides = {}): readonly Step[] {

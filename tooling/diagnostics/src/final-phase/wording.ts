@@ -24,6 +24,4 @@ export const FINAL_PHASE_WORDING = {
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.node} ended with ${formatReadResult(p.result)} in key ${p.key}, and ${p.otherNode} with ${formatReadResult(p.otherResult)}.`,
   "advice-followers-may-refuse": "A follower may refuse requests, but then its own state is not tested.",
-  "advice-make-replicas-converge":
-    "Every write should reach every node, and all should pick the same winner, such as the highest timestamp.",
 } as const;

@@ -9,7 +9,7 @@ import type { FindingCase } from "./build-findings.ts";
 export interface CaseDraft extends Omit<FindingCase, "because" | "steps"> {
   /** The cause, in reading order. */
   readonly facts?: readonly Phrase[];
-  /** No test can verify advice, so it must state nothing about the run. */
+  /** Only a remedy or rule whose premise the facts prove, and never a question. */
   readonly advice?: Advice | undefined;
   /** The most important step first, because a story has room for only a few. */
   readonly steps: readonly Step[];

@@ -3,7 +3,7 @@
  * shows it:
  *
  *     if (!areNodesIsolated(run)) return undefined;
- *     return cause(phrase("no-messages-between-nodes", { node }), phrase("advice-replicate-writes"));
+ *     return cause(phrase("no-messages-between-nodes", { node }));
  */
 import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Advice, Phrase } from "../wording/phrase.ts";
@@ -12,7 +12,7 @@ import type { Advice, Phrase } from "../wording/phrase.ts";
 interface StatedCause {
   /** In reading order. Their params come from messages, calls and faults of the model. */
   readonly facts: readonly Phrase[];
-  /** No test can verify advice, so it must state nothing about the run. */
+  /** Only a remedy or rule whose premise the facts prove, and never a question. */
   readonly advice?: Advice | undefined;
   /** Set if different first facts can state the same cause. */
   readonly signature?: string | undefined;

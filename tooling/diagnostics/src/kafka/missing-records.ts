@@ -157,11 +157,7 @@ export function explainOmission(
   poll: Operation,
 ): CauseWithFaults | undefined {
   const missed = { write: send, read: poll, key: String(key), value: datumOf(value) };
-  return explainMissedWrite(run, missed, {
-    "never-sent": phrase("advice-refresh-local-log"),
-    lost: phrase("advice-retransmit-records"),
-    late: phrase("advice-hold-back-later-records"),
-  });
+  return explainMissedWrite(run, missed);
 }
 
 /** No successful poll is known to have asked for the record. */

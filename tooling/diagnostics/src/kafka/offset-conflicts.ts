@@ -94,7 +94,6 @@ export function explainDuplicate(analysis: LogAnalysis, logCase: LogCase): Findi
     record,
     // A send whose outcome is unknown has no offset, so the anomaly does not list it.
     operations: [...new Set([...(sent === undefined ? [] : [sent.send]), ...operations])],
-    cause: { facts: [], advice: phrase("advice-deduplicate-appends") },
   });
 }
 

@@ -28,7 +28,7 @@ test("a correct log has no findings", () => {
 test("polls that never return anything are one finding", () => {
   expect(explainPolls([])).toEqual([
     "error nothing-polled: No poll ever returned a message, of any key. 3 polls asked a node for messages " +
-      "that it had already acknowledged. Does send really store the message, and where poll looks it up?",
+      "that it had already acknowledged.",
   ]);
 });
 

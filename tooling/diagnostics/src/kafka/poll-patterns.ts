@@ -100,7 +100,6 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   return buildPatternCase(run, last, phrase("polled-nothing", { key: last.poll.key }), {
     headline: phrase("all-polls-empty"),
     facts: [phrase("polls-asked-for-acknowledged-records", { pollCount })],
-    advice: phrase("advice-send-and-poll-share-log"),
   });
 }
 

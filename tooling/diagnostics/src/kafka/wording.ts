@@ -167,23 +167,13 @@ export const KAFKA_WORDING = {
     ),
 
   // Advice: patterns in all polls
-  "advice-send-and-poll-share-log": "Does send really store the message, and where poll looks it up?",
-  "advice-log-must-grow":
-    "Each message of a key needs a higher offset. Does a send keep the earlier messages?",
+  "advice-log-must-grow": "Each message of a key needs a higher offset.",
   "advice-offset-comes-first": "Put the offset first.",
   "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
 
   // Advice: conflicting offsets
   "advice-one-source-of-offsets":
     "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
-  "advice-deduplicate-appends":
-    "A message must be appended once, even if it is retried or resent, and keep its offset.",
-
-  // Advice: missing records
-  "advice-hold-back-later-records":
-    "A client that has moved on misses it: hold back later messages until the earlier ones are stored.",
-  "advice-retransmit-records": "Resend a message until it is acknowledged, and let no poll go past a gap.",
-  "advice-refresh-local-log": "Does its copy of the log lack what other nodes append?",
 
   // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
@@ -203,8 +193,7 @@ export const KAFKA_WORDING = {
 
   // Advice: committed offsets
   "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
-  "advice-share-commits":
-    "A consumer that moves to that node reads messages again. Share commits between the nodes.",
+  "advice-share-commits": "A consumer that moves to that node reads messages again.",
   "advice-consumer-rereads": "A consumer that starts there reads messages again.",
 
   // Labels of further cases

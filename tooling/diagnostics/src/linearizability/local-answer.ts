@@ -58,10 +58,10 @@ export function explainLocalAnswer(run: Run, stale: RegisterCall, update: Regist
     : explainMissAtOtherNode(run, missed);
 }
 
-/** The node executed the update itself, so its reads seem to use another copy than its updates. */
+/** The node executed the update itself. */
 function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefined {
   if (missed.stale.f !== "read" || mayHaveBeenReverted(run, missed)) return undefined;
-  return { ...stateNoRoundTrip(missed), advice: phrase("advice-reads-use-same-copy") };
+  return stateNoRoundTrip(missed);
 }
 
 function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefined {
@@ -69,17 +69,15 @@ function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefin
   const loss = locateLossOfUpdate(run, missed);
   if (loss === undefined) {
     // The node may have had the update. A cas may then have gone wrong in its comparison instead.
-    if (missed.stale.f !== "read") return undefined;
-    return { ...noRoundTrip, advice: phrase("advice-same-node-or-majority") };
+    return missed.stale.f === "read" ? noRoundTrip : undefined;
   }
   const both = joinCauses(noRoundTrip, loss.cause);
   // A quorum protocol tolerates a lost message, so then the mistake lies with the node that answered.
   if (loss.fate.kind === "lost" && reachedMajority(run, missed)) {
-    return { ...both, advice: phrase("advice-lagging-node-must-not-answer"), isInternal: true };
+    return { ...both, isInternal: true };
   }
   return {
     ...both,
-    advice: phrase("advice-same-node-or-majority"),
     isInternal: loss.fate.kind === "never-sent",
   };
 }

@@ -126,7 +126,10 @@ export function warnOfMissingCas(run: Run): readonly Finding[] {
   const doReadsAndWritesWork = has("ok", "read") && has("ok", "write");
   if (!hasCasAlwaysFailed || !doReadsAndWritesWork) return [];
   return buildFindings(run, "linearizable-without-cas", "warning", [
-    { headline: phrase("reads-and-writes-linearizable"), because: [phrase("no-cas-succeeded")] },
+    {
+      headline: phrase("reads-and-writes-linearizable"),
+      because: [phrase("no-cas-succeeded"), phrase("advice-workload-without-cas")],
+    },
   ]);
 }
 

@@ -86,9 +86,6 @@ export const REGISTER_WORDING = {
   "advice-answer-with-error-20": "Answer a missing key with error 20.",
 
   // Advice for a cause
-  "advice-same-node-or-majority": "Send a key's reads and writes to one node, or a majority.",
-  "advice-lagging-node-must-not-answer": "A lagging node must not answer alone, or become leader.",
-  "advice-reads-use-same-copy": "Do reads and changes use the same copy?",
   "advice-unknown-outcome-is-error-0": "If the outcome is unknown, answer with error 0, or not at all.",
   "advice-deduplicate-retries":
     "A copy of that request got an error. Execute a repeated request only once, and answer it as before.",
@@ -116,7 +113,8 @@ export const REGISTER_WORDING = {
     "Nobody found an unwritten or surely overwritten value, but from then on, replies that contradict each other are not ruled out.",
   "advice-less-concurrency": "Run fewer operations at a time.",
   "reads-and-writes-linearizable": "Reads and writes are linearizable.",
-  "no-cas-succeeded": "But no cas ever succeeded, and that alone fails a run.",
+  "no-cas-succeeded": "But a run also needs a cas that succeeds.",
+  "advice-workload-without-cas": "To test without cas, pass -w a workload file that declares read and write.",
   "null-reads-unchecked":
     "Nobody writes null. Maelstrom believes such a read whatever the key holds, so these were not checked.",
   "advice-maelstrom-ignores-failed-reads": "Maelstrom ignores reads that fail.",

@@ -61,7 +61,7 @@ describe("a history that contradicts a model", () => {
     const findings = lostAppend().explain();
     expect(summarize(findings)).toEqual([
       'error not-linearizable: get() returned "a", but the model allows only "ab". After append("b"), the state is "ab". ' +
-        "n0 went down in between, at 0.004 s. Does it save each change before it replies? " +
+        "n0 went down in between, at 0.004 s. " +
         "These 2 operations contradict each other, whichever others took effect.",
     ]);
     expect(sentences(findings[0])).toEqual([
@@ -279,7 +279,7 @@ describe("a history that contradicts a model", () => {
 });
 
 test("an operation with named arguments is printed as a call in the steps of other findings too", () => {
-  expect(render(describeRequest({ f: "chart", value: { show: 10 } }))).toBe("run chart(10)");
+  expect(render(describeRequest({ f: "chart", value: { show: 10 } }))).toBe("run chart(show: 10)");
 });
 
 test("a search that gives up says how far it got, and claims no contradiction", () => {
@@ -353,4 +353,26 @@ describe("with a call of unknown outcome", () => {
     expect(explainTimeout(false, "ab")).toBeUndefined();
     expect(explainTimeout(false, "b")?.summary).toContain("whichever others took effect");
   });
+});
+
+test.each([
+  [true, []],
+  [false, ["unresponsive"]],
+])("a request for a lock may go unanswered only while the lock is held: %s", (isHeld, kinds) => {
+  const lock: Model<boolean> = {
+    initial: false,
+    step: (held, { f }) => (held === (f === "lock") ? [] : { state: !held }),
+  };
+  const run = new LogRun();
+  run.reply(run.call("n0", { type: "lock" }), { type: "lock_ok" });
+  if (!isHeld) run.reply(run.call("n0", { type: "unlock" }), { type: "unlock_ok" });
+  run.timeOut(run.call("n0", { type: "lock" }));
+  expect(run.explain({ model: lock }).map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test("a reply with a single key keeps it", () => {
+  const run = new LogRun();
+  run.reply(run.call("n0", { type: "look" }), { type: "look_ok" }, { type: "ok", value: { top: 2 } });
+  const [finding] = run.explain({ invariant: (operations) => [{ message: "Wrong shelf.", operations }] });
+  expect(sentences(finding)).toContain("c0's look() returned top: 2");
 });

@@ -130,12 +130,7 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const cited = duplicate === null ? [] : [duplicate.message];
   // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
   const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
-  let because = fitWordLimit(
-    describeState(deadEnd, lastUpdate),
-    facts,
-    kill && phrase("advice-save-before-reply"),
-    describeWitness(counterexample),
-  );
+  let because = fitWordLimit(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
   if (failure !== null)
     because = fitWordLimit(describeSuspectFailure(failure), phrase("advice-definite-error"));
   // The model may be at fault, which matters more than anything that the nodes did.

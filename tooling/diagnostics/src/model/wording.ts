@@ -62,7 +62,6 @@ export const MODEL_WORDING = {
   "model-refuses-unknown-outcome": (p: { call: string }): string =>
     `But ${p.call} has an unknown outcome, and the model did not let it take effect.`,
   "advice-step-without-reply": "If it may have, its step must return a result without an observed reply.",
-  "advice-save-before-reply": "Does it save each change before it replies?",
   "model-failure-took-effect": (p: CallOutcome): string =>
     `That reply would be legal if ${p.call} took effect, but it ${printOutcome(p.outcome)}.`,
   "advice-definite-error":

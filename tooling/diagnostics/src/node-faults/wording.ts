@@ -76,8 +76,7 @@ export const FAULT_WORDING = {
 
   // A missing or misplaced newline
   "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
-  "advice-print-in-one-call":
-    "Do two threads print at the same time? Print a message and its newline in one call.",
+  "advice-print-in-one-call": "Print a message and its newline in one call.",
   "advice-end-with-newline":
     "Maelstrom reads the first and silently drops the rest. End each message with a newline.",
   "advice-terminate-line": "End each message with a newline.",

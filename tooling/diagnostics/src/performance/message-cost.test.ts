@@ -28,7 +28,7 @@ function explainBodies(bodies: readonly SendEvent["body"][]): string {
 
 test("counts the messages per value by type", () => {
   expect(explainBodies([gossip, gossip, gossip, ack])).toMatch(
-    /^On average, each value cost 3 tell and 1 ok messages\. One request per node is enough/,
+    /^On average, each value cost 3 tell and 1 ok messages\. One request per value and node is enough/,
   );
 });
 
@@ -74,6 +74,6 @@ test("does not call a request redundant if it replaces one that was lost", () =>
   const drops = [0, 1].map((id): TraceEvent => ({ kind: "drop", at: 4, id, reason: "loss" }));
   const explain = (...events: readonly TraceEvent[]) =>
     render(explainMessageCost(runOfEvents([broadcastOf7, ...events]), NODES));
-  expect(explain(...sends)).toMatch(/already/);
-  expect(explain(...sends, ...drops)).not.toMatch(/already/);
+  expect(explain(...sends)).toMatch(/sent more/);
+  expect(explain(...sends, ...drops)).not.toMatch(/sent more/);
 });

@@ -99,10 +99,7 @@ function explainWaste(
   const busiestLink = maxBy(links, ({ count }) => count);
   const isSentTwicePerLink = carriers.length >= 2 * links.length;
   if (busiestLink !== undefined && isSentTwicePerLink) {
-    return [
-      phrase("value-sent-repeatedly", { ...busiestLink, value }),
-      phrase("advice-resends-delivered-values"),
-    ];
+    return [phrase("value-sent-repeatedly", { ...busiestLink, value })];
   }
 
   // If values travel only in replies, nodes fetch them, and advice on how to pass them on does not apply.

@@ -8,7 +8,16 @@
  * waits.
  */
 
-import type { Nanoseconds, Run, SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  isClient,
+  isExactList,
+  isExactRecord,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
@@ -104,7 +113,23 @@ export function explainLatency(
   const samples = pickSampleValues(routes, nodes.length);
   const sample = samples.find((candidate) => candidate.name === name) ?? samples[0];
   const propagation = sample === undefined ? null : tracePropagation(run, routes, sample.value);
-  return propagation === null || propagation.delays.length === 0 ? [] : [describePropagation(propagation)];
+  if (propagation === null || propagation.delays.length === 0) return [];
+  const { arrivals } = propagation;
+  const isDueToTopology = countHopsToLast(arrivals) >= MIN_HOPS_TO_REPORT && followsTopology(run, arrivals);
+  return [describePropagation(propagation), ...(isDueToTopology ? [phrase("followed-topology")] : [])];
+}
+
+/** Whether each node but the first got the value from a node that "topology" had named as its neighbour. */
+function followsTopology(run: Run, arrivals: readonly Arrival[]): boolean {
+  const message = [...run.messages.values()].find(
+    (each) => isClient(each.src) && typeOf(each) === "topology",
+  );
+  const topology = message && bodyField(message, "topology");
+  if (!isExactRecord(topology)) return false;
+  return arrivals.slice(1).every(({ node, message: { src } }) => {
+    const neighbours = topology[src];
+    return isExactList(neighbours) && neighbours.includes(node);
+  });
 }
 
 /** Follows the senders back from the last arrival to the first. */

@@ -32,6 +32,7 @@ export const PERFORMANCE_WORDING = {
     const summary = `Value ${value} took ${formatDuration(duration)} to reach all nodes`;
     return delays.length === 0 ? `${summary}.` : `${summary}: ${delays.map(renderer.phrase).join("; ")}.`;
   },
+  "followed-topology": "Each hop followed the suggested topology, which nodes are free to ignore.",
   "delay-hops": ({ node, count }: { readonly node: string; readonly count: number }): string =>
     `${node} received it after ${count} hops`,
   "delay-drops": ({ from, to, count }: LinkCount): string =>
@@ -53,9 +54,7 @@ export const PERFORMANCE_WORDING = {
   "advice-wait-before-resending": "Wait longer before you resend.",
   "value-sent-repeatedly": ({ from, to, value, count }: LinkCount & { readonly value: number }): string =>
     `${from} sent ${value} to ${to} in ${count} messages.`,
-  "advice-resends-delivered-values": "Do nodes resend values that have already arrived?",
-  "advice-one-request-per-node":
-    "One request per node is enough. Do nodes pass on what the others already have?",
+  "advice-one-request-per-node": "One request per value and node is enough, and these nodes sent more.",
   "advice-batch-values": "Each message carried one value. Put several into one message.",
   "advice-batch-longer": "Collect values for longer, so that more of them share a message.",
 

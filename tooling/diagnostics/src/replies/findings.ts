@@ -15,11 +15,14 @@ import { explainUnmatchedReplies } from "./explain-unmatched-replies.ts";
 export function explainReplies(
   run: Run,
   { lateness = 0, maelstromCompat = false }: Partial<CheckOptions> = {},
+  waiting: ReadonlySet<number> = new Set(),
 ): readonly Finding[] {
   const hasTimeouts = run.history.some((op) => mayLackReply(run, op));
   const hasFailures = run.history.some((op) => op.error !== undefined || op.exception !== undefined);
   return [
-    ...(hasTimeouts ? [...explainMissingReplies(run, lateness), ...explainUnmatchedReplies(run)] : []),
+    ...(hasTimeouts
+      ? [...explainMissingReplies(run, lateness, waiting), ...explainUnmatchedReplies(run)]
+      : []),
     ...explainDuplicateReplies(run, maelstromCompat),
     ...(hasFailures ? explainInvalidErrorCodes(run) : []),
   ];

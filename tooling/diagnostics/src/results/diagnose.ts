@@ -61,7 +61,7 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     () => explainLoggedRaces(run),
     () => explainRepeatedErrors(run),
     () => explainServiceRequests(run),
-    () => explainReplies(run, options),
+    () => explainReplies(run, options, listWaitingRequests(run, verdict)),
     () => (run.history.some(({ f }) => f === "assign") ? explainLostCommits(run) : []),
     () => explainStorm(run),
     () => explainRejectedTypes(run),
@@ -77,6 +77,14 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
   if (!options.isCutShort) return triage(run, findings);
   const proven = findings.filter((finding) => !needsEndOfRun(finding));
   return triage(run, proven, { isCutShort: true });
+}
+
+/** Returns the ids of the requests that the workload's model lets wait, as for a lock that is held. */
+function listWaitingRequests(run: Run, verdict: RunVerdict): ReadonlySet<number> {
+  const analysis = verdict.parts.get("workload")?.analysis;
+  const keys = analysis?.kind === "specification" ? analysis.keys : [];
+  const invocations = keys.flatMap(({ listWaiting }) => listWaiting?.() ?? []);
+  return new Set(invocations.flatMap(({ index }) => run.operationEvents.get(index)?.request ?? []));
 }
 
 /**

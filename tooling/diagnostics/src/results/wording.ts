@@ -36,7 +36,7 @@ export const RESULT_WORDING = {
     `By the definition, this history is ${formatValidity(valid)}; omit --maelstrom-compat to see why.`,
   "stricter-than-maelstrom": "Stricter than Maelstrom, which accepts this history.",
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
-    `It ${OVERSIGHTS[oversight]}; --maelstrom-compat gives its verdict.`,
+    `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
     `Maelstrom ${formatMaelstromVerdict(valid)} this history; --maelstrom-compat gives its verdict.`,
 } as const;

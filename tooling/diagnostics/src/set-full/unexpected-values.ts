@@ -8,7 +8,7 @@ import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import { historyValue, phrase } from "../wording/phrase.ts";
+import { nodeValue, phrase } from "../wording/phrase.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
 import type { UnexpectedValueKind } from "./wording.ts";
 
@@ -56,7 +56,7 @@ function explainValue(run: Run, { kind, value, read, add }: UnexpectedValue): Fi
   if (add?.completion?.type === "fail") steps.push(replyStep(run, add.completion));
 
   return buildCase({
-    headline: phrase("unexpected-value", { node, value: historyValue(value), reason: kind }),
+    headline: phrase("unexpected-value", { node, value: nodeValue(run, value), reason: kind }),
     at: completion.time,
     steps,
   });

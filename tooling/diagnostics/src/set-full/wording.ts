@@ -110,25 +110,7 @@ export const SET_WORDING = {
   "step-sends-without": (p: { from: string; to: string; type: string; value: number }): string =>
     `${p.from} sends ${p.to} ${formatMessageType(p.type)} without ${p.value}`,
 
-  // Advice on storing values
-  "advice-keeps-received-values":
-    "Does it keep what other nodes send it? Check that it decodes their messages.",
-  "advice-store-and-return":
-    "Does the handler decode the number and store it, and does a read return what is stored?",
-  "advice-restart-empties-memory":
-    "A restarted process has an empty memory: save values, or fetch them from peers.",
-
-  // Advice on sending values
-  /** `hasList`: the sentence before it lists the node's neighbours. */
-  "advice-tell-others": (p: { hasList: boolean }): string =>
-    p.hasList
-      ? "Check that it stores that list, and tells them of each value."
-      : "A node that gets a value must tell the others.",
-  "advice-init-names-nodes": '"init" names them: this workload sends no "topology".',
-  "advice-send-to-all-neighbours": "Does each node pass on every value, to all its neighbours?",
-  "advice-gives-up-retrying": (p: { count: number }): string =>
-    `Why does it stop after ${p.count} tries? Retry until it is acknowledged.`,
-  "advice-error-stops-sending": "Does that stop it from sending?",
+  "advice-init-names-nodes": 'This workload sends no "topology": "init" names the nodes.',
 
   "advice-maelstrom-misses-stale-reads":
     "Maelstrom misses this: it checks the last read overall, not that of each node.",

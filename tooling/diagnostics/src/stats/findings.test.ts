@@ -35,7 +35,7 @@ describe("checkStats", () => {
     const drop = { kind: "drop", at: 11e6, id: 0, reason: "down" } as const;
     const events = script.events.map((event) => (event.kind === "recv" ? drop : event));
     const { findings } = checkStats(runOfEvents(events));
-    expect(findings[0]?.summary).toMatch(/n2 was down\. .*shorter --nemesis-interval\.$/);
+    expect(findings[0]?.summary).toMatch(/n2 was down\. A shorter --nemesis-interval/);
   });
 
   test("expects no success of a crash", () => {

@@ -4,7 +4,6 @@ export const STATS_WORDING = {
   "attempts-found-node-down": (p: { name: string; count: number }): string =>
     `${p.count} of the ${p.name} requests went to a node that was down.`,
 
-  "advice-shorter-nemesis-interval":
-    "If nodes were down for most of the run, restart them sooner with a shorter --nemesis-interval.",
+  "advice-shorter-nemesis-interval": "A shorter --nemesis-interval restarts nodes sooner.",
   "advice-omit-missing-key": "Leave a key that has no data out of the reply.",
 } as const;

@@ -1,9 +1,17 @@
 /** Turns the values of operations into phrases: `change key 0 from 3 to 2` for a cas of `[0 [3 2]]`. */
 import { printCall, toJson } from "@gossip-glomers/checkers";
-import { type Datum, isRecord, isVector, Keyword, type Operation, toName } from "@gossip-glomers/history";
+import {
+  type Datum,
+  isRecord,
+  isVector,
+  Keyword,
+  type Operation,
+  type Run,
+  toName,
+} from "@gossip-glomers/history";
 import { describeLogRequest } from "../kafka/describe-request.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
-import { historyValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
+import { historyValue, nodeValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedMicroOp } from "./wording.ts";
 
 /** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
@@ -44,7 +52,7 @@ function describeMicroOps(value: Datum, isThirdPerson: boolean): Phrase | undefi
 }
 
 function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): Phrase {
-  // Named arguments come from a workload file. Its operations read the same in every finding.
+  // Named arguments come from a workload file. Its operations read as calls in every finding.
   if (isRecord(value))
     return phrase("request-call", { call: truncateLine(printCall(f, toJson(value))), isThirdPerson });
   if (f === "generate" && value === null) return phrase("request-generate", { isThirdPerson });
@@ -52,12 +60,12 @@ function describeOtherRequest(f: string, value: Datum, isThirdPerson: boolean): 
 }
 
 /** The result of a successful operation: `offset 12` for a send, and otherwise the value. */
-export function describeReply({ f, value }: Pick<Operation, "f" | "value">): Phrase {
-  if (f === "read" && isKeyAndValue(value)) return phrase("reply-value", { value: operand(value[1]) });
+export function describeReply(run: Run, { f, value }: Pick<Operation, "f" | "value">): Phrase {
+  if (f === "read" && isKeyAndValue(value)) return phrase("reply-value", { value: nodeValue(run, value[1]) });
   const [name, , result] = getFirstMicroOp(value);
   if (toName(name) === "send" && isVector(result))
     return phrase("reply-offset", { offset: operand(result[0]) });
-  return phrase("reply-value", { value: historyValue(value) });
+  return phrase("reply-value", { value: nodeValue(run, value) });
 }
 
 /** The text of an error such as `[:not-supported "cas is not supported yet"]`, or else its name. */

@@ -3,6 +3,7 @@ import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
   type ExactJson,
+  type ExactRecord,
   isClient,
   isExactRecord,
   isKvService,
@@ -26,7 +27,7 @@ import { messageStep } from "./steps.ts";
 export function quotedStep(run: Run, message: SendEvent, key?: string): Step {
   const { id, src, dest } = message;
   if (isClient(src) || isClient(dest)) return messageStep(run, message);
-  if (typeOf(message) === "" && !isKvService(dest)) return messageStep(run, message);
+  if (typeOf(message) === "") return messageStep(run, message);
   const quoted =
     describeServiceMessage(run, message, key) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
@@ -40,11 +41,13 @@ export function appendDeliveryOutcome({ drops, deliveries }: Run, messageId: num
 }
 
 /**
- * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved.
+ * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved,
+ * or if only the message itself says what it was.
  */
 function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phrase | null {
   const request = isKvService(message.src) ? Journal.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isKvService(request.dest)) return null;
+  if (!isWellFormed(request.body)) return null;
   const { type } = request.body;
   const access = {
     node: request.src,
@@ -67,12 +70,19 @@ function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phr
   }
   if (bodyField(message, "code") === KEY_DOES_NOT_EXIST)
     return phrase("step-service-key-missing", { ...access, isCas: type === "cas" });
-  if (typeOf(message) === "error") return phrase("step-service-rejects", getUpdate());
+  if (typeOf(message) === "error")
+    return type === "read" ? null : phrase("step-service-rejects", getUpdate());
   if (type === "read") return phrase("step-service-returns", getValue());
   const sets = phrase("step-service-sets", getUpdate());
   return type === "write" && repeatsStoredValue(run, request)
     ? phrase("step-but-unchanged", { step: sets })
     : sets;
+}
+
+/** Whether a request to a service has a known type, and a value in each field that its phrase names. */
+function isWellFormed({ type, key = null, value = null, to = null }: ExactRecord): boolean {
+  if (key === null) return false;
+  return type === "read" || (type === "write" && value !== null) || (type === "cas" && to !== null);
 }
 
 function repeatsStoredValue(run: Run, request: SendEvent): boolean {

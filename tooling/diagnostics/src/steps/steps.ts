@@ -29,7 +29,7 @@ import { findInvocation } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
@@ -57,7 +57,7 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
       : phrase("step-requests", { client, request, node });
   return {
     role: "request",
-    phrase: describeRequestOfAssign(run, invocation) ?? asks,
+    phrase: quoteLogRequest(run, invocation) ?? asks,
     at: invocation.time,
     ...(node === undefined ? {} : { node }),
     operation: invocation.index,
@@ -72,10 +72,13 @@ export function describeInvocation(run: Run, operation: Operation): Phrase {
   return phrase("step-invokes", { client, request: describeRequest(findInvocation(run, operation), true) });
 }
 
-/** Kafka's `assign` happens inside the client. What a node receives is a `list_committed_offsets`. */
-function describeRequestOfAssign(run: Run, { f, index }: Operation): Phrase | null {
+/**
+ * Kafka's client keeps its offsets, so only the message of a `poll` says what was asked. For an `assign`, a node
+ * receives a `list_committed_offsets`.
+ */
+function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);
-  if (f !== "assign" || request === undefined || typeOf(request) === f) return null;
+  if ((f !== "assign" && f !== "poll") || request === undefined || typeOf(request) === "assign") return null;
   return phrase("step-sends-body", { from: request.src, to: request.dest, body: excerptBody(request) });
 }
 
@@ -135,8 +138,8 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   const argument = findInvocation(run, completion).value;
   // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
   if (f === "read" && argument === null)
-    return phrase("step-replies", { node, reply: phrase("reply-value", { value: historyValue(value) }) });
-  return phrase("step-replies", { node, reply: describeReply(completion) });
+    return phrase("step-replies", { node, reply: phrase("reply-value", { value: nodeValue(run, value) }) });
+  return phrase("step-replies", { node, reply: describeReply(run, completion) });
 }
 
 /**

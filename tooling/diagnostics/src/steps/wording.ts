@@ -148,6 +148,8 @@ export const STEP_WORDING = {
     `${p.from} sends ${p.to} ${p.type === null ? "a message" : `"${p.type}"`}`,
   "step-sends-body": (p: Link & { body: BodyExcerpt }): string =>
     `${p.from} sends ${p.to} ${formatBodyExcerpt(p.body)}`,
+  "detail-msg-id-reused": (p: { node: string; msgId: number; count: number; messageId: number }): string =>
+    `${p.node} gave msg_id ${p.msgId} to ${p.count} different requests, among them message ${p.messageId}.`,
   "step-forwards": (p: Link): string => `${p.from} passes it on to ${p.to}`,
   "step-but-lost": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is lost`,

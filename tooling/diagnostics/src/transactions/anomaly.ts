@@ -9,8 +9,8 @@ export interface Anomaly {
   readonly headline: Phrase;
   /** Set for a cycle that can only be described by its dependencies. */
   readonly isUnnamed?: boolean;
-  /** The rule that was broken. It is shown unless a cause has more specific advice. */
-  readonly advice: Advice;
+  /** The rule of the protocol that a reply breaks. */
+  readonly advice?: Advice;
   /** The transaction whose reply the diagram marks as wrong. */
   readonly victim: Transaction;
   /** The other transactions that the diagram shows. */

@@ -34,7 +34,7 @@ import {
   WR,
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { Anomaly } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
 import type { Phenomenon } from "./phenomena.ts";
@@ -64,7 +64,6 @@ export function describeCycle(context: TransactionContext, cycle: Cycle, suspect
   const anomaly: Anomaly = {
     phenomenon: namePhenomenon(cycle, misses.length),
     headline: phrase("txn-cycle", { count: cycle.length }),
-    advice: citeBrokenRule(misses.length),
     victim: suspect,
     others: transactions,
     microOps: dataDependencies.map(({ toStep }) => toStep),
@@ -113,11 +112,6 @@ function namePhenomenon(cycle: Cycle, antiDependencyCount: number): Phenomenon {
   return cycle.some(({ type }) => type === "wr") ? "circular-information-flow" : "write-cycle";
 }
 
-function citeBrokenRule(antiDependencyCount: number): Phrase {
-  if (antiDependencyCount > 1) return phrase("advice-validate-reads-at-commit");
-  return phrase(antiDependencyCount === 1 ? "advice-see-all-predecessors" : "advice-one-order-for-all-keys");
-}
-
 /** The reader saw one write of a transaction (`seen`), and missed one (`miss`). */
 function describePartialRead(
   context: TransactionContext,
@@ -140,7 +134,6 @@ function describePartialRead(
       key: formatValue(seen.toStep.key),
       missedKey: formatValue(miss.toStep.key),
     }),
-    advice: phrase("advice-apply-writes-together"),
     victim: reader,
     others: [writer],
     microOps: [seen.toStep, miss.toStep],
@@ -161,12 +154,11 @@ function hasUpdated({ status, steps }: Transaction, read: MicroOperation): boole
   return earlierReads.some(({ value }) => isSameDatum(elementsOf(value), elementsOf(read.value)));
 }
 
-type NamedCycle = Pick<Anomaly, "phenomenon" | "headline" | "advice">;
+type NamedCycle = Pick<Anomaly, "phenomenon" | "headline">;
 
 function describeLostUpdate(context: TransactionContext, { from, fromStep, to }: DataDependency): NamedCycle {
   return {
     phenomenon: "lost-update",
-    advice: phrase("advice-validate-reads-at-commit"),
     headline: phrase("txn-lost-update", {
       client: context.nameClient(to),
       otherClient: context.nameClient(from),
@@ -183,7 +175,6 @@ function describeWriteSkew(
 ): NamedCycle {
   return {
     phenomenon: "write-skew",
-    advice: phrase("advice-validate-reads-at-commit"),
     headline: phrase("txn-write-skew", {
       client: context.nameClient(earlier.from),
       otherClient: context.nameClient(later.from),

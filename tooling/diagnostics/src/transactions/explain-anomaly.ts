@@ -28,6 +28,7 @@ const MAX_LISTED_DEPENDENCIES = 6;
 
 export interface ExplainedAnomaly extends FindingCase {
   readonly hasCause: boolean;
+  readonly phenomenon: Anomaly["phenomenon"];
   /** False for a cycle that can only be described by its dependencies. */
   readonly hasCommonName: boolean;
 }
@@ -121,5 +122,10 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
     at: victim.completion.time,
     operations: [...others, victim].map(({ completion }) => completion.index),
   });
-  return { ...explained, hasCause: cause !== undefined, hasCommonName: anomaly.isUnnamed !== true };
+  return {
+    ...explained,
+    phenomenon,
+    hasCause: cause !== undefined,
+    hasCommonName: anomaly.isUnnamed !== true,
+  };
 }

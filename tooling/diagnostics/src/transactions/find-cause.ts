@@ -7,7 +7,6 @@ import { explainMissedWrite } from "../causes/missed-write.ts";
 import type { CauseWithFaults } from "../causes/restart.ts";
 import { explainLostUpdate } from "../causes/service-updates.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
-import { phrase } from "../wording/phrase.ts";
 import type { Anomaly, Miss } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
 
@@ -24,14 +23,7 @@ function explainMiss(context: TransactionContext, miss: Miss): CauseWithFaults |
   const { from: reader, to: writer, toStep: step } = miss;
   const key = String(step.key);
   const missed = { write: writer.completion, read: reader.completion, key, value: step.value };
-  // A model that ignores real time allows a replica to lag. There, the rule that was broken says more.
-  const isStale = context.mustSee(reader, writer);
-  const advice = {
-    "never-sent": phrase("advice-replicate-writes"),
-    late: isStale ? phrase("advice-replicas-may-lag") : undefined,
-    received: isStale ? phrase("advice-write-dropped-or-old-copy") : undefined,
-  };
-  return explainMissedWrite(run, missed, advice) ?? explainLostUpdate(run, [missed.read, missed.write], key);
+  return explainMissedWrite(run, missed) ?? explainLostUpdate(run, [missed.read, missed.write], key);
 }
 
 /** If the victim saw a part of a transaction, finds the message from a peer that brought only that part. */

@@ -47,12 +47,9 @@ export function describeAbortedRead(
   context: TransactionContext,
   { reader, step, writer, value }: WitnessOfKind<"aborted-read">,
 ): Anomaly {
-  // A read before the abort saw uncommitted data. A read after it saw data that was not rolled back.
-  const isBeforeAbort = reader.completion.index < writer.completion.index;
   return {
     phenomenon: "aborted-read",
     headline: phrase("txn-aborted-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
-    advice: phrase(isBeforeAbort ? "advice-hide-uncommitted-writes" : "advice-failed-txn-has-no-effect"),
     victim: reader,
     others: [writer],
     microOps: [step],
@@ -76,7 +73,6 @@ export function describeIntermediateRead(
       value: formatValue(value),
       finalValue: formatValue(finalWrite.value),
     }),
-    advice: phrase(context.isList ? "advice-apply-writes-together" : "advice-expose-only-final-write"),
     victim: reader,
     others: [writer],
     microOps: [step],
@@ -99,7 +95,6 @@ export function describeReorderedAppends(
       first: formatValue(first),
       second: formatValue(second),
     }),
-    advice: phrase("advice-append-at-end"),
     victim: reader,
     others: [writer],
     microOps: [step],
@@ -111,11 +106,9 @@ export function describeGarbageRead(
   { transaction: reader, step }: TransactionAccess,
   value: Datum,
 ): Anomaly {
-  const registerAdvice = value === 0 ? "advice-missing-key-is-not-zero" : "advice-read-returns-last-write";
   return {
     phenomenon: "garbage-read",
     headline: phrase("txn-garbage-read", { ...nameRead(context, reader, step), value: formatValue(value) }),
-    advice: phrase(context.isList ? "advice-read-returns-list" : registerAdvice),
     victim: reader,
     others: [],
     microOps: [step],
@@ -136,7 +129,6 @@ export function describeDuplicateElement(
       value: formatValue(value),
       count,
     }),
-    advice: phrase("advice-apply-append-once"),
     victim: reader,
     others: [append.transaction],
     microOps: [step],
@@ -160,7 +152,6 @@ export function describeIncompatibleOrder(
       otherNode: context.nameNode(other),
       otherResult: toReadResult(otherStep.value),
     }),
-    advice: phrase("advice-same-append-order"),
     victim: reader,
     others: [other],
     microOps: [step],
@@ -183,7 +174,6 @@ function findMissedAppend(
 /** Call this only if `context.mustSee` holds: under other models, a stale read is no anomaly. */
 export function describeStaleRead(context: TransactionContext, miss: MissedWrite): Anomaly {
   const { from: reader, fromStep: read, to: writer, toStep: write } = miss;
-  const isSessionOrder = context.order === "process";
   return {
     phenomenon: "stale-read",
     headline: phrase("txn-stale-read", {
@@ -192,7 +182,6 @@ export function describeStaleRead(context: TransactionContext, miss: MissedWrite
       writer: context.nameNode(writer),
       value: formatValue(write.value),
     }),
-    advice: phrase(isSessionOrder ? "advice-session-sees-own-writes" : "advice-later-reads-see-write"),
     victim: reader,
     others: [writer],
     microOps: [read],
@@ -221,7 +210,6 @@ export function describeInternalAnomaly(
     return {
       phenomenon: "internal",
       headline: phrase("txn-own-write-missed", { ...params, value: formatValue(unseen.value) }),
-      advice: phrase("advice-read-own-writes"),
       ...evidence,
     };
   }
@@ -231,14 +219,12 @@ export function describeInternalAnomaly(
     return {
       phenomenon: "non-repeatable-read",
       headline: phrase("txn-non-repeatable-read", { ...params, earlierResult: toReadResult(previous.value) }),
-      advice: phrase("advice-isolate-transactions"),
       ...evidence,
     };
   }
   return {
     phenomenon: "internal",
     headline: phrase("txn-read-contradicts-own-steps", params),
-    advice: phrase(context.isList ? "advice-list-is-read-plus-appends" : "advice-isolate-transactions"),
     ...evidence,
   };
 }
@@ -272,7 +258,6 @@ export function findFutureRead(context: TransactionContext, txn: Transaction): A
         ...nameRead(context, txn, read),
         value: formatValue(write.value),
       }),
-      advice: phrase(context.isList ? "advice-reply-with-copy-of-list" : "advice-execute-steps-in-order"),
       victim: txn,
       others: [],
       microOps: [read],

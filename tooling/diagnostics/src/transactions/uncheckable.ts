@@ -12,7 +12,7 @@ import { findInvocation } from "../evidence/operations.ts";
 import { buildFindings } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
 export function explainUncheckedModels(run: Run, models: readonly string[]): readonly Finding[] {
@@ -79,7 +79,7 @@ export function describeUncheckable(
   const altered = findAlteredWrite(run, reason);
   if (altered !== undefined) {
     const { completion, requested, returned } = altered;
-    const steps = { requested: historyValue(requested), returned: historyValue(returned) };
+    const steps = { requested: nodeValue(run, requested), returned: nodeValue(run, returned) };
     return {
       headline: phrase("reply-invents-write", { node: nameHandler(run, completion), ...steps }),
       because: [phrase("advice-repeat-every-step")],
@@ -101,7 +101,7 @@ export function describeUncheckable(
     case "phantom-element":
       return {
         headline: phrase("phantom-element", { node, ...entry }),
-        because: [phrase("phantom-element-stops-check"), phrase("advice-read-returns-list")],
+        because: [phrase("phantom-element-stops-check")],
       };
     case "duplicate-append":
       return { headline: phrase("duplicate-append", entry), because: [phrase("duplicate-stops-check")] };

@@ -154,7 +154,6 @@ function explainMissedWrite(context: TransactionContext, miss: MissedWrite): Fin
   return buildCase({
     headline: phrase("txn-stale-read", { node, writer: node, key, value, result }),
     facts,
-    advice: phrase("advice-own-write-replaced"),
     details: [phrase("detail-allowed-by-model")],
     steps: listWitnessSteps(context.run, {
       operations: accesses.map((access) =>

@@ -68,7 +68,6 @@ function warnOfMissingReplication(context: TransactionContext): readonly Finding
   if (askedNodes.size < 2 || !areNodesIsolated(run)) return [];
   const explained = buildCase({
     headline: phrase("txn-never-replicated"),
-    advice: phrase("advice-replicate-writes"),
     details: [phrase("detail-allowed-by-model")],
     steps: [],
   });
@@ -87,7 +86,10 @@ function warnOfUnintendedAnomalies(
     if (witness === null || reported.has(kind)) continue;
     const explained = explainWitness(context, witness);
     const details = [phrase("detail-allowed-by-model")];
-    const warning = { ...explained, details, quotes: [...(explained.quotes ?? []), ...details] };
+    // Elle also overlooks a read that misses its own transaction's write, but no model means to allow that.
+    const isAllowed = kind !== "internal" || explained.phenomenon === "non-repeatable-read";
+    const because = [...(explained.because ?? []), ...(isAllowed ? [phrase("anomaly-allowed")] : [])];
+    const warning = { ...explained, because, details, quotes: [...(explained.quotes ?? []), ...details] };
     findings.push(
       ...buildFindings(context.run, kind, "warning", [warning], { omittedCount: cases.length - 1 }),
     );

@@ -144,47 +144,11 @@ export const TRANSACTION_WORDING = {
   "txn-write-never-shown-again": (p: ValueAtNode): string =>
     `No later read on ${p.node} showed ${p.value} either.`,
 
-  // The rule that an anomaly breaks
-  "advice-hide-uncommitted-writes": "Show nothing of a transaction before it has committed.",
-  "advice-failed-txn-has-no-effect":
-    "A failed transaction must have no effect: keep its writes aside until it commits. If the outcome is unknown, answer with error 0.",
-  "advice-expose-only-final-write":
-    "Only a transaction's last write to a key may be shown, stored or sent to other nodes.",
-  "advice-apply-writes-together": "All writes of a transaction must become visible together.",
-  "advice-later-reads-see-write":
-    "Every later read must see a confirmed write, until a newer one replaces it.",
-  "advice-session-sees-own-writes":
-    "A client's later reads must see its confirmed write, until a newer one replaces it.",
-  "advice-validate-reads-at-commit":
-    "What a transaction read, even a missing key, must be unchanged when it commits: check it then, or lock it.",
-  "advice-see-all-predecessors": "A transaction must see the writes of all transactions that precede it.",
-  "advice-one-order-for-all-keys": "Transactions must take effect in one order, on all keys and all nodes.",
-  "advice-read-own-writes":
-    "A read must see what its own transaction wrote before it, even if that is not committed yet.",
-  "advice-isolate-transactions": "No other write may become visible between the steps of a transaction.",
-  "advice-list-is-read-plus-appends":
-    "A read must return the list as the transaction found it, followed by its own appends in order.",
-  "advice-execute-steps-in-order": "Execute the steps in order, and start each retry from a fresh state.",
-  "advice-reply-with-copy-of-list":
-    "Execute the steps in order, and answer a read with a copy of the list, which later appends cannot change.",
-  "advice-append-at-end": "An append must keep what is there, and belongs at the end.",
-  "advice-apply-append-once": "An append must take effect once, even if it is retried or resent.",
-  "advice-same-append-order": "Every node must apply all appends to a key, and in the same order.",
-  "advice-read-returns-last-write":
-    "Answer a read with the last value written to the key, or with null if there is none.",
-  "advice-missing-key-is-not-zero": "Does a missing key read as 0? Answer with null instead.",
+  // The rule that a malformed reply breaks
   "advice-read-returns-list":
     "Answer with the list of all that was appended to the key, or with null if nothing was.",
   "advice-repeat-every-step":
     "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
-
-  // Advice for a cause
-  "advice-replicate-writes": "Send each write to the other nodes, or let one node execute all transactions.",
-  "advice-replicas-may-lag":
-    "A replica may lag. Confirm a write only once every node that serves reads has it.",
-  "advice-write-dropped-or-old-copy": "Did it drop or overwrite that write, or answer from an old copy?",
-  "advice-own-write-replaced":
-    "Can an older state, its own or a peer's, replace a newer one? Or is the write never stored?",
 
   // Steps
   "step-txn-request": (p: { client: string; microOps: readonly RequestedMicroOp[] }): string =>
@@ -207,6 +171,7 @@ export const TRANSACTION_WORDING = {
   "detail-elle-names": (p: { names: readonly string[] }): string => `Elle's names: ${p.names.join(", ")}`,
   "detail-violated-model": (p: { name: string; model: string }): string =>
     `Anomaly: ${p.name}. It violates ${p.model}.`,
+  "anomaly-allowed": "The consistency model of this run allows that.",
   "detail-allowed-by-model":
     "Elle does not look for this under the consistency model that was asked for; under a stronger one it does.",
 

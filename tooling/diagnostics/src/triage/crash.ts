@@ -90,9 +90,6 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const circumstance = lacksType
     ? phrase("sent-without-type", { node: unhandled.message.src })
     : describeFatalMessage(run, node, fatal, at);
-  const advice = lacksType
-    ? phrase("advice-export-fields")
-    : (adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at));
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
   const exitStep: Step = {
@@ -108,7 +105,8 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
       unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
     facts: [...facts, circumstance],
     lines,
-    advice: advice ?? phrase("advice-exit-means-no-verdict"),
+    advice:
+      adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? phrase("advice-exit-means-no-verdict"),
     steps: listWitnessSteps(run, { events: [exitStep], messages: fatal === null ? [] : [fatal.message] }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
@@ -192,7 +190,7 @@ export function describeFrame(node: string, error: LoggedError | null): StatedFr
 }
 
 /** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
-function identifyError({ frame, message }: LoggedError): string {
+export function identifyError({ frame, message }: LoggedError): string {
   return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
 }
 
@@ -223,7 +221,8 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
   return error?.frame ? describeThrownError(reply.src, error) : undefined;
 }
 
-const listErrorsByNode = perRun((run: Run): ReadonlyMap<string, readonly LoggedError[]> => {
+/** Every error with a stack trace that each node logged. */
+export const listErrorsByNode: (run: Run) => ReadonlyMap<string, readonly LoggedError[]> = perRun((run) => {
   const readLines = (node: string) => readStderr(run, node).map(({ line }) => line);
   return new Map([...run.logs.keys()].map((node) => [node, listLoggedErrors(readLines(node))]));
 });

@@ -34,7 +34,7 @@ describe("a request that a living node never answers", () => {
     const [finding] = explainReplies(runOfEvents(script.events));
     expect(finding?.story).toMatchObject({
       headline: TOLD,
-      because: `Meanwhile n0 wrote to stderr: "KeyError: 'echo'". Every request needs an answer, if only an error.`,
+      because: `Meanwhile n0 wrote to stderr: "KeyError: 'echo'".`,
       quotes: ["stderr of n0 at 0.102 s: KeyError: 'echo'", "stderr of n0 at 0.250 s: all is well"],
     });
   });

@@ -126,7 +126,6 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boole
   if (isInit) advice.push(phrase("advice-library-answers-init"));
   if (typeOf(first) === "error" && isContradictory(duplicate)) {
     facts.push(phrase("succeeded-after-error", { node }));
-    advice.push(phrase("advice-return-after-error"));
   }
   return buildCase({
     headline: phrase("replied-twice", { node, type: typeOf(request), client: request.src }),

@@ -63,12 +63,9 @@ function describeVolume({ messageCount, operationCount, standstillCount }: Storm
 }
 
 /** The traffic that drives a storm. */
-interface Cause {
+interface TrafficCause {
   readonly facts: readonly Phrase[];
   readonly advice?: Phrase | undefined;
-}
-
-interface TrafficCause extends Cause {
   /** The messages for the diagram. */
   readonly shown: readonly SendEvent[];
   /** By default the last that is shown, which is the first that should not have been sent. */
@@ -87,14 +84,12 @@ function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCau
     };
   }
   if (repetition === null) return { facts: [], shown: [] };
-  const cause = explainRepetition(run, repetition);
+  const facts = describeRepetition(run, repetition);
   const failed = isCirculating(repetition) ? undefined : findFailedCall(run, repetition);
-  if (failed === undefined) return { ...cause, shown: pickMessagesToShow(run, repetition) };
+  if (failed === undefined) return { facts, shown: pickMessagesToShow(run, repetition) };
   const outcome = findOutcome(run, failed);
   return {
-    facts: cause.facts,
-    // Pausing would not end a loop whose calls are refused.
-    advice: outcome.kind === "refused" ? undefined : cause.advice,
+    facts,
     shown: listTurnOfLoop(run, repetition, failed),
     blamed: outcome.kind === "reply-lost" ? outcome.reply : failed,
   };
@@ -131,39 +126,26 @@ function listTurnOfLoop(run: Run, repetition: Repetition, failed: SendEvent): re
   );
 }
 
-function explainRepetition(run: Run, repetition: Repetition): Cause {
+function describeRepetition(run: Run, repetition: Repetition): readonly Phrase[] {
   const { first, copies, received } = repetition;
   const duration = (copies.at(-1) ?? first).at - first.at;
-  const link = { from: first.src, to: first.dest };
-  const facts = [phrase("sent-repeatedly", { ...link, count: copies.length, duration })];
-  if (!isCirculating(repetition)) {
-    const resending = explainResending(run, repetition);
-    return { facts: [...facts, ...resending.facts], advice: resending.advice };
-  }
-  if (received.length >= MIN_REPEATS) {
-    facts.push(phrase("received-repeatedly", { count: received.length }));
-  }
-  return { facts, advice: adviseOnCirculation(repetition) };
+  const sent = phrase("sent-repeatedly", { from: first.src, to: first.dest, count: copies.length, duration });
+  if (!isCirculating(repetition)) return [sent, ...describeResending(run, repetition)];
+  if (received.length < MIN_REPEATS) return [sent];
+  return [sent, phrase("received-repeatedly", { count: received.length })];
 }
 
-/** A node can recognize a member of a set that it already has, but not a repeated add or transaction. */
-function adviseOnCirculation({ first, isClientRequest }: Repetition): Phrase {
-  const isSetMember = typeOf(first) === "broadcast" || bodyField(first, "element") !== undefined;
-  if (!isClientRequest || isSetMember) return phrase("advice-forward-only-new-values");
-  return phrase("advice-forward-under-own-type", { type: typeOf(first) });
-}
-
-/** Explains a retry loop. If neither of its parts is shown to be broken, the advice names both. */
-function explainResending(run: Run, repetition: Repetition): Cause {
+/** Says that a retry loop did not pause, or did not stop, if the trace shows either. */
+function describeResending(run: Run, repetition: Repetition): readonly Phrase[] {
   const journal = Journal.of(run);
   const replies = repetition.copies
     .flatMap((copy) => journal.replyTo(copy) ?? [])
     .filter((reply) => bodyField(reply, "in_reply_to") !== undefined)
     .sort((a, b) => a.id - b.id);
-  const cause =
+  const fact =
     explainMissingPause(journal, repetition, replies) ??
     explainIgnoredAcknowledgements(journal, repetition, replies);
-  return cause ?? { facts: [], advice: phrase("advice-pause-before-repeating") };
+  return fact === undefined ? [] : [fact];
 }
 
 /**
@@ -174,15 +156,14 @@ function explainMissingPause(
   journal: Journal,
   { first, copies }: Repetition,
   replies: readonly SendEvent[],
-): Cause | undefined {
+): Phrase | undefined {
   const firstReplyPosition = replies.reduce(
     (earliest, reply) => Math.min(earliest, journal.arrivalPosition(reply)),
     Number.POSITIVE_INFINITY,
   );
   const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
   if (!expectsReply(first) || !isBurst(earlyCopies)) return undefined;
-  const fact = phrase("resent-without-pause", { count: earlyCopies.length });
-  return { facts: [fact], advice: phrase("advice-timeout-already-expired") };
+  return phrase("resent-without-pause", { count: earlyCopies.length });
 }
 
 /**
@@ -193,7 +174,7 @@ function explainIgnoredAcknowledgements(
   journal: Journal,
   { first, copies }: Repetition,
   replies: readonly SendEvent[],
-): Cause | undefined {
+): Phrase | undefined {
   const [firstReply] = replies;
   // It is normal to retry after an error, and to poll a service.
   if (firstReply === undefined || typeOf(firstReply) === "error" || isService(first.dest)) return undefined;
@@ -201,8 +182,7 @@ function explainIgnoredAcknowledgements(
   const lastSent = journal.sendPosition(copies.at(-1) ?? first);
   const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
   if (acks.length < MIN_REPEATS) return undefined;
-  const fact = phrase("resent-despite-replies", { type, count: acks.length });
-  return { facts: [fact], advice: phrase("advice-recognize-acknowledgement") };
+  return phrase("resent-despite-replies", { type, count: acks.length });
 }
 
 function expectsReply(message: SendEvent): boolean {

@@ -30,7 +30,7 @@ import { abbreviateError, describeThrownError } from "./crash.ts";
 import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 import type { Silence } from "./unanswered-requests.ts";
 
-export interface Evidence extends Pick<CaseDraft, "advice" | "lines" | "signature" | "traits"> {
+export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
   /** Set if the evidence says more than that a reply is missing. That then becomes the first fact. */
   readonly headline?: Phrase;
@@ -67,7 +67,6 @@ export function findErrorAfterRequest(run: Run, request: ClientRequest): Evidenc
     ...thrown,
     cited: listServiceReplies(run, request, errorAt),
     facts: [phrase("logged-then", { node, text: abbreviateError(error) }), ...thrown.facts],
-    advice: phrase("advice-answer-every-request"),
     quotes: quoteError(logs, error),
   };
 }
@@ -99,7 +98,6 @@ export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Sil
   return {
     ...thrown,
     facts: [logged, ...thrown.facts],
-    advice: phrase("advice-main-loop-died"),
     quotes: quoteError(logs, error),
   };
 }
@@ -135,7 +133,6 @@ export function findLeakedLock(run: Run, { node, first }: Silence): Evidence | n
     return {
       facts,
       cited: [original, message],
-      advice: phrase("advice-lock-still-held"),
       traits: NODE_MISTAKE,
     };
   }
@@ -189,7 +186,6 @@ export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): 
   if (!isLogging) return { facts };
   return {
     facts: [...facts, phrase("still-logged", { node })],
-    advice: phrase("advice-handler-blocked"),
     traits: NODE_MISTAKE,
   };
 }
@@ -204,9 +200,8 @@ function describeSending(node: string, sent: readonly SendEvent[]): readonly Phr
 
 /** Says so if the node logged nothing while the client waited. Otherwise its lines are quoted. */
 export function describeLogs(run: Run, request: ClientRequest): Evidence {
-  const advice = phrase("advice-answer-every-request");
-  if (listLogsWhileOpen(run, request).length > 0) return { facts: [], advice };
-  return cause(phrase("logged-nothing-then", { node: request.node }), advice);
+  if (listLogsWhileOpen(run, request).length > 0) return { facts: [] };
+  return cause(phrase("logged-nothing-then", { node: request.node }));
 }
 
 function listLogsWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEvent[] {

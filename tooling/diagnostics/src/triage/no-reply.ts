@@ -42,7 +42,7 @@ import {
 } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
-import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
+import { describeEqualRequests, findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
 
 /** After a stall of the machine this long, a single missing reply proves nothing. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
@@ -53,16 +53,28 @@ const MAX_LISTED_REQUESTS = 5;
 /** An error that first appears later than this after a skipped request may be about something else. */
 const MAX_ERROR_DELAY_NS: Nanoseconds = 1e9;
 
-/** @param lateness the longest delay of the workbench's own timers */
-export function explainMissingReplies(run: Run, lateness: Nanoseconds = 0): readonly Finding[] {
+/**
+ * @param lateness the longest delay of the workbench's own timers
+ * @param waiting the ids of the requests that the workload's model lets wait
+ */
+export function explainMissingReplies(
+  run: Run,
+  lateness: Nanoseconds = 0,
+  waiting: ReadonlySet<number> = new Set(),
+): readonly Finding[] {
   const end = run.events.at(-1)?.at ?? 0;
-  const silences = findSilences(run).filter(
-    ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
-  );
-  const skipped = findSkippedRequests(run).filter(({ request, at, until }) => {
-    const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
-    return !mayHaveStalled || isTypeNeverAnswered(run, request);
-  });
+  const isDue = ({ request }: ClientRequest) => !waiting.has(request.id);
+  const silences = findSilences(run)
+    .filter(({ requests }) => requests.some(isDue))
+    .filter(
+      ({ first }) => isTypeNeverAnswered(run, first.request) || !mayBeDueToStall(end - first.at, lateness),
+    );
+  const skipped = findSkippedRequests(run)
+    .filter(isDue)
+    .filter(({ request, at, until }) => {
+      const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
+      return !mayHaveStalled || isTypeNeverAnswered(run, request);
+    });
   const nodeOf = ({ node }: ClientRequest) => node;
   // A node that skips many requests may skip the last ones too, without having stopped.
   const hasStopped = ({ node, requests }: Silence) =>
@@ -89,14 +101,11 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findErrorAfterRequest(run, first) ??
     findErrorBeforeSilence(run, silence) ??
-    pattern?.evidence ??
-    findWorkUntilEnd(run, first) ??
-    findLeakedLock(run, silence) ??
+    (pattern === null ? (findWorkUntilEnd(run, first) ?? findLeakedLock(run, silence)) : null) ??
     describeActivity(run, silence, end);
   const sentence = phrase("step-still-silent", { node });
   return buildCase({
-    ...arrangeFacts(pattern?.headline ?? describeSilence(silence), evidence),
-    advice: evidence.advice,
+    ...arrangeFacts(pattern ?? describeSilence(silence), evidence, describeEqualRequests(run, first)),
     signature: evidence.signature,
     lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
@@ -129,14 +138,12 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const evidence: Evidence =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findErrorAfterRequest(run, skipped) ??
-    pattern?.evidence ??
-    findWorkUntilEnd(run, skipped) ??
+    (pattern === null ? findWorkUntilEnd(run, skipped) : null) ??
     findUnansweredCall(run, request, until) ??
     describeLogs(run, skipped);
   const sentence = phrase("step-gives-up", { client });
   return buildCase({
-    ...arrangeFacts(pattern?.headline ?? describeSkip(run, skipped), evidence),
-    advice: evidence.advice,
+    ...arrangeFacts(pattern ?? describeSkip(run, skipped), evidence, describeEqualRequests(run, skipped)),
     signature: evidence.signature,
     lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
@@ -163,8 +170,13 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): Phrase {
 }
 
 /** The missing reply is the headline, unless the evidence has a better one. */
-function arrangeFacts(missingReply: Phrase, evidence: Evidence): Pick<CaseDraft, "headline" | "facts"> {
+function arrangeFacts(
+  missingReply: Phrase,
+  evidence: Evidence,
+  context: readonly Phrase[],
+): Pick<CaseDraft, "headline" | "facts"> {
   const { headline, facts } = evidence;
-  if (headline === undefined) return { headline: evidence.replacesPattern ?? missingReply, facts };
-  return { headline, facts: [...facts, missingReply] };
+  if (headline === undefined)
+    return { headline: evidence.replacesPattern ?? missingReply, facts: [...facts, ...context] };
+  return { headline, facts: [...facts, missingReply, ...context] };
 }

@@ -21,9 +21,9 @@ import { NODE_MISTAKE } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import { describeThrownError, withoutNumbers } from "./crash.ts";
+import { describeThrownError, listErrorsByNode, withoutNumbers } from "./crash.ts";
 import type { Evidence } from "./no-reply-evidence.ts";
-import { type LoggedError, listLoggedErrors } from "./stack-trace.ts";
+import type { LoggedError } from "./stack-trace.ts";
 
 /** An error that occurs once or twice may come from the start or the end of the run. */
 const MIN_OCCURRENCES = 3;
@@ -106,13 +106,19 @@ function describeError(
 }
 
 const listRepeatedErrorsByNode = perRun((run: Run): ReadonlyMap<string, readonly RepeatedError[]> => {
-  return new Map([...run.logs.keys()].map((node) => [node, listRepeatedErrors(readStderr(run, node))]));
+  const errorsByNode = [...listErrorsByNode(run)];
+  return new Map(
+    errorsByNode.map(([node, errors]) => [node, listRepeatedErrors(readStderr(run, node), errors)]),
+  );
 });
 
 /** Errors with a stack trace come first. */
-function listRepeatedErrors(logs: readonly LogEvent[]): readonly RepeatedError[] {
+function listRepeatedErrors(
+  logs: readonly LogEvent[],
+  errors: readonly LoggedError[],
+): readonly RepeatedError[] {
   const lines = logs.map(({ line }) => line);
-  const traced = listLoggedErrors(lines).filter(isProgrammingError);
+  const traced = errors.filter(isProgrammingError);
   const repeated: RepeatedError[] = [];
   for (const error of [...pickRepeated(traced), ...pickRepeated(listUntracedErrors(lines, traced))]) {
     // Lines are counted, and not stack traces, because concurrent threads may garble each other's traces.
@@ -160,7 +166,7 @@ function findMessageLine({ message, excerpt }: LoggedError): string {
   return excerpt.findLast((line) => line.includes(message)) ?? excerpt[0] ?? "";
 }
 
-function isProgrammingError({ message, excerpt }: LoggedError): boolean {
+export function isProgrammingError({ message, excerpt }: LoggedError): boolean {
   // Rust says "panicked" on the line before the message.
   const lines = [message, ...excerpt.filter((line) => line.startsWith("thread '"))];
   return lines.some((line) => PROGRAMMING_ERRORS.some((pattern) => pattern.test(line)));

@@ -33,7 +33,7 @@ describe("a node that falls silent", () => {
         severity: "warning",
         summary:
           "n1 stopped answering: 2 requests had no answer. It left an echo by c1 unanswered for 10.0 s. " +
-          "n1 sent nothing at all after that. It still wrote to stderr. Does the handler wait for something, such as a lock?",
+          "n1 sent nothing at all after that. It still wrote to stderr.",
         at: 3_001_000_000,
         node: "n1",
         operations: [],
@@ -64,13 +64,13 @@ describe("a node that falls silent", () => {
     expect(check(script)).toStrictEqual([]);
   });
 
-  test("is asked about the workload if it replied only to init", () => {
+  test("is named if it replied only to init", () => {
     const script = new Script();
     script.message(10, "c0", "n0", { type: "init", msg_id: 1 });
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
     script.operation(300, 1, "n0", "echo", "b", { at: 5_300, ...unanswered });
     expect(check(script)[0]?.summary).toMatch(
-      /^n0 answered init, but not echo\. Does its handler send a reply\? Is this the right workload\?$/,
+      /^n0 answered init, but not echo\. It left an echo by c1 unanswered/,
     );
   });
 

@@ -41,7 +41,7 @@ const CONTEXT_LINES = 3;
 
 /** Returns the last error in the output, or null if nothing in it looks like one. */
 export function findLoggedError(stderr: readonly string[]): LoggedError | null {
-  const lines = stderr.filter((line) => line.trim() !== "");
+  const lines = omitBacktraces(stderr).filter((line) => line.trim() !== "");
   const candidates = PARSERS.flatMap((parse) => parse(lines) ?? []);
   const lastCandidate = candidates.toSorted((a, b) => a.index - b.index).at(-1);
   const error = lastCandidate ?? parseErrorLine(lines);
@@ -58,6 +58,23 @@ export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   return { message, frame: { file: frame.file, line: frame.line }, isInProject, excerpt };
 }
 
+/** `  8: __libc_start_main_impl`, or the location under it. */
+const BACKTRACE_LINE = /^\s+(\d+: |at )/;
+
+/**
+ * Removes the frames that Rust's `anyhow` appends to an error if RUST_BACKTRACE is set. They are those of the
+ * program that prints the error, which may be a runtime such as Deno. A panic's begin in lower case, and stay.
+ */
+export function omitBacktraces(stderr: readonly string[]): readonly string[] {
+  const kept: string[] = [];
+  let isInBacktrace = false;
+  for (const line of stderr) {
+    isInBacktrace = line === "Stack backtrace:" || (isInBacktrace && BACKTRACE_LINE.test(line));
+    if (!isInBacktrace) kept.push(line);
+  }
+  return kept;
+}
+
 function isAuthors({ owner }: PrintedFrame): boolean {
   return owner === "author";
 }
@@ -66,7 +83,8 @@ function isAuthors({ owner }: PrintedFrame): boolean {
 const MAX_TRACE_LINES = 200;
 
 /** Returns every error in the output that has a frame outside libraries, in order. */
-export function listLoggedErrors(stderr: readonly string[]): readonly LoggedError[] {
+export function listLoggedErrors(printed: readonly string[]): readonly LoggedError[] {
+  const stderr = omitBacktraces(printed);
   const starts = [...stderr.keys()].filter((index) =>
     beginsTrace(stderr[index] ?? "", stderr[index + 1] ?? ""),
   );

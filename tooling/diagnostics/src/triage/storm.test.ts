@@ -34,8 +34,7 @@ function bounce(run: RunBuilder, { rounds }: { readonly rounds: number }): RunBu
 
 test("a value that bounces at the pace of the latency is a storm", () => {
   expect(explainStorm(bounce(startBroadcast(), { rounds: 30 }))).toBe(
-    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes' copies reached it 30 times. " +
-      "Pass a value on only when it is new.",
+    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes' copies reached it 30 times.",
   );
 });
 
@@ -121,9 +120,7 @@ test("an add that a node forwards to itself is not said to come back from others
   const run = new RunBuilder();
   run.reply(run.callAdd("n0", 2), { type: "add_ok" });
   for (let copy = 0; copy < 200; copy++) run.wait(1).send("n0", "n0", { type: "add", delta: 2 });
-  expect(explainStorm(run, checkCounter)).toBe(
-    "n0 sent itself the same message 200 times in 199 ms. Is a forwarded add handled like a client's, and forwarded again?",
-  );
+  expect(explainStorm(run, checkCounter)).toBe("n0 sent itself the same message 200 times in 199 ms.");
 });
 
 test("retries that ignore their acknowledgements name the reply", () => {
@@ -136,11 +133,11 @@ test("retries that ignore their acknowledgements name the reply", () => {
   expect(explainStorm(run)).toContain('It went on after it had received "gossip_ok" for 599 of them.');
 });
 
-test("retries that never wait for a reply ask about the timeout", () => {
+test("retries that never wait for a reply are counted", () => {
   const run = startBroadcast();
   for (let copy = 0; copy < 1_100; copy++) run.wait(1).send("n0", "n1", { ...GOSSIP, msg_id: copy });
   run.send("n1", "n0", { type: "gossip_ok", in_reply_to: 0 });
-  expect(explainStorm(run)).toContain("1100 copies left before any reply had arrived. Has the timeout");
+  expect(explainStorm(run)).toContain("1100 copies left before any reply had arrived.");
 });
 
 function listStormSteps(run: RunBuilder): readonly string[] {

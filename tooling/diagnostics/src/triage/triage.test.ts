@@ -128,7 +128,7 @@ describe("a second reply", () => {
     const findings = run.diagnose((history) => checkLinearizableByKey(history));
     expect(summarize(findings)[0]).toBe(
       "error duplicate-reply: n0 answered a cas by c2 twice. n0 sent an error first, and then reported success. " +
-        "The client keeps the first answer and drops the second. Does the handler return after it sends an error?",
+        "The client keeps the first answer and drops the second.",
     );
     expect(listKinds(findings)).toContain("error not-linearizable");
   });
@@ -175,7 +175,7 @@ describe("a storm", () => {
     expect(summarize(findings)).toEqual([
       "error flood: Message storm: the nodes sent 300 messages per operation. " +
         "n0 sent n1 the same message 300 times in 299 ms. It goes round: other nodes' copies reached it 300 times. " +
-        "1 operation timed out. Is a forwarded add handled like a client's, and forwarded again?",
+        "1 operation timed out.",
     ]);
     expect(findings[0]?.story.steps.map(({ sentence }) => sentence)).toEqual([
       'n0 sends n1 "add": delta 2',
@@ -209,8 +209,7 @@ describe("a storm", () => {
     const findings = run.diagnose(checkUniqueIds);
     expect(listKinds(findings)).toEqual(["error duplicate-id", "warning flood"]);
     expect(findings[1]?.story.because).toBe(
-      "n0 sent n1 the same message 300 times in 299 ms. 300 copies left before any reply had arrived. " +
-        "Has the timeout of each try already expired, or been cancelled?",
+      "n0 sent n1 the same message 300 times in 299 ms. 300 copies left before any reply had arrived.",
     );
   });
 
@@ -231,8 +230,7 @@ describe("a missing reply", () => {
 
   test("to every request of one type names that type", () => {
     expect(summarize(ignoreReads().diagnose(checkCounter))).toEqual([
-      "error unresponsive: No read was ever answered, though every add was. " +
-        "Does the read handler reply?",
+      "error unresponsive: No read was ever answered, though every add was. It left a read by c4 unanswered for 5.0 s. n0 sent nothing at all after that.",
     ]);
   });
 
@@ -250,7 +248,7 @@ describe("a missing reply", () => {
     expect(listKinds(run.diagnose(checkUniqueIds, { latenessMs: 3_000 }))).toEqual(["error unheard-answer"]);
   });
 
-  test("from a node that hangs after a known value asks about a lock", () => {
+  test("from a node that hangs after a known value says so", () => {
     const run = new RunBuilder();
     broadcast(run, "n0", 1);
     run.send("n0", "n1", { type: "share", message: 1 });
@@ -260,7 +258,7 @@ describe("a missing reply", () => {
     run.timeOut(read);
     expect(summarize(run.diagnose(checkSetFull))).toEqual([
       "error unresponsive: n0 never answered a read request by c2. n0 answered before and still writes to " +
-        "stderr, but answered no message after the one that brought it a value for the second time. Is a lock still held?",
+        "stderr, but answered no message after the one that brought it a value for the second time.",
     ]);
   });
 
@@ -329,4 +327,17 @@ test("in Maelstrom's mode, a line that mutes the node explains why nothing succe
   run.fault("n0", { fault: "not-json", line: "ready", reason: "" });
   run.timeOut(run.call("n0", { type: "generate" }));
   expect(listKinds(run.diagnose(checkUniqueIds, { maelstromCompat: true }))).toEqual(["error not-json"]);
+});
+
+test.each([
+  [{}, true],
+  [{ a: 1 }, false],
+])("unanswered requests are quoted only if all are equal: %j", (offsets, isQuoted) => {
+  const run = new RunBuilder();
+  run.timeOut(
+    run.call("n0", { type: "generate", offsets: {} }),
+    run.call("n0", { type: "generate", offsets }),
+  );
+  const sentence = 'All 2 unanswered requests of that type were "generate": offsets {}.';
+  expect(run.diagnose(checkUniqueIds)[0]?.story.because.includes(sentence)).toBe(isQuoted);
 });

@@ -18,20 +18,16 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { fingerprintFields } from "../evidence/message-body.ts";
+import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import type { Evidence } from "./no-reply-evidence.ts";
 import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 
 /** One unanswered request does not show that its type is the reason. */
 const MIN_REQUESTS_OF_TYPE = 2;
 
-export interface TypePattern {
-  readonly headline: Phrase;
-  readonly evidence: Evidence;
-}
-
-/** Returns null unless the request is of such a type. */
-export function findTypePattern(run: Run, { node, request }: ClientRequest): TypePattern | null {
+/** Returns a headline, or null unless the request is of such a type. */
+export function findTypePattern(run: Run, { node, request }: ClientRequest): Phrase | null {
   const type = typeOf(request);
   const tally = tallyRequests(run).get(type);
   if (tally === undefined || tally.answered > 0) return null;
@@ -52,7 +48,7 @@ export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
 }
 
 /** Recognises that the requests of one type timed out, while all of another type were answered. */
-function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePattern | null {
+function findOnlyUnansweredType(run: Run, type: string, tally: Tally): Phrase | null {
   if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
   const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
   const workingTypes = otherTypes.filter(([, { answered }]) => answered > 0);
@@ -61,25 +57,31 @@ function findOnlyUnansweredType(run: Run, type: string, tally: Tally): TypePatte
   // The headline names one type that does work, for contrast.
   const [answeredType] = workingTypes.at(-1) ?? [];
   if (answeredType === undefined) return null;
-  return {
-    headline: phrase("type-never-answered", { request: type, answered: answeredType }),
-    evidence: { facts: [], advice: phrase("advice-handler-replies", { name: type }) },
-  };
+  return phrase("type-never-answered", { request: type, answered: answeredType });
 }
 
 /**
  * Recognises a node that replied to `init` and to nothing else. Echo and unique-ids have no other type for
  * contrast. The node may also be written for another workload.
  */
-function findOnlyInitAnswered(run: Run, node: string, type: string): TypePattern | null {
+function findOnlyInitAnswered(run: Run, node: string, type: string): Phrase | null {
   const replies = Journal.of(run)
     .sentBy(node)
     .filter(({ dest }) => isClient(dest));
   if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
-  return {
-    headline: phrase("replied-only-to-init", { node, type }),
-    evidence: { facts: [], advice: phrase("advice-handler-or-workload") },
-  };
+  return phrase("replied-only-to-init", { node, type });
+}
+
+/** Quotes the request if every unanswered one of its type had the same fields. */
+export function describeEqualRequests(run: Run, { request }: ClientRequest): readonly Phrase[] {
+  if (!hasShortBody(request)) return [];
+  const unanswered = clientRequests(run).filter(
+    (other) => other.reply === undefined && typeOf(other.request) === typeOf(request),
+  );
+  const fields = fingerprintFields(request);
+  const areEqual = unanswered.every((other) => fingerprintFields(other.request) === fields);
+  if (!areEqual || unanswered.length < MIN_REQUESTS_OF_TYPE) return [];
+  return [phrase("unanswered-requests-equal", { count: unanswered.length, body: excerptBody(request) })];
 }
 
 interface Tally {

@@ -1,8 +1,9 @@
 /** The facts, advice, steps and details of the first questions. Advice is given only where the run points to it. */
 
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../exceptions/maelstrom-text.ts";
-import { joinWithAnd, pluralize, withArticle } from "../wording/english.ts";
+import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
+import { joinWithAnd, listNodes, pluralize, withArticle } from "../wording/english.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
@@ -24,6 +25,13 @@ function describeViolation(violation: MaelstromViolation | null): string {
     case undefined:
       return "breaks its schema";
   }
+}
+
+interface ErrorCount {
+  readonly nodes: readonly string[];
+  readonly text: string;
+  readonly count: number;
+  readonly frame: SourceLocation | null;
 }
 
 interface WrongValue {
@@ -72,6 +80,8 @@ export const TRIAGE_WORDING = {
     `${p.node} was still working when the run ended, and had not yet answered ${withArticle(p.type)} request by ${p.client}.`,
   "kept-calling-services": (p: { count: number; duration: Nanoseconds }): string =>
     `In the ${formatRoughDuration(p.duration)} since, it called services ${p.count} times without a pause.`,
+  "unanswered-requests-equal": (p: { count: number; body: BodyExcerpt }): string =>
+    `All ${p.count} unanswered requests of that type were ${formatBodyExcerpt(p.body)}.`,
   "never-replied": (p: { node: string }): string => `${p.node} never answered a client.`,
   "replied-only-to-init": (p: { node: string; type: string }): string =>
     `${p.node} answered init, but not ${p.type}.`,
@@ -99,6 +109,10 @@ export const TRIAGE_WORDING = {
   crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
   "logged-error-repeatedly": (p: { node: string; count: number; text: string }): string =>
     `${p.node} logged ${p.count} errors like ${quote(p.text)}.`,
+  "error-logged": ({ nodes, text, count, frame }: ErrorCount): string => {
+    const place = frame === null ? "" : `, from ${shortenPath(frame.file)}:${frame.line}`;
+    return `${listNodes(nodes)} logged ${count === 1 ? "" : `${count} errors like `}${quote(text)}${place}.`;
+  },
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
   "exited-with-message": (p: { node: string; status: number; text: string }): string =>
     `${p.node} exited with status ${p.status}: ${p.text}.`,
@@ -158,7 +172,6 @@ export const TRIAGE_WORDING = {
   "last-rejection": (p: { text: string }): string => `The last was ${p.text}.`,
 
   "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
-  "advice-export-fields": "Does the JSON encoder see the fields of its struct? In Go, they must be exported.",
   "advice-read-lines": "Two messages arrived together, and so may share one chunk: read stdin by lines.",
   "advice-guard-map": "Handlers run concurrently: guard the map with a mutex.",
   "advice-json-numbers-are-floats": "In an interface value, every JSON number is a float64.",
@@ -194,25 +207,12 @@ export const TRIAGE_WORDING = {
   "advice-second-reply-has-muted":
     "The second answer found its client gone, so the node was ignored from then on, as on Maelstrom.",
   "advice-library-answers-init": "Maelstrom's libraries already answer init, so a handler for it must not.",
-  "advice-return-after-error": "Does the handler return after it sends an error?",
 
-  "advice-forward-only-new-values": "Pass a value on only when it is new.",
-  "advice-forward-under-own-type": (p: { type: string }): string =>
-    `Is a forwarded ${p.type} handled like a client's, and forwarded again?`,
   "advice-do-not-reply-to-replies": "Do not reply to a message that has in_reply_to.",
-  "advice-recognize-acknowledgement": "Does it recognize that reply as the acknowledgement?",
-  "advice-timeout-already-expired": "Has the timeout of each try already expired, or been cancelled?",
-  "advice-pause-before-repeating": "Wait longer between tries, and stop once it is acknowledged.",
 
   "step-gives-up": (p: { client: string }): string => `${p.client} gives up: it had no answer`,
   "step-still-silent": (p: { node: string }): string => `${p.node} has still not answered when the run ends`,
   "label-request": (p: { client: string; at: Nanoseconds }): string => `${p.client}'s at ${formatTime(p.at)}`,
-  "advice-handler-or-workload": "Does its handler send a reply? Is this the right workload?",
-  "advice-handler-replies": (p: { name: string }): string => `Does the ${p.name} handler reply?`,
-  "advice-handler-blocked": "Does the handler wait for something, such as a lock?",
-  "advice-lock-still-held": "Is a lock still held?",
-  "advice-main-loop-died": "Did that end its main loop, while other threads keep the process alive?",
-  "advice-answer-every-request": "Every request needs an answer, if only an error.",
 
   "machine-too-busy": ({ lateness }: { readonly lateness: Nanoseconds }): string =>
     `This machine was too busy for the test: its own timers were ${formatTime(lateness)} late.`,

@@ -45,7 +45,6 @@ describe("checkUniqueIds", () => {
     ]);
     expect(findings.map(formatStory)).toEqual([
       `n0 and n1 both gave out the id "a".
-What keeps two nodes from making the same id?
 0.010 request: c0 asks n0 to generate an id
 0.013 answer: n0 answers "a"
 0.030 request: c1 asks n1 to generate an id
@@ -68,12 +67,12 @@ What keeps two nodes from making the same id?
     ["7541554930457247744", true],
     [7541554930457248001n, false],
     [2 ** 52, false],
-  ])("asks about rounding only if the ids are floats above 2^53: %s", (id, isAsked) => {
+  ])("speaks of rounding only if the ids are floats above 2^53: %s", (id, isSaid) => {
     const script = new Script();
     for (const at of [0, 10])
       script.operation(at, 0, "n0", "generate", null, { at: at + 4, type: "ok", value: id });
     const [finding] = checkUniqueIds(runOfEvents(script.events), STRICT).findings;
-    expect(finding?.story.because.includes("2^53")).toBe(isAsked);
+    expect(finding?.story.because.includes("2^53")).toBe(isSaid);
   });
 
   describe("of ids that Maelstrom cannot compare", () => {

@@ -2,13 +2,12 @@
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
 import type { Datum, Operation, Run } from "@gossip-glomers/history";
 import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
-import { wereHandledConcurrently } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { buildCase } from "../finding/build-case.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { historyValue, phrase } from "../wording/phrase.ts";
+import { nodeValue, phrase } from "../wording/phrase.ts";
 
 /** Two operations prove a duplicate, and a third shows that it recurs. */
 const MAX_SHOWN_OPERATIONS = 3;
@@ -36,18 +35,9 @@ function findCause(
 ): CauseWithFaults | undefined {
   const node = first && run.operationEvents.get(first.index)?.node;
   if (first === undefined || second === undefined || node === undefined) return undefined;
-  if (first.value === null) return { facts: [], advice: phrase("advice-id-not-set") };
-  if (mayBeRounded) return { facts: [], advice: phrase("advice-id-may-be-rounded") };
-  if (run.operationEvents.get(second.index)?.node !== node) {
-    return { facts: [], advice: phrase("advice-ids-differ-between-nodes") };
-  }
-  const restart = explainRestart(run, node, first.time, second.time);
-  if (restart !== undefined) return { ...restart, advice: phrase("advice-add-incarnation-to-id") };
-  const isConcurrent = wereHandledConcurrently(run, first, second);
-  return {
-    facts: [],
-    advice: phrase(isConcurrent ? "advice-concurrent-requests-same-counter" : "advice-id-never-changes"),
-  };
+  if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
+  const isSameNode = run.operationEvents.get(second.index)?.node === node;
+  return isSameNode ? explainRestart(run, node, first.time, second.time) : undefined;
 }
 
 /** Whether an id is an integer above 2^53, or its digits, that a 64-bit float can hold. Most such integers are not. */
@@ -65,11 +55,10 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
   const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
   const issuers = operations.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
   const nodes = [...new Set(issuers)].sort();
-  const value = historyValue(operations[0]?.value ?? null);
+  const value = nodeValue(run, operations[0]?.value ?? null);
   return buildCase({
     headline: phrase("duplicate-id", { nodes, value, count: operations.length }),
     facts: cause?.facts ?? [],
-    advice: cause?.advice,
     // The first reply was right, and the second made the duplicate.
     steps: listWitnessSteps(run, {
       operations: shown.map((operation, index) => ({ operation, reply: { isWrong: index > 0 } })),
@@ -85,7 +74,7 @@ function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRou
 
 /** Maelstrom sorts all ids to report their range, and crashes on mixed types, and on any two maps. */
 function explainIncomparable(run: Run, operations: readonly [Operation, Operation]): readonly Finding[] {
-  const values = operations.map(({ value }) => historyValue(value));
+  const values = operations.map(({ value }) => nodeValue(run, value));
   return buildFindings(run, "incomparable-ids", "warning", [
     {
       headline: phrase("ids-have-no-order", { values }),

@@ -27,14 +27,6 @@ export const ID_WORDING = {
   "advice-ids-of-one-type":
     "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
 
-  "advice-id-not-set": "Was it not set yet?",
-  "advice-id-may-be-rounded":
-    "Above 2^53, a 64-bit float drops an integer's low bits. Did the id pass through one, as in JavaScript or in decoded JSON? Or do its low bits never change?",
-
-  "advice-ids-differ-between-nodes": "What keeps two nodes from making the same id?",
-
-  "advice-add-incarnation-to-id": "Add something to the id that differs after each restart.",
-  "advice-id-never-changes": "Which part of the id changes with every request?",
-  "advice-concurrent-requests-same-counter":
-    "Can two concurrent requests read the same counter, or the same time?",
+  "ids-are-large-floats":
+    "Each of these ids fits a 64-bit float, which drops the low bits of an integer above 2^53.",
 } as const;

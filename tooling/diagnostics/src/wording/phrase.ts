@@ -5,7 +5,14 @@
  * compile. The table in turn needs `Phrase` for its nested phrases, so the two import each other's types. No file
  * of wording imports one that explains, which keeps the logic out of that circle.
  */
-import { type Datum, type ExactJson, printEdn, printExactJson } from "@gossip-glomers/history";
+import {
+  type Datum,
+  type ExactJson,
+  printEdn,
+  printExactJson,
+  type Run,
+  wireJson,
+} from "@gossip-glomers/history";
 import type { Wording } from "./table.ts";
 
 export type PhraseId = keyof Wording;
@@ -48,10 +55,21 @@ export function listPhrases(advice: Advice | undefined): readonly Phrase[] {
 }
 
 /** A value from a history. It is serialized because keywords and big integers are not plain JSON. */
-export type HistoryValue = { readonly edn: string };
+export type HistoryValue = {
+  readonly edn: string;
+  /** Set if a node wrote the value, in JSON that differs from `edn`. */
+  readonly json?: string;
+};
 
 export function historyValue(datum: Datum): HistoryValue {
   return { edn: printEdn(datum) };
+}
+
+/** A value of a reply. It is printed as JSON if the run has a trace, because that is what the node wrote. */
+export function nodeValue({ events }: Run, datum: Datum): HistoryValue {
+  const edn = printEdn(datum);
+  const json = events.length === 0 ? edn : printExactJson(wireJson(datum));
+  return json === edn ? { edn } : { edn, json };
 }
 
 /** A key or a value in a sentence. A string is shown as it is, without quotation marks. */

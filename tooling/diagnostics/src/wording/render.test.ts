@@ -35,7 +35,7 @@ test("an unknown id or wrong params do not compile", () => {
   // @ts-expect-error The params are missing.
   phrase("was-down");
   // @ts-expect-error A count is a number.
-  phrase("advice-gives-up-retrying", { count: "3" });
+  phrase("more-findings", { count: "3" });
   // @ts-expect-error A nested phrase is no string.
   phrase("step-but-lost", { step: "n0 tells n1" });
   expect(phrase("was-down", { node: "n0" })).toEqual({ id: "was-down", params: { node: "n0" } });

@@ -18,7 +18,7 @@ export type Overrides = { readonly [Id in PhraseId]?: Entry<Id> };
 
 export interface RenderOptions {
   readonly overrides?: Overrides;
-  /** Prints a value from the history. The default is EDN, as in history.edn. */
+  /** Prints a value from the history. The default is JSON if a node wrote it, and otherwise EDN. */
   readonly formatValue?: (value: Datum) => string;
 }
 
@@ -27,7 +27,7 @@ export function render(phrases: Phrase | readonly Phrase[], options: RenderOptio
   const { overrides = {}, formatValue } = options;
   const renderer: Renderer = {
     phrase: (phrase) => renderPhrase(phrase, overrides, renderer),
-    value: ({ edn }) => (formatValue === undefined ? edn : formatValue(readEdn(edn))),
+    value: ({ edn, json }) => (formatValue === undefined ? (json ?? edn) : formatValue(readEdn(edn))),
   };
   return listPhrases(phrases)
     .map(renderer.phrase)

@@ -62,7 +62,7 @@ test.each([
   const story = judgeAndDiagnose(run, checkLinearizableByKey, OPTIONS).findings[0]?.story;
   const kills = isBlamed ? ["killed"] : [];
   expect(story?.steps.map(({ role }) => role)).toEqual(["request", "answer", ...kills, "request", "answer"]);
-  expect(story?.phrases.because.some(({ id }) => id === "advice-survive-crash")).toBe(isBlamed);
+  expect(story?.phrases.because.some(({ id }) => id === "killed-in-between")).toBe(isBlamed);
 });
 
 test("a read of null is shown with the write before it", () => {

@@ -17,7 +17,6 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "model-several-states",
   "model-witness",
   "model-witness-with-earlier",
-  "no-cas-succeeded",
   "no-client-noticed",
   "no-dependencies-to-check",
   "no-final-read",

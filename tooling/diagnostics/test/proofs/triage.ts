@@ -32,6 +32,18 @@ export const TRIAGE_PROOFS: Proofs = {
     const isAnswered = (message: RawMessage) => hasReplyFromAnyNode(raw, message);
     return !ignored.some(isAnswered) && served.every(isAnswered);
   },
+  "unanswered-requests-equal": ({ count, body }, raw) => {
+    const answered = new Set(
+      listCompletions(raw).flatMap(({ request, reply }) => (reply === undefined ? [] : request)),
+    );
+    const unanswered = listDeliveredRequests(raw, body.type).filter(({ id }) => !answered.has(id));
+    const isQuoted = (request: RawMessage) => {
+      const { type: _type, msg_id: _msgId, ...fields } = request.body;
+      const printed = Object.entries(fields).map(([name, value]) => ({ name, json: JSON.stringify(value) }));
+      return isDeepStrictEqual(printed, body.fields);
+    };
+    return unanswered.length === count && unanswered.every(isQuoted);
+  },
   "request-skipped": (fact, raw, shown) =>
     shown.some((request) => {
       const repliedToOthersLater = listReplies(raw, fact.node).some(

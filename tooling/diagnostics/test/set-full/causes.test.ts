@@ -48,18 +48,14 @@ test.each<[string, Scenario]>([
 
 test.each<[string, Scenario, PhraseId]>([
   ["replaces its set", { createNode: fullStateNode("replaces-its-set") }, "value-read-then-lost"],
-  ["ignores its peers", { createNode: fullStateNode("ignores-peers") }, "advice-keeps-received-values"],
+  ["ignores its peers", { createNode: fullStateNode("ignores-peers") }, "number-delivered"],
   ["drops 0", { createNode: fullStateNode("drops-zero") }, "write-ignored"],
-  [
-    "stores nothing",
-    { createNode: () => ({ add() {}, receive() {}, read: () => [] }) },
-    "advice-store-and-return",
-  ],
-  ["never resends", { createNode: queueingNode("never-resends"), hasPartition: true }, "advice-resend"],
+  ["stores nothing", { createNode: () => ({ add() {}, receive() {}, read: () => [] }) }, "write-ignored"],
+  ["never resends", { createNode: queueingNode("never-resends"), hasPartition: true }, "write-lost"],
   [
     "gives up after three attempts",
     { createNode: queueingNode("gives-up-after-three"), hasPartition: true },
-    "advice-gives-up-retrying",
+    "write-lost",
   ],
   ["loses its memory in a restart", { createNode: queueingNode(), hasRestart: true }, "killed-in-between"],
 ])("names the bug in most cases of a node that %s", (_, scenario, expected) => {
@@ -126,9 +122,7 @@ test("tells a node that sends nothing who its neighbours are", () => {
   run.send("c9", "n0", { type: "topology", topology: { n0: ["n1"], n1: ["n0"] } });
   run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
   readSet(run.wait(5000), "n1", []);
-  expect(diagnoseEvents(run.events)[0]?.story.because).toMatch(
-    /"topology" had named n1 as n0's neighbour\. Check that it stores that list/,
-  );
+  expect(diagnoseEvents(run.events)[0]?.story.because).toMatch(/"topology" had named n1 as n0's neighbour\./);
 });
 
 test.each([
@@ -169,4 +163,20 @@ describe("the steps", () => {
     expect(steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 is killed");
     expect(steps.map(({ role }) => role)).toContain("restarted");
   });
+});
+
+test.each([
+  ["n0", true],
+  ["n1", false],
+])("names the blocked goroutines of %s only if that node stopped sending", (node, isNamed) => {
+  const run = new RunBuilder();
+  run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+  run.drop(run.sendInFlight("n0", "n1", { type: "gossip", message: 5 }));
+  readSet(run.wait(9000), "n0", [5]);
+  readSet(run, "n1", []);
+  const wait = { on: "send", callee: "", age: 8e9, source: { file: "main.go", line: 31, text: "" } } as const;
+  const handlers = [8e9, 7e9].map((age) => ({ message: null, age }));
+  run.fault(node, { fault: "blocked-handler", handlers, wait, holder: null });
+  const sentence = `2 goroutines of ${node} waited to send on a channel at main.go:31 until the end, the first for 8.0 s.`;
+  expect(diagnoseEvents(run.events)[0]?.story.because.includes(sentence)).toBe(isNamed);
 });

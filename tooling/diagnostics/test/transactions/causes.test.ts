@@ -12,10 +12,7 @@ test("a write that a crash erased is shown with the kill and the restart", () =>
   run.execute("n0", ["r", 7, null]);
 
   const [finding] = run.diagnoseUnder("strict-serializable");
-  expect(finding?.story.phrases.because.map(({ id }) => id)).toEqual([
-    "killed-in-between",
-    "advice-survive-crash",
-  ]);
+  expect(finding?.story.phrases.because.map(({ id }) => id)).toEqual(["killed-in-between"]);
   const roles = finding?.story.steps.map(({ role }) => role);
   expect(roles).toEqual(["request", "answer", "killed", "restarted", "request", "answer"]);
 });

@@ -19,8 +19,7 @@ test("a node that returns null after its own write gets one warning for that wri
   run.execute("n0", ["r", 7, null]);
   expect(summarize(run.diagnoseUnder(MODEL))).toEqual([
     "warning vanished-write: Stale read: n0 showed nothing in key 7 after it had confirmed 11. " +
-      "No later read on n0 showed 11 either. " +
-      "Can an older state, its own or a peer's, replace a newer one? Or is the write never stored?",
+      "No later read on n0 showed 11 either.",
   ]);
 });
 

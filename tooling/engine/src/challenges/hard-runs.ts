@@ -93,7 +93,7 @@ const RECIPES: readonly Recipe[] = [
   },
   {
     name: "contention",
-    difference: "Requests come in a burst and messages take a few milliseconds, so handlers overlap.",
+    difference: "Requests come in a burst and messages take a few milliseconds.",
     // An official run with latency has overlapping requests all the time.
     appliesTo: ({ workload, latencyMs }) => workload !== "echo" && latencyMs === 0,
     plan: (official) => ({
@@ -104,7 +104,7 @@ const RECIPES: readonly Recipe[] = [
   },
   {
     name: "slow node",
-    difference: "n0 is slow, so n1 serves a send and a poll between two steps of a send at n0.",
+    difference: "n0 is slow, and n1 gets a send and a poll shortly after each send at n0.",
     appliesTo: ({ workload, nodes }) => workload === "kafka" && nodes.length > 1,
     plan: () => ({
       rate: CALM_RATE,
@@ -122,8 +122,7 @@ const RECIPES: readonly Recipe[] = [
   },
   {
     name: "final partition",
-    difference:
-      "A partition cuts n1 off until the last request, so no later request makes up for lost messages.",
+    difference: "A partition cuts n1 off until the last request.",
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "1-3s cut n1"),
   },

@@ -2,6 +2,7 @@
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
   describeExitCause,
+  describeLoggedErrors,
   describeRestart,
   explainDuplicateReplies,
   explainServiceRequests,
@@ -10,6 +11,7 @@ import {
   type Finding,
   findCallBlockingInit,
   findLoggedError,
+  omitBacktraces,
   phrase,
   removeColours,
   render,
@@ -90,6 +92,13 @@ export function explainCrash(
   return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
 }
 
+/** Inserts the errors that the nodes logged after the first line of a reason, unless that line is such an error. */
+export function addLoggedErrors(reason: string, run: Run): string {
+  const [firstLine = "", ...otherLines] = reason.split("\n");
+  if (locateThrownError(run, firstLine).length > 0) return reason;
+  return [firstLine, ...describeLoggedErrors(run).map((error) => render(error)), ...otherLines].join("\n");
+}
+
 /** Returns what two runs have in common if they crash for the same reason, on whichever node. */
 export function identifyCrash(thrown: unknown, run: Run): string {
   if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
@@ -163,7 +172,7 @@ function readStderrTail(run: Run, node: string): readonly string[] {
   const lines = run.events.flatMap((event) =>
     event.kind === "log" && event.node === node ? [event.line] : [],
   );
-  return lines.slice(-STDERR_TAIL_LINES).map(removeColours);
+  return omitBacktraces(lines.map(removeColours)).slice(-STDERR_TAIL_LINES);
 }
 
 function hasPrinted(run: Run, node: string): boolean {

@@ -8,14 +8,14 @@
  */
 
 import type { SearchMonitor } from "@gossip-glomers/checkers";
-import { type DatumRecord, keyword, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
+import { type DatumRecord, keyword, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import { buildTestCommand } from "../options/command-line.ts";
 import { needsRealTime } from "../options/parsers.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
-import { explainCrash, identifyCrash, mayBeSlowStart } from "./crash-reason.ts";
+import { addLoggedErrors, explainCrash, identifyCrash, mayBeSlowStart } from "./crash-reason.ts";
 import { judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
@@ -120,8 +120,12 @@ export async function judgeRecording(
 ): Promise<RunOutcome> {
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
   if (crash !== null) {
-    const lack =
-      crash.hasSetupFailed === true ? explainUnsupportedCall(runOfEvents(recorded), "setup") : null;
+    const run = runOfEvents(recorded);
+    if (crash.hasSetupFailed !== true) {
+      const completed = completeCrash(crash, run);
+      return createCrashedOutcome(recorded, completed.reason, completed);
+    }
+    const lack = explainUnsupportedCall(run, "setup");
     if (lack === null) return createCrashedOutcome(recorded, crash.reason, crash);
     return createCrashedOutcome(recorded, `${lack}\n${crash.briefReason ?? crash.reason}`, NEEDS_REAL_TIME);
   }
@@ -135,6 +139,12 @@ export async function judgeRecording(
   const lack = isFailure ? explainUnsupportedCall(judged.run, "run") : null;
   if (lack !== null) return createCrashedOutcome(events, lack, NEEDS_REAL_TIME);
   return { kind: "judged", events, results: judged.results, judged };
+}
+
+/** A watchdog that stops an endless loop does not have the logs. The reason for a failed setup quotes them. */
+function completeCrash(crash: Crash, run: Run): Crash {
+  const { reason, briefReason = reason } = crash;
+  return { ...crash, reason: addLoggedErrors(reason, run), briefReason: addLoggedErrors(briefReason, run) };
 }
 
 /** Turns into events what only a live run can know, so that the stored run gets the same verdict. */

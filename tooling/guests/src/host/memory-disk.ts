@@ -205,6 +205,16 @@ export class MemoryDisk {
     this.#unsyncedEntries.splice(0, last + 1);
   }
 
+  /** Runs `action`, whose new directory entries no power loss undoes. Earlier changes stay unsynced. */
+  install(action: () => void): void {
+    const earlierCount = this.#unsyncedEntries.length;
+    try {
+      action();
+    } finally {
+      this.#unsyncedEntries.splice(earlierCount);
+    }
+  }
+
   /** Call this while no file is open. */
   losePower(random: Random): LostWrite[] {
     const lost = loseUnsynced(this.#root, this.#unsyncedEntries, random);

@@ -96,3 +96,15 @@ test.each([
   });
   expect(actual).toEqual(outcomes);
 });
+
+test("an installed directory survives, and does not make an earlier one durable", () => {
+  const lostPaths = new Set<string>();
+  for (let seed = 0; seed < SEEDS; seed++) {
+    const disk = new MemoryDisk(() => 0);
+    const files = new ProcessFiles(disk);
+    files.mkdir("/data/own");
+    files.install(() => files.mkdir("/app"));
+    for (const { path } of disk.losePower(Random.fromSeed(seed))) lostPaths.add(path);
+  }
+  expect([...lostPaths]).toEqual(["/data/own"]);
+});

@@ -161,6 +161,11 @@ export class ProcessFiles {
     return openFile.offset;
   }
 
+  /** See `MemoryDisk.install`. */
+  install(action: () => void): void {
+    this.#disk.install(action);
+  }
+
   /** Makes a file's content durable, or a directory's entries. */
   fsync(descriptor: number): void {
     const { inode } = this.#getOpenFile(descriptor);

@@ -85,11 +85,14 @@ export type GoroutineWait = {
   readonly source: SourceLine;
 };
 
-/** At the end of the run, handlers had been waiting at one line for at least 5 s. They may have replied. */
+/**
+ * At the end of the run, goroutines had been waiting at one line for at least 5 s. A handler may have replied. Any
+ * other goroutine is listed only if it cannot be waiting for work: it sends, locks, or is in a call.
+ */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
   /** Oldest first. `wait` and `holder` describe the first. */
-  readonly handlers: readonly { readonly message: number; readonly age: Nanoseconds }[];
+  readonly handlers: readonly { readonly message: number | null; readonly age: Nanoseconds }[];
   readonly wait: GoroutineWait;
   /** The goroutine that holds the mutex, if they wait for one. */
   readonly holder: {

@@ -202,7 +202,7 @@ const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
     waits: listOf(objectWith({ waiter: LOCK_CALL, blocker: LOCK_CALL, isQueued: BOOLEAN }), 1),
   },
   "blocked-handler": {
-    handlers: listOf(objectWith({ message: NUMBER, age: NUMBER }), 1),
+    handlers: listOf(objectWith({ message: nullable(NUMBER), age: NUMBER }), 1),
     wait: GOROUTINE_WAIT,
     holder: nullable(objectWith({ lock: LOCK_CALL, hasEnded: BOOLEAN, wait: nullable(GOROUTINE_WAIT) })),
   },

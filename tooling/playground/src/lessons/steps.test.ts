@@ -1,7 +1,7 @@
 /** Every step must begin with the mistake that its lesson is about. `grading.test.ts` tests the solutions. */
 import { expect, test } from "vitest";
 import { FULL_MESH, STARTER_FAILURES } from "../../test/expected-failures.ts";
-import { editSolution, editStarter, runStep } from "../../test/run-in-node.ts";
+import { editSolution, runStep } from "../../test/run-in-node.ts";
 import type { RunResponse } from "../worker/messages.ts";
 import { describeFailure, explainViolatedLimit } from "./grading.ts";
 import { getStarterCode } from "./sources.ts";
@@ -24,20 +24,12 @@ test("in step 3e, a full mesh passes too", async () => {
 
 test("in step 3e, a batch that is never emptied is blamed, and not the batching interval", async () => {
   const code = editSolution("3e", ...FULL_MESH, ["batches.clear();", ""]);
-  expect(explainFailure(await runStep("3e", code))).toMatch(
-    /n\d+ sent \d+ to n\d+ in \d messages\. Does a new batch start after sending\?/,
-  );
-});
-
-test("in step 3e, the delay of a retry is not taken for a batching interval", async () => {
-  const failure = explainFailure(await runStep("3e", `${editStarter("3e")}// Edited\n`));
-  expect(failure).toContain("the limit is 20");
-  expect(failure).not.toContain("Is the wait long enough");
+  expect(explainFailure(await runStep("3e", code))).toMatch(/n\d+ sent \d+ to n\d+ in \d messages\./);
 });
 
 test("in step 3e, a batching interval that is too short is blamed", async () => {
   const code = editSolution("3e", ...FULL_MESH, ["_MS = 1000", "_MS = 100"]);
   expect(explainFailure(await runStep("3e", code))).toMatch(
-    /Is the wait long enough|Collect values for longer/,
+    /Each message carried one value|Collect values for longer/,
   );
 });

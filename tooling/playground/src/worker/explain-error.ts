@@ -15,7 +15,7 @@ const QUOTED_EXPRESSION = /\.? \((?:In|evaluating) '.*\)$/;
 export function describeError(error: unknown): string {
   if (isInvalidArgumentError(error)) return describeInvalidArgument(error);
   if (isInvalidJsonError(error) && error.source === "change" && Number.isNaN(error.received)) {
-    return "The new value is NaN. Is a variable undefined? A new key needs a default, as in `(total = 0) =>`";
+    return "The new value is NaN. A new key needs a default, as in `(total = 0) =>`";
   }
   const undeclaredName = findUndeclaredName(error);
   if (undeclaredName === "node") return "`node` is only available inside `server`";

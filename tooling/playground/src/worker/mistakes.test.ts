@@ -42,13 +42,8 @@ function explainSolution(stepId: string, ...edits: readonly Edit[]) {
 }
 
 describe("the wording", () => {
-  test("calls the node's name node.id", async () => {
-    const { because } = await explainStarter("2", ["id: count", "id: 2 * count"]);
-    expect(because).toContain("Put node.id into the id.");
-  });
-
   test.each([
-    ["2", "node.id", /^What keeps two nodes from making the same id\?$/],
+    ["2", "node.id", /^$/],
     ["3c", "until a reply", /n\d/],
     ["4", "update", /n\d/],
   ])("of the first run of step %s does not give away %j", async (stepId, remedy, explanation) => {
@@ -58,9 +53,8 @@ describe("the wording", () => {
   });
 
   test("prints values as JavaScript, not as EDN", async () => {
-    const { headline, because } = await explainStarter("2", ["id: count", "id: undefined + 1"]);
+    const { headline } = await explainStarter("2", ["id: count", "id: undefined + 1"]);
     expect(headline).toContain("the same id, null");
-    expect(because).toContain("NaN");
     expect((await explainStarter("2", ["id: count", "id: { count }"])).headline).toContain("{count: 1}");
   });
 });
@@ -207,7 +201,7 @@ describe("an error or a slip in the code", () => {
       "=> sendUntilAcknowledged(neighbour)",
     ];
     expect(await explainSolution("3c", edit)).toMatchObject({
-      headline: "broadcast is sent without `message`. Did the function get it?",
+      headline: "broadcast is sent without `message`",
       markedLine: expect.stringContaining(".rpc("),
     });
   });
@@ -243,71 +237,33 @@ describe("state outside of the module", () => {
 
 describe("the advice", () => {
   test.each<[step: string, right: string, wrong: string, advice: string]>([
-    ["2", "`${node.id}-${count}`", "node.id", "Is the count part of the id?"],
     ["3b", "broadcast.broadcast", "broadcast", "such as `broadcast.broadcast`"],
     ["3b", "send(neighbour", "send(neighbours", "The destination must be one name, such as n1; it was n"],
     ["3b", "{ message });", "message);", "Send an object such as { message }, not 0"],
-    [
-      "3c",
-      "node.after(100, () => sendUntilAcknowledged(neighbour, message))",
-      "{ /* Again */ }",
-      "Is catch empty?",
-    ],
-    [
-      "3e",
-      "sendUntilAcknowledged(neighbour, batch);",
-      "{ sendUntilAcknowledged(neighbour, batch); batches.clear(); }",
-      "cleared inside the loop?",
-    ],
     ["4", "(total = 0) => total + delta", "delta", "the change must be a function"],
     ["4", "total = 0", "total", "A new key needs a default"],
   ])("in step %s names the slip from %j to %j", async (stepId, right, wrong, advice) => {
     const { headline, because } = await explainSolution(stepId, [right, wrong]);
     expect(`${headline} ${because}`).toContain(advice);
   });
+});
 
-  test.each([
-    ["await node.rpc", "node.send", "node.send does not throw when a message is lost."],
-    ["{\n      sendUntilAcknowledged(neighbour, message);", "{ /* Again */", "Is catch empty?"],
-  ])("for a retry with await names the slip from %j to %j", async (right, wrong, advice) => {
-    expect((await explainSolution("3c", RETRY_WITH_AWAIT, [right, wrong])).because).toContain(advice);
+describe("the cause", () => {
+  test("of a retry that never runs is the one message that was lost", async () => {
+    const { because } = await explainSolution("3c", RETRY_WITH_AWAIT, ["await node.rpc", "node.send"]);
+    expect(because).toMatch(/^n\d told n\d of \d+ once, while the network was cut, and never again\.$/);
   });
 
-  test.each([
-    ["node.peers.includes(src)", "Loop over node.peers."],
-    ["!node.peers.includes(src)", "Is the check of src reversed?"],
-  ])("for a half-finished full mesh that stops if %s is to finish it", async (condition, advice) => {
-    const stopsForwarding: Edit = ["seen.add(message);", `seen.add(message);\nif (${condition}) return;`];
-    expect((await explainStarter("3d", stopsForwarding)).because).toContain(advice);
-  });
-
-  test("for batches that are collected but never sent is to send them", async () => {
+  test("of batches that are collected but never sent is that nodes send nothing", async () => {
     const { because } = await explainSolution("3e", [/for \(const \[neighbour, batch.*/, ""]);
-    expect(because).toContain("Does node.every send the list yet?");
+    expect(because).toContain("These nodes never send each other anything");
   });
 
-  test("notices a batch that is emptied while its retry still needs it", async () => {
-    const code = editSolution("3e", [
-      "batches.clear();",
-      "for (const batch of batches.values()) batch.length = 0;",
-    ]);
-    expect((await explain("3c", code)).because).toContain(
-      "Does a retry send the list that you have emptied since?",
-    );
-  });
-
-  test("notices a check of seen that comes after the add", async () => {
-    const lateCheck =
-      "seen.add(message);\nif (seen.has(message)) return;\nnode.send(node.peers[0], broadcast.broadcast, { message });";
-    const { because } = await explainStarter("3b", ["seen.add(message);", lateCheck]);
-    expect(because).toContain("Does it check seen after adding the number?");
-  });
-
-  test("for a node that ignores its peers' messages is to keep their values", async () => {
+  test("of a node that ignores its peers is a value that it received", async () => {
     const { because } = await explainSolution("3c", [
       "({ message }, { src }) {",
       "({ message }, { src }) {\nif (node.peers.includes(src)) return;",
     ]);
-    expect(because).toContain("Does it keep what other nodes send it?");
+    expect(because).toMatch(/^n\d (told n\d of|received "broadcast" from)/);
   });
 });

@@ -204,7 +204,7 @@ function observeUndefinedFields({ runtime }: Node, observer: CodeObserver): void
       const { type, ...payload } = message.body;
       for (const [field, value] of Object.entries(payload)) {
         if (value !== undefined) continue;
-        observer.onLikelySlip(`${type} is sent without \`${field}\`. Did the function get it?`);
+        observer.onLikelySlip(`${type} is sent without \`${field}\``);
       }
       send.call(runtime, message);
     },

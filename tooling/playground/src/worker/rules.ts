@@ -99,8 +99,7 @@ function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {
       } else if (at - firstDeliveredAt > RESEND_GRACE_NS) {
         return {
           headline: `${src} sent ${value} to ${dest} again, more than a second after it had arrived.`,
-          because:
-            "Messages that repeat old numbers grow without end. Does each batch start with a new list?",
+          because: "Messages that repeat old numbers grow without end.",
         };
       }
     }
@@ -113,7 +112,6 @@ function findUnstoredAdds({ run, nodes }: RuleContext): LimitExplanation | null 
   if (count === 0) return null;
   return {
     headline: `${count === 1 ? "An add was" : `${count} adds were`} acknowledged before seq-kv had stored anything for ${count === 1 ? "it" : "them"}.`,
-    because:
-      "If the node crashed at that moment, an acknowledged add would be lost. Does add await the store?",
+    because: "If the node crashed at that moment, an acknowledged add would be lost.",
   };
 }

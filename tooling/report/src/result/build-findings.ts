@@ -88,7 +88,7 @@ function reduceFinding({ kind, severity, story }: Finding, resolve: ResolveLocat
 type LineRelation = "failed" | "replied" | "sent";
 
 /** Returns null if the finding has no line. */
-export function relateLine(story: Story, resolve: ResolveLocation): RelatedLine | null {
+function relateLine(story: Story, resolve: ResolveLocation): RelatedLine | null {
   for (const [candidate, relation] of listCandidateLines(story)) {
     const location = candidate ? resolve(candidate) : null;
     if (location !== null) return { ...location, relation };
@@ -96,7 +96,7 @@ export function relateLine(story: Story, resolve: ResolveLocation): RelatedLine 
   return null;
 }
 
-export interface RelatedLine extends SourceLocation {
+interface RelatedLine extends SourceLocation {
   readonly relation: LineRelation;
 }
 

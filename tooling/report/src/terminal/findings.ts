@@ -4,8 +4,16 @@
  * The first finding is shown in full: headline, cause, and the steps that prove it. The others get no
  * steps, because fixing the first often fixes them too.
  */
+
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
+import {
+  describeLoggedErrors,
+  type Finding,
+  type Phrase,
+  render,
+  type Story,
+} from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
 import { joinWithAnd } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
@@ -56,16 +64,24 @@ export function renderLead(
   if (race !== undefined && race.story.headline !== story.headline) {
     lines.push(quoteSentence(`Also found: ${race.story.headline}`));
   }
-  const disagreement = findDisagreement(findings);
-  if (disagreement !== undefined) lines.push(quoteSentence(disagreement.summary));
+  lines.push(...listQualifications(findings).map(({ summary }) => quoteSentence(summary)));
   return renderStatusLine(status, lines.join("\n"), style);
 }
 
-/** A user whose node passes on Maelstrom must learn at once why it fails here, so this goes beside the error. */
-function findDisagreement(findings: readonly Finding[]): Finding | undefined {
-  return findings[0]?.severity === "error"
-    ? findings.find(({ kind }) => kind === "verdicts-differ")
-    : undefined;
+/**
+ * Lists the findings that go beside an error, because they say how far the verdict reaches: that Maelstrom would
+ * accept the run, or that the operations which the node does serve are correct.
+ */
+function listQualifications(findings: readonly Finding[]): readonly Finding[] {
+  if (findings[0]?.severity !== "error") return [];
+  return findings.filter(({ kind }) => kind === "verdicts-differ" || kind === "linearizable-without-cas");
+}
+
+/** Renders the errors that the nodes logged, to stand under the cause of `finding`. */
+export function renderLoggedErrors(run: Run, finding: Finding, { columns }: Style): readonly string[] {
+  return describeLoggedErrors(run, finding).map((error) =>
+    hangLines("", STATUS_WIDTH, wrapText(quoteSentence(render(error)), columns - STATUS_WIDTH)),
+  );
 }
 
 export function renderWarning({ story }: Finding, style: Style): string {
@@ -111,8 +127,8 @@ export function renderEvidence(
   isTimed = true,
   code: readonly string[] = [],
 ): readonly string[] {
-  const disagreement = findDisagreement(findings);
-  const [first, ...others] = findings.filter((finding) => finding !== disagreement);
+  const qualifications = listQualifications(findings);
+  const [first, ...others] = findings.filter((finding) => !qualifications.includes(finding));
   if (first === undefined) return [];
   const { steps, quotes = [], count } = first.story;
   const paragraphs = [renderSequenceDiagram(steps, style, isTimed), renderQuotes(quotes), code];

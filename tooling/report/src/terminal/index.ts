@@ -3,8 +3,6 @@ export {
   describeError,
   describeMessage,
   listRunFindings,
-  type RelatedLine,
-  relateLine,
 } from "../result/build-findings.ts";
 export { renderAnnotations, renderJunit, renderResultJson } from "../result/render.ts";
 export type {

@@ -1,5 +1,5 @@
 /**
- * Fits a failure on one screen: its headline and cause, its story, and then the guilty handler or, if no code was
+ * Fits a failure on one screen: its headline and cause, logged errors, its story, and then the guilty handler or, if no code was
  * recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that
  * nobody answered always get a line. `glomers check` has the rest.
  */
@@ -10,7 +10,7 @@ import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { quoteSentence } from "./escape.ts";
-import { renderQuotes } from "./findings.ts";
+import { renderLoggedErrors, renderQuotes } from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { countRows, joinParagraphs, wrapText } from "./text.ts";
@@ -41,10 +41,11 @@ type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
 
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
   const { shrunk, reservedRows } = screen;
+  const opening = [screen.lead, ...renderLoggedErrors(judged.run, screen.finding, style)].join("\n");
   const finding = shrunk?.judged.findings[0];
   if (!shrunk || finding === undefined) {
     const [told = screen.finding] = preferWholeRun(judged.run, [screen.finding], "screen");
-    return renderStory(judged, judged.run, { ...screen, finding: told }, style);
+    return renderStory(judged, judged.run, { ...screen, lead: opening, finding: told }, style);
   }
   const { headline, because } = finding.story;
   const original = screen.finding.story;
@@ -52,7 +53,7 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
     (text) => !["", original.headline, original.because].includes(text),
   );
   const caption = quoteSentence([`${describeShrunkRun(shrunk.judged)}:`, ...news].join(" "));
-  const lead = joinParagraphs([[screen.lead], wrapText(caption, style.columns)]);
+  const lead = joinParagraphs([[opening], wrapText(caption, style.columns)]);
   // In a small run, a cause may fit by coincidence, so the run is told in full even if it has one.
   const told = tellWholeRun(shrunk.judged.run, finding) ?? finding;
   return renderStory(

@@ -70,7 +70,9 @@ function describeOutcomes(results: DatumRecord): readonly string[] {
     const decimals = Number.isInteger(okFraction) ? 0 : 3;
     parts.push(`${(okFraction * 100).toFixed(decimals)} % available`);
     const declaredCount = countDeclaredErrors(results);
-    if (declaredCount > 0) parts.push(`counting ${pluralize(declaredCount, "declared error")}`);
+    // The counts include the final phase, but the fraction does not. So they do not tell the declared errors.
+    if (results["final-phase"] !== undefined) parts.push("not counting the final phase");
+    else if (declaredCount > 0) parts.push(`counting ${pluralize(declaredCount, "declared error")}`);
     if (clientCrashes > 0) parts.push(describeClientCrashes(clientCrashes));
   }
   return parts;

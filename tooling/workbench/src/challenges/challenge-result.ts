@@ -14,7 +14,6 @@ import {
   readReportedMetrics,
 } from "@gossip-glomers/engine";
 import type { DatumRecord, Run } from "@gossip-glomers/history";
-import type { RelatedLine } from "@gossip-glomers/report/terminal";
 import type { Result } from "../result/result.ts";
 import type { FalseStart } from "../subject/wrong-guess.ts";
 
@@ -79,8 +78,6 @@ export const EMPTY_RESULT: ChallengeResult = {
 };
 
 export interface Conclusion {
-  readonly headline: string;
-  readonly line: RelatedLine | null;
   /** Null if the official run has failed. */
   readonly hardRunName: string | null;
   /** Why the challenge has such a hard run, or empty. */

@@ -13,7 +13,7 @@ import { offerVirtualTime, REAL_TIME_NOTE } from "../subject/virtual-time-advice
 import { buildSweepCommand, SWEEP_OFFER } from "../sweep/offer.ts";
 import { getWorkload, listNodes } from "./challenge-options.ts";
 import type { ChallengeResult, Conclusion } from "./challenge-result.ts";
-import { planNextStep, type SharedWords } from "./next-step.ts";
+import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
 import type { OwnProgram } from "./own-program.ts";
 
 /** Returns the last lines after rows that have all passed. The very last is the next command. */
@@ -95,7 +95,8 @@ export async function concludeFailure(
 
   const offers = [await offerVirtualTime(program.subject, context)];
   if (first?.kind === "missed-limit") {
-    const { command } = planNextStep(row, program, sharedWords, context);
+    const lastMissed = findLastMissedRow(row, new Map(report?.metrics));
+    const { command } = planNextStep(lastMissed, program, sharedWords, context);
     if (command !== null)
       offers.push(`The run is valid, so you may also leave the limits for later: ${command}`);
   }
@@ -106,13 +107,8 @@ export async function concludeFailure(
   return ["", ...lines, renderAgain(seed, context)];
 }
 
-/** "Failed at" is for a line at which the trace shows the failure. A reply's line is often innocent. */
-function stateVerdict({ id }: Challenge, { headline, line, hardRunName }: Conclusion): string {
-  const run = hardRunName === null ? "" : ` in the ${hardRunName} run`;
-  const place = line === null ? "" : `${line.file}:${line.line}`;
-  if (line?.relation === "failed") return `Challenge ${id} failed at ${place}${run}: ${headline}`;
-  const reply = line?.relation === "replied" ? ` The node replied at ${place}.` : "";
-  return `Challenge ${id} failed${run}: ${headline}${reply}`;
+function stateVerdict({ id }: Challenge, { hardRunName }: Conclusion): string {
+  return `Challenge ${id} failed${hardRunName === null ? "" : ` in the ${hardRunName} run`}.`;
 }
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {

@@ -15,9 +15,6 @@ import {
   describeMissedLimits,
   escapeControls,
   explainMissedLimits,
-  listRunFindings,
-  type ResolveLocation,
-  relateLine,
   renderBusyNote,
   renderCommand,
   renderCrash,
@@ -64,7 +61,6 @@ interface Failure {
   readonly folder: string;
   /** The run's folder, for display. */
   readonly store: string;
-  readonly resolveLocation: ResolveLocation;
   readonly shrunk: ShrunkRun | null;
 }
 
@@ -80,7 +76,7 @@ type Explanation = Pick<ChallengeResult, "text"> & { readonly conclusion: Conclu
 /** Writes the run's HTML report, and returns the text for the terminal. */
 export function explainFailure(run: CompletedRun, failure: Failure, presentation: Presentation): Explanation {
   const { outcome, again, machineLoad } = run;
-  const { hardRun, breach, folder, store, resolveLocation } = failure;
+  const { hardRun, breach, folder, store } = failure;
   const { columns, isVerbose, isOwnProgram } = presentation;
   const basis = breach === null ? describeBasis(failure.id, hardRun, isVerbose) : "";
   const common = { hardRunName: hardRun?.name ?? null, basis };
@@ -98,11 +94,7 @@ export function explainFailure(run: CompletedRun, failure: Failure, presentation
       const label = getAgainLabel(presentation);
       paragraphs.push(renderRunLocation(store, again, label, getCommandColumns(presentation)));
     }
-    const [crash] = listRunFindings(outcome, resolveLocation);
-    const { headline = "", cause = "", file = null, line = null } = crash ?? {};
-    const place = file === null || line === null ? null : ({ file, line, relation: "failed" } as const);
-    const conclusion = { ...common, headline: `${headline} ${cause}`.trim(), line: place, page: null };
-    return { text: paragraphs.join("\n\n"), conclusion };
+    return { text: paragraphs.join("\n\n"), conclusion: { ...common, page: null } };
   }
 
   const { judged } = outcome;
@@ -110,8 +102,7 @@ export function explainFailure(run: CompletedRun, failure: Failure, presentation
   const reason = findReason(judged, failure);
   const render = isVerbose ? renderInFull : renderBriefly;
   const text = [...preface, render(judged, reason, { ...failure, page, basis }, presentation)].join("\n\n");
-  const line = reason.finding === null ? null : relateLine(reason.finding.story, resolveLocation);
-  return { text, conclusion: { ...common, headline: reason.headline, line, page } };
+  return { text, conclusion: { ...common, page } };
 }
 
 function describeBasis(id: string, hardRun: HardRun | null, isVerbose: boolean): string {

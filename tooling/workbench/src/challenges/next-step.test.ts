@@ -1,10 +1,10 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { CHALLENGES } from "@gossip-glomers/engine";
+import { CHALLENGES, type Metrics } from "@gossip-glomers/engine";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
-import { planNextStep } from "./next-step.ts";
+import { findLastMissedRow, planNextStep } from "./next-step.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "glomers-next-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -41,4 +41,17 @@ it.each(["@gossip-glomers/protocol", "glomers"])("a pass of a node on %s leads t
   writeFileSync(join(directory, "old.mjs"), `import { gCounter } from "${name}";`);
   onTestFinished(() => rmSync(join(directory, "old.mjs")));
   expect(planAfter("4").command).toBe("glomers new kafka --library -w kafka --empty");
+});
+
+it.each([
+  [55, "3e"],
+  [15, "3d"],
+])("after %d messages per operation in 3d, the last row that is missed is %s", (messages, id) => {
+  const metrics: Metrics = new Map([
+    ["msgs/op", messages],
+    ["median latency", 700],
+    ["max latency", 900],
+  ]);
+  const rows = CHALLENGES.filter((row) => row.id === "3d");
+  expect(rows.map((row) => findLastMissedRow(row, metrics).id)).toEqual([id]);
 });

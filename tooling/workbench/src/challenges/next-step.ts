@@ -1,6 +1,13 @@
 /** The path through the challenges: which row follows which, and the command that leads there. */
 import { dirname, join, relative, resolve } from "node:path";
-import { CHALLENGES, type Challenge, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import {
+  CHALLENGES,
+  type Challenge,
+  gradeRun,
+  type Metrics,
+  shellQuote,
+  toSubjectArguments,
+} from "@gossip-glomers/engine";
 import { detectCliName, getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../subject/choose-program.ts";
@@ -74,8 +81,7 @@ export function planNextStep(
   shared: SharedWords,
   context: Surroundings,
 ): NextStep {
-  const officialId = passed.id.replace("+f", "");
-  const next = PATH[PATH.findIndex(({ id }) => id === officialId) + 1];
+  const next = findNextRow(passed);
   if (next === undefined) return { text: "No challenge comes after this one.", command: null };
   const lines = [`Next is ${introduceRow(next)}`];
   const service = INTRODUCED_SERVICES.get(next.id);
@@ -87,6 +93,21 @@ export function planNextStep(
   if (words === null) return { text, command: buildStartCommand(next, program.file, context) };
   const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
   return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
+}
+
+/** Passes over the next rows of the same workload, as long as these metrics miss their limits too. */
+export function findLastMissedRow(row: Challenge, metrics: Metrics): Challenge {
+  const next = findNextRow(row);
+  if (next === undefined || getWorkload(next) !== getWorkload(row)) return row;
+  const { missed } = gradeRun(next, true, metrics);
+  return missed.some((requirement) => next.limit?.includes(requirement))
+    ? findLastMissedRow(next, metrics)
+    : row;
+}
+
+function findNextRow(row: Challenge): Challenge | undefined {
+  const officialId = row.id.replace("+f", "");
+  return PATH[PATH.findIndex(({ id }) => id === officialId) + 1];
 }
 
 /** Returns the options of the next row's command, or null if this folder has no program for it. */

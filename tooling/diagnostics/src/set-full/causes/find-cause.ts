@@ -54,10 +54,9 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
   const { loss, carrier } = first;
   // A follower may return its own client's value only once the leader has sent it back.
   if (isClient(carrier.src) && losses.some(({ fate }) => fate.kind === "lost")) return undefined;
-  const advice = phrase(isClient(carrier.src) ? "advice-store-and-return" : "advice-keeps-received-values");
   const node = carrier.dest;
   const cause = {
-    ...explainLoss(loss, { received: advice }),
+    ...explainLoss(loss),
     node,
     read: findFirstReadWithout(missing, node),
   };
@@ -72,9 +71,7 @@ function addRestart(
 ): MissingValueCause {
   const restart = cause.read && explainRestart(flow.run, cause.node, heldAt, cause.read.completion.time);
   if (restart === undefined) return cause;
-  // A set has a remedy that a register lacks: any peer's copy can be merged back in.
-  const advice = phrase("advice-restart-empties-memory");
-  return { ...cause, ...restart, ...joinCauses(cause, restart), advice };
+  return { ...cause, ...restart, ...joinCauses(cause, restart) };
 }
 
 function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {
@@ -93,7 +90,6 @@ function explainPossibleReceipt(missing: MissingValue): MissingValueCause | unde
     read: findFirstReadWithout(missing, node),
     facts: [phrase("number-delivered", { node, from, type: typeOf(message), value })],
     cited: [message],
-    advice: phrase("advice-keeps-received-values"),
     isInternal: true,
   };
 }

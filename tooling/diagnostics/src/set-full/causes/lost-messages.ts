@@ -7,22 +7,12 @@
  *
  * Lost messages are normal, so the bug is that the sender stopped trying, unless it was killed first.
  */
-import {
-  isBetweenNodes,
-  type Journal,
-  type Nanoseconds,
-  type SendEvent,
-  typeOf,
-} from "@gossip-glomers/history";
+import type { Nanoseconds } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
-import type { Fate } from "../../evidence/write-fate.ts";
 import { joinCauses } from "../../finding/cause.ts";
-import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
-
-type Lost = Extract<Fate, { kind: "lost" }>;
 
 /** A story has room for few steps, so it shows a lost message to only this many nodes. */
 const MAX_SHOWN_LINKS = 4;
@@ -32,7 +22,6 @@ const MAX_RETRY_DELAY_NS: Nanoseconds = 1e9;
 
 export function explainLostMessages(missing: MissingValue): MissingValueCause | undefined {
   const { flow } = missing;
-  const { journal } = flow;
   const getFirstAttempt = ({ fate }: LostWrite) => (fate.kind === "lost" ? (fate.attempts[0]?.id ?? 0) : 0);
   const losses = missing.losses.toSorted((a, b) => getFirstAttempt(a) - getFirstAttempt(b));
   const loss = losses.find(({ fate }) => fate.kind === "lost");
@@ -47,21 +36,8 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
   const shown = [...attempts.slice(0, 1), ...carriers.slice(0, MAX_SHOWN_LINKS)];
   return {
-    ...explainLoss(loss, { lost: chooseRetryAdvice(journal, loss.fate) }),
+    ...explainLoss(loss),
     node,
     messages: shown,
   };
-}
-
-function chooseRetryAdvice(journal: Journal, { carrier, attempts, isFinal }: Lost): Phrase | undefined {
-  if (attempts.length === 1) return phrase("advice-resend", { hasSync: mayRunAntiEntropy(journal, carrier) });
-  return isFinal ? phrase("advice-gives-up-retrying", { count: attempts.length }) : undefined;
-}
-
-/** Whether the sender of a lost message later sent requests of another type, which may be meant to fill gaps. */
-function mayRunAntiEntropy(journal: Journal, lost: SendEvent): boolean {
-  return journal
-    .sentBy(lost.src)
-    .filter((message) => message.id > lost.id && isBetweenNodes(message))
-    .some((message) => journal.requestOf(message) === undefined && typeOf(message) !== typeOf(lost));
 }

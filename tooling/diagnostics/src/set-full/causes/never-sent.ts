@@ -34,7 +34,7 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
 
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
-  const silence = explainIsolation(missing) ?? explainSilence(missing, shownLoss.cause);
+  const silence = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
   return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
 }
 
@@ -62,10 +62,8 @@ function explainIsolation(missing: MissingValue): Cause | undefined {
   // The run cannot show whether the node never tries to send, or has nobody to send to. So the cause only
   // says where its peers are named: the broadcast workload sends a topology, but the g-set workload does not.
   const neighbours = describeNeighbours(missing);
-  const tellOthers = phrase("advice-tell-others", { hasList: neighbours !== undefined });
-  if (neighbours === undefined)
-    return { ...isolation, advice: [tellOthers, phrase("advice-init-names-nodes")] };
-  return { facts: [...isolation.facts, neighbours], advice: tellOthers };
+  if (neighbours === undefined) return { ...isolation, advice: phrase("advice-init-names-nodes") };
+  return joinCauses(isolation, { facts: [neighbours] });
 }
 
 /** Returns undefined if the node that got the value was sent no topology. */
@@ -77,17 +75,8 @@ function describeNeighbours({ flow, origin }: MissingValue): Phrase | undefined 
   return phrase("topology-named-neighbours", { node: origin, neighbours: neighbours.map(String) });
 }
 
-/** Nodes do talk, but none that had the value sent it to the lacking nodes. */
-function explainSilence(missing: MissingValue, neverSent: Cause): Cause {
-  const { flow, spread } = missing;
-  // If values travel only in replies, it is for the lacking nodes to ask, and not for the holders to send.
-  const isPushed = spread.messages.some((message) => flow.journal.requestOf(message) === undefined);
-  const silence = { ...neverSent, advice: isPushed ? phrase("advice-send-to-all-neighbours") : undefined };
-  return addLoggedError(missing, silence) ?? silence;
-}
-
 /**
- * A background task that dies leaves the node running but silent. Its error is better than any guess. Returns
+ * A background task that dies leaves the node running but silent. Returns
  * undefined unless the node logged an error after its last request to a peer.
  */
 function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause | undefined {
@@ -103,8 +92,5 @@ function addLoggedError({ flow, origin }: MissingValue, silence: Cause): Cause |
   const text = firstWords(withoutDirectory, MAX_QUOTED_LOG_WORDS);
   const { facts, lines } = describeFrame(origin, error);
   const logged = phrase("node-logged", { node: origin, text });
-  return {
-    ...joinCauses(silence, { facts: [logged, ...facts], lines }),
-    advice: phrase("advice-error-stops-sending"),
-  };
+  return joinCauses(silence, { facts: [logged, ...facts], lines });
 }

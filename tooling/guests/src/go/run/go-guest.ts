@@ -205,8 +205,7 @@ class GoGuest implements Guest, GoProcess {
       if (isDeadlocked) this.#deliverCallback({ id: DEADLOCK_CALLBACK_ID, args: [] });
     } catch (error) {
       // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
-      if (error instanceof RangeError)
-        this.system.abortRun(`overflowed the stack${this.#describeCaller()}.\nIs a recursion endless?`);
+      if (error instanceof RangeError) this.system.abortRun(`overflowed the stack${this.#describeCaller()}.`);
       if (isTrap(error))
         this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
       throw error;

@@ -38,6 +38,11 @@ export class PackageFiles {
     this.#visitedPaths.add(absolutePath);
     this.#copyResolved(posix.dirname(absolutePath));
     if (this.#disk.exists(absolutePath)) return;
+    // A real package is on the disk before the node starts, so a power loss cannot take it away.
+    this.#files.install(() => this.#copyEntry(realPath, absolutePath));
+  }
+
+  #copyEntry(realPath: string, absolutePath: string): void {
     const stats = statSync(realPath, { throwIfNoEntry: false });
     if (stats?.isDirectory()) this.#disk.mkdir(absolutePath, { recursive: true });
     if (stats?.isFile() !== true) return;

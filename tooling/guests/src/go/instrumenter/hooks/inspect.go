@@ -1,5 +1,5 @@
-// At the end of a run, lists the handlers that have been waiting for a long time. This proves no deadlock: it
-// only says where they wait. The diagnostics ignore those that have replied.
+// At the end of a run, lists the goroutines that have been waiting for a long time. This proves no deadlock: it
+// only says where they wait. The diagnostics decide whether that matters.
 
 package race
 
@@ -13,6 +13,8 @@ import (
 const minWait = int64(5 * time.Second)
 
 const maxStackDepth = 64
+
+const mainGoroutineID = 1
 
 type waitJSON struct {
 	// One of the kinds of GoroutineWait in the history package.
@@ -30,8 +32,8 @@ type holderJSON struct {
 }
 
 type handlerJSON struct {
-	Message int64 `json:"message"`
-	Age     int64 `json:"age"`
+	Message *int64 `json:"message"`
+	Age     int64  `json:"age"`
 }
 
 type blockedHandlerJSON struct {
@@ -69,14 +71,14 @@ func inspect() {
 }
 
 func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
-	if g.message == noMessage {
-		return nil
-	}
 	wait := describeWait(g)
 	if wait == nil || wait.Age < minWait {
 		return nil
 	}
-	fault := &blockedHandlerJSON{Fault: "blocked-handler", Handlers: []handlerJSON{{g.message, wait.Age}}, Wait: *wait}
+	if g.message == noMessage && mayBeIdle(g, wait) {
+		return nil
+	}
+	fault := &blockedHandlerJSON{Fault: "blocked-handler", Handlers: []handlerJSON{{g.handledMessage(), wait.Age}}, Wait: *wait}
 	if !g.isBlockedOnMutex() {
 		return fault
 	}
@@ -87,6 +89,15 @@ func describeBlockedHandler(g *goroutine) *blockedHandlerJSON {
 	}
 	fault.Holder = &holderJSON{hold.toJSON(), hold.goroutine.HasEnded(), describeWait(hold.goroutine)}
 	return fault
+}
+
+// mayBeIdle reports whether a goroutine that is no handler may only be waiting for work.
+func mayBeIdle(g *goroutine, wait *waitJSON) bool {
+	if wait.On == "call" {
+		// The main goroutine waits for input, in a call of the library.
+		return g.ID == mainGoroutineID
+	}
+	return wait.On != "send" && wait.On != "mutex"
 }
 
 func findOldestHold(request *lockRequest) *lockRequest {

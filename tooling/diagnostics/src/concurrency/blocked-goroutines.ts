@@ -1,0 +1,29 @@
+/** Says where the goroutines of a node that stopped sending were blocked when the run ended. */
+import type { BlockedHandler, GoroutineWait, Run } from "@gossip-glomers/history";
+import { type Cause, joinCauses } from "../finding/cause.ts";
+import { phrase } from "../wording/phrase.ts";
+import { describeWait } from "./blocked-handler.ts";
+
+const BUSY_WAITS: readonly GoroutineWait["on"][] = ["send", "mutex", "call"];
+
+/** Returns the cause as it is if the hooks reported no such wait in the node. */
+export function addBlockedGoroutines(run: Run, node: string, cause: Cause): Cause {
+  const waits: BlockedHandler[] = [];
+  for (const event of run.nodeFaults) {
+    const { fault } = event;
+    if (event.node === node && fault.fault === "blocked-handler" && fault.wait.on !== "sleep")
+      waits.push(fault);
+  }
+  // The goroutines come in the order of their start, and handlers pile up behind a worker that is stuck.
+  // A handler that has replied may also wait for work, so those waits come last.
+  const first = waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ?? waits[0];
+  if (first === undefined) return cause;
+  const { handlers, wait } = first;
+  const fact = phrase("goroutines-blocked", {
+    node,
+    count: handlers.length,
+    time: wait.age,
+    ...describeWait(wait),
+  });
+  return joinCauses(cause, { facts: [fact], lines: [wait.source] });
+}

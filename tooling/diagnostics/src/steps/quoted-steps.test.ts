@@ -1,0 +1,53 @@
+import { type ExactRecord, keyword, runOfEvents } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { render } from "../wording/render.ts";
+import { quotedStep } from "./quoted-steps.ts";
+import { describeReusedId } from "./reused-ids.ts";
+import { messageStep } from "./steps.ts";
+
+function quoteLastMessage({ events }: RunBuilder): string {
+  const message = events.findLast((event) => event.kind === "send");
+  return message === undefined ? "" : render(quotedStep(runOfEvents(events), message).phrase);
+}
+
+test.each<[ExactRecord, string]>([
+  [{ type: "error", code: 10 }, '"error": code 10'],
+  [{ type: "cas", key: "a", value: 1 }, '"cas": key "a", value 1'],
+  [{ type: "write", key: "a", value: null }, '"write": key "a", value null'],
+])("a request that a service cannot serve as usual is quoted as it was: %j", (body, quotation) => {
+  const run = new RunBuilder();
+  run.send("n0", "lin-kv", body);
+  expect(quoteLastMessage(run)).toBe(`n0 sends lin-kv ${quotation}`);
+});
+
+test("a node's reply is quoted in JSON", () => {
+  const run = new RunBuilder();
+  const call = run.call("n0", { type: "txn", txn: [["r", 1, null]] }, [[keyword("r"), 1, null]]);
+  run.reply(call, { type: "txn_ok", txn: [["r", 1, 5]] }, { type: "ok", value: [[keyword("r"), 1, 5]] });
+  expect(quoteLastMessage(run)).toBe('n0 answers [["r",1,5]]');
+});
+
+describe("a msg_id that a node used twice", () => {
+  function describeSecondUse({ to = "n2", isAnswered = true, hasRestarted = false }): string {
+    const builder = new RunBuilder();
+    const first = builder.send("n0", "n1", { type: "relay", value: 4, msg_id: 2 });
+    if (isAnswered) builder.send("n1", "n0", { type: "relay_ok", in_reply_to: 2 });
+    if (hasRestarted) {
+      builder.kill("n0");
+      builder.start("n0");
+    }
+    builder.send("n0", to, { type: "relay", value: 4, msg_id: 2 });
+    const run = runOfEvents(builder.events);
+    return render(describeReusedId(run, [messageStep(run, first)]));
+  }
+
+  test("is shown", () => {
+    expect(describeSecondUse({})).toBe("n0 gave msg_id 2 to 2 different requests, among them message 0.");
+  });
+
+  test.each([{ to: "n1" }, { isAnswered: false }, { hasRestarted: true }])(
+    "is not shown for a retry, without a reply, or after a restart: %j",
+    (variant) => expect(describeSecondUse(variant)).toBe(""),
+  );
+});

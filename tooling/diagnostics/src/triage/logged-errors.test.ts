@@ -1,0 +1,47 @@
+import { runOfEvents } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { render } from "../wording/render.ts";
+import { describeLoggedErrors } from "./logged-errors.ts";
+import { findLoggedError } from "./stack-trace.ts";
+
+const MISTAKE = ["ReferenceError: peer is not defined", "    at gossip (/app/node.js:18:5)"];
+const TIMEOUT = ["Error: timed out", "    at call (/app/node.js:7:9)"];
+
+function describe(run: RunBuilder, signature?: string): readonly string[] {
+  const finding = signature === undefined ? {} : { signature };
+  return describeLoggedErrors(runOfEvents(run.events), finding).map((error) => render(error));
+}
+
+test("counts an error over all nodes, and puts a mistake in the code before an earlier timeout", () => {
+  const run = new RunBuilder();
+  run.log("n0", ...TIMEOUT, ...MISTAKE, ...MISTAKE);
+  run.log("n1", ...MISTAKE);
+  expect(describe(run)).toEqual([
+    'n0 and n1 logged 3 errors like "ReferenceError: peer is not defined", from node.js:18.',
+    'n0 logged "Error: timed out", from node.js:7.',
+  ]);
+});
+
+test("leaves out the error that the finding states", () => {
+  const run = new RunBuilder();
+  run.log("n0", ...MISTAKE);
+  expect(describe(run, "/app/node.js:18")).toEqual([]);
+});
+
+test("counts errors without a stack trace, but not logs of messages", () => {
+  const run = new RunBuilder();
+  run.log("n0", "12:00:01 callback error: key 3 is missing", "12:00:02 callback error: key 4 is missing");
+  run.log("n0", 'Received {"type":"error","text":"Error: busy","in_reply_to":1}', "no errors so far");
+  expect(describe(run)).toEqual(['n0 logged 2 errors like "callback error: key 3 is missing".']);
+});
+
+test("the backtrace of a runtime that is written in Rust does not hide its error", () => {
+  const error = ['error: Module not found "file:///app/lib.ts".', "    at file:///app/index.ts:2:26"];
+  const backtrace = [
+    "Stack backtrace:",
+    "   8: __libc_start_main_impl",
+    "             at ./csu/libc-start.c:360:3",
+  ];
+  expect(findLoggedError([...error, "", ...backtrace])).toEqual(findLoggedError(error));
+});
