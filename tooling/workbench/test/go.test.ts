@@ -59,8 +59,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const { path } = createDirectory();
     copyFileSync(fixture("racing_broadcast.go"), join(path, "main.go"));
     writeFileSync(join(path, "go.mod"), "module racing\n\ngo 1.21\n");
+    // With this seed, a hard run has the race before another loses a value.
     const run = (mode: string) =>
-      glomers(path, "challenges", "3c", "--module", ".", "--seed", "1", "--", mode);
+      glomers(path, "challenges", "3c", "--module", ".", "--seed", "2", "--", mode);
 
     const losing = await run("once");
     expect(losing.out).toMatch(/^✗ 3c +n\d never heard of .*Also found: Data race on values/ms);
