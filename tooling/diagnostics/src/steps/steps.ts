@@ -134,6 +134,11 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   }
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
+  // The value of these operations is the client's summary, and not what the node wrote.
+  const logReply = f === "poll" || f === "assign" ? exchangeOf(run, completion.index).reply : undefined;
+  if (logReply !== undefined) {
+    return phrase("step-sends-body", { from: node, to: logReply.dest, body: excerptBody(logReply) });
+  }
   if (isAcknowledgement(run, completion)) return phrase("step-confirms", { node });
   const argument = findInvocation(run, completion).value;
   // A read without a key may return a set of two elements, which looks like a register's `[key value]`.
