@@ -38,6 +38,9 @@ export const HARD_LATENCY_MS = 2;
 const CALM_RATE = 20;
 const BURST_RATE = 300;
 
+/** A consumer must come back to a key that it has polled, and twenty operations seldom get that far. */
+const LOG_SMOKE_RATE = 100;
+
 /** The extra delay of each message to or from the slow node. It leaves n1 time for two requests, also in real time. */
 const SLOW_NODE_DELAY_MS = 50;
 
@@ -70,7 +73,10 @@ const RECIPES: readonly Recipe[] = [
     name: "smoke",
     difference: null,
     appliesTo: () => true,
-    plan: () => ({ rate: CALM_RATE, seconds: 1 }),
+    plan: ({ workload, nodes }) => ({
+      rate: workload === "kafka" && nodes.length === 1 ? LOG_SMOKE_RATE : CALM_RATE,
+      seconds: 1,
+    }),
   },
   {
     name: "stale reads",
