@@ -24,7 +24,7 @@ test("an init_ok without in_reply_to is reported instead of the timeout", () => 
   );
 });
 
-test("a node that printed nothing is advised to flush stdout", () => {
+test("a node that printed nothing is told that it must flush stdout", () => {
   expect(explainCrash(error, runOfEvents(initRequest))).toMatch(
     /^n0 did not reply to init within 10 s\nIt printed nothing to stdout\. .* flush stdout after each line\.\nIt wrote/,
   );

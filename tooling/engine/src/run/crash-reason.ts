@@ -28,7 +28,7 @@ const STDERR_TAIL_LINES = 32;
 const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
 
 const NO_OUTPUT_ADVICE =
-  "It printed nothing to stdout. Either it does not handle init, or its output is still buffered: flush stdout after each line.";
+  "It printed nothing to stdout. Output in a buffer does not count, so a node must flush stdout after each line.";
 
 interface CrashWording {
   readonly isBrief?: boolean;

@@ -12,13 +12,12 @@ export type StopCause =
 
 /** @param node - the node that ran last, if that is known */
 export function explainStop(cause: StopCause, node = "a node"): readonly [problem: string, advice: string] {
-  const loopAdvice = "Look for an endless loop, or for one that polls instead of waiting.";
+  const loopAdvice = "In virtual time, nothing else happens until a node waits.";
   switch (cause.kind) {
     case "step":
       return [
         `${node} ran for ${cause.seconds} s of real time without waiting for a message or a timer`,
-        `${loopAdvice} In virtual time, nothing else happens until a node waits. ` +
-          "If it only needs longer, set GLOMERS_STEP_SECONDS.",
+        `${loopAdvice} If it only needs longer, set GLOMERS_STEP_SECONDS.`,
       ];
     case "run":
       return [
@@ -28,21 +27,19 @@ export function explainStop(cause: StopCause, node = "a node"): readonly [proble
     case "workload":
       return [
         `A function of the workload ran for ${cause.seconds} s of real time without returning`,
-        "Look for an endless loop in its file. If it only needs longer, set GLOMERS_STEP_SECONDS.",
+        "If it only needs longer, set GLOMERS_STEP_SECONDS.",
       ];
     case "memory":
       return [
         `The nodes used more than ${cause.megabytes} MB of memory together; ${node} ran last`,
-        "Look for a collection that grows without bound, or for endless recursion. " +
-          "If they only need more, set GLOMERS_MEMORY_MB.",
+        "If they only need more, set GLOMERS_MEMORY_MB.",
       ];
     case "interrupted":
       return [`The run was interrupted while ${node} was running without waiting`, loopAdvice];
     case "blocked":
       return [
         `no progress for ${cause.seconds} s, with seed ${cause.seed}.`,
-        "Unless a long history is being checked, a node is probably stuck in an endless loop. " +
-          `Ctrl-C does not work in this state. To stop the process, run: kill -9 ${cause.pid}`,
+        `Ctrl-C does not work in this state. To stop the process, run: kill -9 ${cause.pid}`,
       ];
     case "loop": {
       const times = cause.iterations.toLocaleString("en", { notation: "compact", compactDisplay: "long" });
