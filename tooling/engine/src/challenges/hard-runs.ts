@@ -38,9 +38,6 @@ export const HARD_LATENCY_MS = 2;
 const CALM_RATE = 20;
 const BURST_RATE = 300;
 
-/** A consumer must come back to a key that it has polled, and twenty operations seldom get that far. */
-const LOG_SMOKE_RATE = 100;
-
 /** The extra delay of each message to or from the slow node. It leaves n1 time for two requests, also in real time. */
 const SLOW_NODE_DELAY_MS = 50;
 
@@ -67,16 +64,20 @@ interface Recipe extends Pick<HardRun, "name" | "difference"> {
   plan(official: TestOptions): Plan;
 }
 
+/**
+ * A consumer must come back to a key that it has polled, and twenty operations seldom get that far. A single client
+ * keeps the requests from overlapping.
+ */
+const LOG_SMOKE: Plan = { rate: 100, seconds: 1, changes: { concurrency: 1 } };
+
 /** The simplest comes first, because its failure is the easiest to read. */
 const RECIPES: readonly Recipe[] = [
   {
     name: "smoke",
     difference: null,
     appliesTo: () => true,
-    plan: ({ workload, nodes }) => ({
-      rate: workload === "kafka" && nodes.length === 1 ? LOG_SMOKE_RATE : CALM_RATE,
-      seconds: 1,
-    }),
+    plan: ({ workload, nodes }) =>
+      workload === "kafka" && nodes.length === 1 ? LOG_SMOKE : { rate: CALM_RATE, seconds: 1 },
   },
   {
     name: "stale reads",
