@@ -72,6 +72,7 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
   return buildCase({
     headline: phrase("all-sends-got-one-offset", { count: sends.length, offset }),
     advice: phrase("advice-log-must-grow"),
+    signature: "all-sends-got-one-offset",
     steps: [
       messageStep(run, first.request),
       messageStep(run, first.reply),

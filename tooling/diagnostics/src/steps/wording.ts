@@ -174,7 +174,7 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
   "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}; ${p.count} more${p.hasOtherValues ? " with other values" : ""} until ${formatTime(p.until)}`,
-  "detail-whole-run": "These are all the messages between the setup and the failure.",
+  "detail-whole-run": "No message between the setup and the failure is left out.",
 
   // Calls to key-value services
   "step-service-read": (p: ServiceAccess): string => `${p.node} asks ${p.service} for ${formatServiceKey(p)}`,
