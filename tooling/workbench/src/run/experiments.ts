@@ -30,8 +30,12 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
 
   // With the baseline, every message keeps its latency, so a repeat cannot pass by drawing luckier ones.
   const controls = { signal, baseline: listBaselineSends(outcome.events) };
-  const tryVariant: TryVariant = async (variant) =>
-    classify(await runTrial(vary(run, { options: variant }), controls));
+  const tryVariant: TryVariant = async (variant) => {
+    const trial = await runTrial(vary(run, { options: variant }), controls);
+    // A repeat that fails only for a data race does not say whether the wrong result needs the fault.
+    const hasOtherFailure = leadsWithRace(trial) && !leadsWithRace(run);
+    return hasOtherFailure ? "undecided" : classify(trial);
+  };
   const faultless = faults.length === 0 ? null : await tryVariant(withoutFaults(options, faults));
   const needed = faultless === "passed" ? await findNeededFaults(options, faults, tryVariant) : [];
   const experiments: Experiments = {
@@ -73,4 +77,10 @@ function classify({ outcome }: CompletedRun): Trial {
   const status = getStatus(outcome);
   if (hasFailed(status)) return "failed";
   return status === "valid" ? "passed" : "undecided";
+}
+
+function leadsWithRace({ subject, outcome }: CompletedRun): boolean {
+  const isGo = subject.kind === "guest" && subject.pool.language === "go";
+  if (!isGo || outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
+  return outcome.judged.findings[0]?.kind === "data-race";
 }
