@@ -52,7 +52,7 @@ const OPERATIONS: { readonly [name in WorkloadName]: readonly string[] } = {
   "txn-list-append": ["txn [[:append 1 1]]", "txn [[:r 1 nil] [:append 1 2]]", "txn [[:r 1 nil]]"],
 };
 
-const PAUSE = "0-1s pause n0";
+const PAUSE = "0-1.8s pause n0";
 const OVERLAPPING_IDS = [PAUSE, "0.2s n0 generate", "0.2s n0/2 generate"];
 const RESTART = ["0s n0 write [0 1]", "0.2-0.3s kill n0", "0.6s n0 read [0 nil]"];
 
@@ -226,8 +226,13 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ["local-locks.mjs", lockTwice, exitCode.invalid],
 ];
 
+/** Whether the verdict needs a fault, or a node's own timer, to come in time. */
+function isTimed([command, { script }]: FixtureCase): boolean {
+  return script.some((line) => !line.startsWith("0s ")) || command.endsWith("waits-in-init");
+}
+
 describe("the test node", () => {
-  it.concurrent.for(FIXTURE_CASES)("%s has one verdict both ways", async ([command, scenario, expected]) => {
+  async function compare([command, scenario, expected]: FixtureCase): Promise<void> {
     const [file = "", mode = ""] = command.split(" ");
     const module = fixture(file);
     await expectVerdict(
@@ -235,7 +240,14 @@ describe("the test node", () => {
       scenario,
       expected,
     );
-  });
+  }
+
+  it.concurrent.for(FIXTURE_CASES.filter((fixtureCase) => !isTimed(fixtureCase)))(
+    "%s has one verdict both ways",
+    compare,
+  );
+  // Concurrent runs share this thread, and would make each other's timers late.
+  it.for(FIXTURE_CASES.filter(isTimed))("%s has one verdict both ways", compare);
 
   it("is compared or listed as an exception, if it is a program in JavaScript", () => {
     const known = [...FIXTURE_CASES.map(([command]) => command), ...Object.keys(EXCEPTIONS)];

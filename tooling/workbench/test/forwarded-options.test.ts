@@ -90,7 +90,9 @@ it.each([
   const words = [...line.split(" "), "--module", fixture("send-once.mjs")];
   const { out } = await glomers(path, ...words);
   const commands = [
-    ...out.replace(/ \\\n\s*/g, " ").matchAll(/\bglomers ((?:test|check|challenges|sweep|shrink) .*)$/gm),
+    ...out
+      .replace(/ \\\n\s*/g, " ")
+      .matchAll(/(?<!")\bglomers ((?:test|check|challenges|sweep|shrink) .*)$/gm),
   ];
   expect(commands.length).toBeGreaterThan(0);
   for (const [, command = ""] of commands) {
