@@ -64,11 +64,8 @@ interface Recipe extends Pick<HardRun, "name" | "difference"> {
   plan(official: TestOptions): Plan;
 }
 
-/**
- * A consumer must come back to a key that it has polled, and twenty operations seldom get that far. A single client
- * keeps the requests from overlapping.
- */
-const LOG_SMOKE: Plan = { rate: 100, seconds: 1, changes: { concurrency: 1 } };
+/** A consumer must come back to a key that it has polled, and twenty operations seldom get that far. */
+const LOG_SMOKE: Plan = { rate: 100, seconds: 1 };
 
 /** The simplest comes first, because its failure is the easiest to read. */
 const RECIPES: readonly Recipe[] = [
