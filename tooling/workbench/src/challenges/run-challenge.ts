@@ -189,7 +189,7 @@ export async function runChallenge(
     return reportFailure(failed, summarizeHardRun(hard, signal), folder, hard, racingRun);
   }
 
-  /** What the hard runs have shown. Undefined while they last, because the progress is theirs until then. */
+  /** The outcome of the hard runs. Undefined while they last, because the progress is theirs until then. */
   let known: string | null | undefined;
 
   function createOfficialControls() {

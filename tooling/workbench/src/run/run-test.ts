@@ -77,7 +77,7 @@ export async function withSourceLines(
     createSenderLocator(node, sourceRoot),
   );
   const config = { ...controls, workload, invariants, options, seed, again };
-  // Whoever debugs with `console.log` would otherwise see every handler run twice.
+  // The repeat would otherwise print each of the node's `console.log` lines again.
   const unmute = muteNodeConsole();
   const repeated = await runModule(environment, config).finally(unmute);
   // The repeat differs if the server keeps state in its module, or if it was interrupted.

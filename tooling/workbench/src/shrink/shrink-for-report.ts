@@ -42,7 +42,7 @@ export async function shrinkForReport(
 ): Promise<ShrunkRun | null> {
   if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
   onStart();
-  // Whoever debugs with `console.log` has seen the output of the run that failed.
+  // The failed run has already printed the node's `console.log` lines.
   const unmute = muteNodeConsole();
   const small = await shrinkUntilItFits(found, signal).finally(unmute);
   if (small?.outcome.kind !== "judged" || signal.aborted) return null;

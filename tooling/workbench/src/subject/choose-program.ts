@@ -44,7 +44,7 @@ export interface ProgramFlags {
 export const NO_FLAGS: ProgramFlags = { named: null, build: null, args: [] };
 
 export interface ChosenProgram {
-  /** What is started, with its build as a shell command. */
+  /** The program to start, with its build as a shell command. */
   readonly subject: Subject;
   /** The options by which the user names it. */
   readonly options: Subject;

@@ -1,4 +1,4 @@
-/** What to do if a program that we chose does not start as a node. The mistake may be ours. */
+/** Handles a guessed program that does not start as a node. The mistake may be ours. */
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";

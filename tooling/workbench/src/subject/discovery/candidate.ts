@@ -19,7 +19,7 @@ export interface Build {
 export interface Launch {
   /** The options by which a user selects it. A program that we build is named by its source. */
   readonly options: ProgramOptions;
-  /** What is started after the build. */
+  /** The executable or module that is started after the build. */
   readonly start: Pick<Subject, "kind" | "file">;
   readonly build: Build | null;
 }
