@@ -36,7 +36,7 @@ export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export { describeRestart, listFailedSetupSteps } from "./steps/setup-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
-export { isUnexplained, preferWholeRun, type StoryView, tellWholeRun } from "./steps/whole-run.ts";
+export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export {

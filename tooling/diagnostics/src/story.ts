@@ -21,7 +21,7 @@ export type Story = {
   readonly headline: string;
   /** The cause and the advice, in at most 40 words. Empty if none is known or needed. */
   readonly because: string;
-  /** In chronological order. At most 12 steps, unless `tellWholeRun` has replaced them. */
+  /** In chronological order. At most 12 steps, unless `expandToWholeRun` has replaced them. */
   readonly steps: readonly StoryStep[];
   /** Verbatim evidence, such as a node's output or the JSON of a message. */
   readonly quotes?: readonly string[];

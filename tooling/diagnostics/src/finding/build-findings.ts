@@ -9,7 +9,6 @@ import { groupBy, lazily, type Nanoseconds, type Run, type SourceLocation } from
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding.ts";
 import { type CompletedStory, completeStory } from "../steps/complete-story.ts";
-import { describeReusedId } from "../steps/reused-ids.ts";
 import type { Step, StoryCase, StoryStep } from "../story.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -84,7 +83,7 @@ export function buildFindings(
   const storyBecause = appendAdviceIfItFits(because, advice);
 
   const { steps, quotes: stepQuotes } = completeCase(run, kind, first);
-  const quotes = [...ownQuotes, ...describeReusedId(run, steps), ...stepQuotes];
+  const quotes = [...ownQuotes, ...stepQuotes];
   const node = findNode(run, first);
   const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());

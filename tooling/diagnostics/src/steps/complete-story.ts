@@ -9,7 +9,7 @@
  * 4. the handlers' other messages and calls;
  * 5. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
  *
- * A small run needs none of this, and is told in full (whole-run.ts).
+ * A small run needs none of this, and is shown in full (whole-run.ts).
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import type { Quote, Step } from "../story.ts";
@@ -18,12 +18,13 @@ import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { walkCausalPast } from "./causal-past.ts";
 import { quoteHandlers } from "./handler-steps.ts";
 import { quotedStep } from "./quoted-steps.ts";
+import { describeReusedId } from "./reused-ids.ts";
 import { findStoryFaults } from "./story-faults.ts";
 
 export interface CompletedStory {
   /** In order, and with a root cause marked. */
   readonly steps: readonly Step[];
-  /** Say what the steps cannot: that a call may belong to another request, and which faults have no step. */
+  /** Say what the steps cannot: a shared `msg_id`, a call that may belong to another request, and undrawn faults. */
   readonly quotes: readonly Quote[];
 }
 
@@ -42,7 +43,11 @@ export function completeStory(run: Run, ownSteps: readonly Step[], subject: Stor
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
   const sorted = sortSteps(run, selectSteps([...ownSteps, ...failures, ...faults.steps, ...others, ...past]));
   const steps = markRootCause(annotateArrivals(run, sorted));
-  const omissions = [...warnOfOtherRequests(run, steps, ownSteps), ...faults.quoteOmissions(steps)];
+  const omissions = [
+    ...describeReusedId(run, steps),
+    ...warnOfOtherRequests(run, steps, ownSteps),
+    ...faults.quoteOmissions(steps),
+  ];
   return { steps, quotes: omissions.map((quote) => ({ ...quote, repeats: "run" })) };
 }
 

@@ -2,10 +2,11 @@ import { checkCounter } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import { tellWholeRun } from "./whole-run.ts";
+import type { Story } from "../story.ts";
+import { expandToWholeRun } from "./whole-run.ts";
 
-/** n0 and n1 add 1 and 2, tell each other, and then `between` runs. In the end n0 answers 7. */
-function tell(between: (run: RunBuilder) => void): readonly string[] | undefined {
+/** n0 and n1 add 1 and 2, exchange their totals, and then `between` runs. In the end n0 answers 7. */
+function expand(between: (run: RunBuilder) => void): Story | undefined {
   const run = new RunBuilder();
   run.reply(run.callAdd("n0", 1), { type: "add_ok" });
   run.reply(run.callAdd("n1", 2), { type: "add_ok" });
@@ -17,11 +18,15 @@ function tell(between: (run: RunBuilder) => void): readonly string[] | undefined
   run.wait(1).send("n0", "n1", { type: "afterwards" });
   const [finding] = run.diagnose(checkCounter);
   if (finding === undefined) throw new Error("the run is valid");
-  return tellWholeRun(runOfEvents(run.events), finding)?.story.steps.map(({ sentence }) => sentence);
+  return expandToWholeRun(runOfEvents(run.events), finding)?.story;
+}
+
+function listSentences(between: (run: RunBuilder) => void): readonly string[] | undefined {
+  return expand(between)?.steps.map(({ sentence }) => sentence);
 }
 
 test("every operation and message up to the failure is drawn", () => {
-  expect(tell(() => {})).toMatchInlineSnapshot(`
+  expect(listSentences(() => {})).toMatchInlineSnapshot(`
     [
       "c0 asks n0 to add 1; n0 confirms it",
       "c2 asks n1 to add 2; n1 confirms it",
@@ -34,7 +39,7 @@ test("every operation and message up to the failure is drawn", () => {
 });
 
 test("equal messages take one step, and a lost one is not counted among them", () => {
-  const sentences = tell((run) => {
+  const sentences = listSentences((run) => {
     for (let count = 0; count < 50; count++) run.wait(10).send("n0", "n1", { type: "state", total: 1 });
     run.drop(run.sendInFlight("n0", "n1", { type: "state", total: 1 }));
   });
@@ -47,7 +52,7 @@ test("equal messages take one step, and a lost one is not counted among them", (
 });
 
 test("gossip whose values drift keeps its first values and its last", () => {
-  const sentences = tell((run) => {
+  const sentences = listSentences((run) => {
     for (let tick = 1; tick <= 50; tick++) run.wait(10).send("n0", "n1", { type: "clock", tick });
   });
   expect(sentences?.filter((sentence) => sentence.includes("clock"))).toMatchInlineSnapshot(`
@@ -59,9 +64,24 @@ test("gossip whose values drift keeps its first values and its last", () => {
   `);
 });
 
-test("a run that does not fit is not told in part", () => {
-  const sentences = tell((run) => {
+test("a run that does not fit is not shown in part", () => {
+  const sentences = listSentences((run) => {
     for (let type = 0; type < 30; type++) run.send("n0", "n1", { type: `type${type}` });
   });
   expect(sentences).toBeUndefined();
+});
+
+test.each([
+  ["n0", "n1"],
+  // The selection of steps has no message of n2, because none leads to the wrong reply.
+  ["n2", "n3"],
+])("a msg_id that %s used twice is named once", (node, peer) => {
+  const story = expand((run) => {
+    run.send(node, peer, { type: "relay", value: 1, msg_id: 9 });
+    run.send(node, peer, { type: "relay", value: 2, msg_id: 9 });
+    run.send(peer, node, { type: "relay_ok", in_reply_to: 9 });
+  });
+  expect(story?.quotes?.filter((quote) => quote.includes("msg_id"))).toEqual([
+    `${node} gave msg_id 9 to 2 different requests, among them message 6.`,
+  ]);
 });

@@ -1,5 +1,5 @@
 /**
- * Tells a small run in full: every operation, message and fault up to the failure, with repeats folded.
+ * Shows a small run in full: every operation, message and fault up to the failure, with repeats folded.
  *
  * Without a proven cause, any selection of steps is a guess, and may leave out the one message that matters. A small
  * run needs no selection.
@@ -31,6 +31,7 @@ import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { type Foldable, type FoldedStep, foldRepeats } from "./fold-repeats.ts";
 import { quotedStep } from "./quoted-steps.ts";
+import { describeReusedId } from "./reused-ids.ts";
 import { messageStep, replyStep, requestStep } from "./steps.ts";
 
 /** A full report has room for the several elections that a replicated system takes to fail. */
@@ -42,7 +43,7 @@ export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
 const MAX_EVENTS = 20_000;
 
 /** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
-export function tellWholeRun(run: Run, finding: Finding, view: StoryView = "screen"): Finding | null {
+export function expandToWholeRun(run: Run, finding: Finding, view: StoryView = "screen"): Finding | null {
   const { story } = finding;
   if (run.events.length > MAX_EVENTS) return null;
   const end = Math.max(...story.steps.map(({ at }) => at));
@@ -66,6 +67,7 @@ export function tellWholeRun(run: Run, finding: Finding, view: StoryView = "scre
   const quotes = [
     phrase("detail-whole-run"),
     ...story.phrases.quotes.filter(({ repeats }) => repeats !== "run"),
+    ...describeReusedId(run, steps),
   ];
   const phrases = { ...story.phrases, quotes };
   return { ...finding, story: { ...story, steps, quotes: quotes.map((quote) => render(quote)), phrases } };
@@ -79,7 +81,7 @@ export function preferWholeRun(run: Run, findings: readonly Finding[], view: Sto
   const [first, ...others] = findings;
   return first === undefined || !isUnexplained(first)
     ? findings
-    : [tellWholeRun(run, first, view) ?? first, ...others];
+    : [expandToWholeRun(run, first, view) ?? first, ...others];
 }
 
 /** Whether a finding is an error that messages show, but whose cause the trace does not prove. */

@@ -48,9 +48,10 @@ export const TRANSACTION_PROOFS: Proofs = {
     listReadsWith(fact, raw, shown).some(({ after }) => listWrites(after, fact.key).includes(fact.value)),
 
   "txn-write-never-shown-again": ({ node, key, value }, raw, shown) => {
-    const told = listShownTransactions(raw, shown);
-    const reader = told.at(-1);
-    if (reader?.request.dest !== node || !told.some((writer) => writes(writer, key, value))) return false;
+    const shownTransactions = listShownTransactions(raw, shown);
+    const reader = shownTransactions.at(-1);
+    if (reader?.request.dest !== node || !shownTransactions.some((writer) => writes(writer, key, value)))
+      return false;
     const later = listTransactions(raw).filter((txn) => txn.invoked > reader.invoked);
     return !later.some((txn) => txn.request.dest === node && sees(txn, key, value));
   },

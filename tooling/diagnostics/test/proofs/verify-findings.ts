@@ -22,7 +22,7 @@ export interface Verification {
 }
 
 /** One case of a finding, as a reader gets it. */
-interface ToldCase {
+interface ReportedCase {
   readonly facts: readonly Phrase[];
   readonly steps: readonly StoryStep[];
 }
@@ -35,7 +35,7 @@ export function verifyFindings(
   const raw = readRawTrace(events, decodeValues);
   const cases = findings.flatMap(listCases);
   const problems = [
-    ...cases.flatMap((told) => verifyCase(told, raw)),
+    ...cases.flatMap((reported) => verifyCase(reported, raw)),
     ...cases.flatMap(({ steps }) => verifySteps(steps, raw)),
     ...findOverlongStories(findings),
   ];
@@ -48,10 +48,10 @@ export function verifyFactsOf(
   events: readonly TraceEvent[],
 ): readonly string[] {
   const raw = readRawTrace(events, () => []);
-  return findings.flatMap(listCases).flatMap((told) => verifyCase(told, raw));
+  return findings.flatMap(listCases).flatMap((reported) => verifyCase(reported, raw));
 }
 
-function listCases({ story }: Finding): readonly ToldCase[] {
+function listCases({ story }: Finding): readonly ReportedCase[] {
   return [story, ...story.others].map(({ phrases, steps }) => {
     // A case that was merged from another node has its headline as its label.
     const headline = phrases.headline ?? ("label" in phrases ? phrases.label : []);
@@ -59,7 +59,7 @@ function listCases({ story }: Finding): readonly ToldCase[] {
   });
 }
 
-function verifyCase({ facts, steps }: ToldCase, raw: RawTrace): readonly string[] {
+function verifyCase({ facts, steps }: ReportedCase, raw: RawTrace): readonly string[] {
   const shown = facts.some(hasProof) ? listShownMessages(steps, raw) : [];
   return facts.flatMap((fact) => verifyFact(fact, raw, shown));
 }

@@ -1,6 +1,6 @@
 /** Builds the data of a run's page from the judged run. */
 import { latencies, quantiles } from "@gossip-glomers/checkers";
-import { preferWholeRun, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { expandToWholeRun, preferWholeRun } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   gradeRun,
@@ -74,7 +74,7 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
   const data = buildPageData(judged);
   const findings = judged.findings
     .slice(0, 1)
-    .map((finding) => tellWholeRun(judged.run, finding, "full-report") ?? finding)
+    .map((finding) => expandToWholeRun(judged.run, finding, "full-report") ?? finding)
     .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
   return {
     caption: describeShrunkRun(judged),

@@ -3,7 +3,7 @@
  * recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that
  * nobody answered always get a line. `glomers check` has the rest.
  */
-import { type Finding, preferWholeRun, type Story, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { expandToWholeRun, type Finding, preferWholeRun, type Story } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Run, RunCode } from "@gossip-glomers/history";
 import { describeShrunkRun } from "../summary/run-summary.ts";
@@ -44,8 +44,8 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   const opening = [screen.lead, ...renderLoggedErrors(judged.run, screen.finding, style)].join("\n");
   const finding = shrunk?.judged.findings[0];
   if (!shrunk || finding === undefined) {
-    const [told = screen.finding] = preferWholeRun(judged.run, [screen.finding], "screen");
-    return renderStory(judged, judged.run, { ...screen, lead: opening, finding: told }, style);
+    const [preferred = screen.finding] = preferWholeRun(judged.run, [screen.finding], "screen");
+    return renderStory(judged, judged.run, { ...screen, lead: opening, finding: preferred }, style);
   }
   const { headline, because } = finding.story;
   const original = screen.finding.story;
@@ -54,12 +54,12 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   );
   const caption = quoteSentence([`${describeShrunkRun(shrunk.judged)}:`, ...news].join(" "));
   const lead = joinParagraphs([[opening], wrapText(caption, style.columns)]);
-  // In a small run, a cause may fit by coincidence, so the run is told in full even if it has one.
-  const told = tellWholeRun(shrunk.judged.run, finding) ?? finding;
+  // In a small run, a cause may fit by coincidence, so the run is shown in full even if it has one.
+  const expanded = expandToWholeRun(shrunk.judged.run, finding) ?? finding;
   return renderStory(
     judged,
     shrunk.judged.run,
-    { lead, finding: told, code: shrunk.code, reservedRows },
+    { lead, finding: expanded, code: shrunk.code, reservedRows },
     style,
   );
 }
@@ -77,15 +77,15 @@ function renderStory(
   const countFreeRows = (text: string): number => SCREEN_ROWS - reservedRows - countRows(text) - 1;
 
   if (code !== null) {
-    const told = joinParagraphs([[lead], diagram, renderQuotes(listQuotesBesideCode(story))]);
+    const upperPart = joinParagraphs([[lead], diagram, renderQuotes(listQuotesBesideCode(story))]);
     const unanswered = renderConversation(judged, style, 0);
-    const maxRows = Math.max(countFreeRows(joinParagraphs([[told], unanswered])), MIN_LISTING_ROWS);
+    const maxRows = Math.max(countFreeRows(joinParagraphs([[upperPart], unanswered])), MIN_LISTING_ROWS);
     const listing = renderExecutedLines(story.steps, code, run, style, maxRows);
-    if (listing.length > 0) return joinParagraphs([[told], listing, unanswered]);
+    if (listing.length > 0) return joinParagraphs([[upperPart], listing, unanswered]);
   }
   const sendingLines = code === null ? [] : renderSendingLines(story, code, style);
-  const told = joinParagraphs([[lead], diagram, renderQuotes(story.quotes ?? []), sendingLines]);
-  return joinParagraphs([[told], renderConversation(judged, style, countFreeRows(told))]);
+  const upperPart = joinParagraphs([[lead], diagram, renderQuotes(story.quotes ?? []), sendingLines]);
+  return joinParagraphs([[upperPart], renderConversation(judged, style, countFreeRows(upperPart))]);
 }
 
 /** The listing has the lines that the story of a race or a deadlock quotes. */

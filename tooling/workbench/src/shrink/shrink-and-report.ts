@@ -1,6 +1,6 @@
 import { writeFileSync } from "node:fs";
 import { join, relative } from "node:path";
-import { isUnexplained, phrase, render, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { expandToWholeRun, isUnexplained, phrase, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -116,7 +116,7 @@ function withWholeStory(shrunk: CompletedRun, found: CompletedRun): CompletedRun
   const [first, ...others] = outcome.judged.findings;
   if (original === undefined || first === undefined || !isUnexplained(original) || isUnexplained(first))
     return shrunk;
-  const findings = [tellWholeRun(outcome.judged.run, first, "full-report") ?? first, ...others];
+  const findings = [expandToWholeRun(outcome.judged.run, first, "full-report") ?? first, ...others];
   return { ...shrunk, outcome: { ...outcome, judged: { ...outcome.judged, findings } } };
 }
 

@@ -5,7 +5,7 @@
  */
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { isUnexplained, type StoryView, tellWholeRun } from "@gossip-glomers/diagnostics";
+import { expandToWholeRun, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { readCodeFile } from "../code/code-file.ts";
@@ -81,5 +81,5 @@ function needsSmallRun(found: CompletedRun): boolean {
 function fits({ outcome }: CompletedRun, view: StoryView): boolean {
   if (outcome.kind === "crashed") return false;
   const [first] = outcome.judged.findings;
-  return first !== undefined && tellWholeRun(outcome.judged.run, first, view) !== null;
+  return first !== undefined && expandToWholeRun(outcome.judged.run, first, view) !== null;
 }
