@@ -48,6 +48,14 @@ export class TestNode {
     this.node.receive({ src, dest: this.id, body: structuredClone(body) });
   }
 
+  // A function that replaces or wraps this method gets its parameters from all overloads together. That works
+  // only if they have the same type parameters, and if none declares a third parameter that is required.
+  /** Takes the arguments that a wrapper such as `(...args) => node.request(...args)` passes on. */
+  request<_Request extends object, _Reply extends object, _Actual = unknown>(
+    src: string,
+    body: AnyBody,
+    ...rest: [payload: unknown]
+  ): Promise<AnyBody>;
   /**
    * Sends a request from `src`, advances time until the node replies, and resolves to the reply's payload.
    * @throws {RpcError} if the node replies with an error, as `node.rpc` does.
@@ -57,14 +65,13 @@ export class TestNode {
     src: string,
     // A mapped type counts as an `AnyBody`, so a function that takes only bodies can still replace this method.
     definition: Readonly<Definition<Request, Reply>>,
-    payload: CheckedPayload<NoInfer<Request>, Actual>,
+    ...rest: [payload: CheckedPayload<NoInfer<Request>, Actual>]
   ): Promise<Reply>;
   /**
    * Sends any body, such as a malformed request, and resolves to the reply's body, which may be an error. Adds
    * a `msg_id` if the request has none.
    * @throws {Error} if there is no reply within 5 s of virtual time.
    */
-  // The compiler infers the parameters of such a function only if all overloads have the same type parameters.
   request<_Request extends object, _Reply extends object, _Actual = unknown>(
     src: string,
     body: AnyBody,

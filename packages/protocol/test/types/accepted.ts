@@ -175,6 +175,16 @@ export function wrapRequestsOfBodies(testNode: TestNode): readonly TestNode["req
   return [(src: string, body: AnyBody) => request(src, body), async (_src, { type }) => ({ type })];
 }
 
+export function wrapAllArguments(testNode: TestNode): readonly TestNode["request"][] {
+  const request = testNode.request.bind(testNode);
+  testNode.request = (...args) => request(...args);
+  return [
+    (...args) => testNode.request(...args),
+    (src, ...rest) => testNode.request(src, ...rest),
+    async (...args) => ({ ...(await testNode.request(...args)), type: args[1].type }),
+  ];
+}
+
 export function forwardRequest(
   testNode: TestNode,
   ...args: Parameters<TestNode["request"]>

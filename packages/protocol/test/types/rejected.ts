@@ -67,3 +67,7 @@ void tested.request("c1", broadcast.broadcast, { mesage: 7 });
 void (await tested.request("c1", broadcast.read, {})).value;
 // error: the field 'value' is a Set
 void tested.request("n1", anything, { value: seen });
+// error: Definition
+void tested.request("c1", broadcast.broadcast);
+// error: 'count' does not exist
+void tested.request("c1", vote, { term: 1, count: 1 });
