@@ -1,6 +1,8 @@
 /** The package's entry point. */
-import { completeOptions, echo, type Node, type ValuesOf } from "@gossip-glomers/protocol";
-import { server as serveEcho } from "./server.ts";
+import { completeOptions, type Node, type ValuesOf } from "@gossip-glomers/protocol";
+import { server } from "./server.ts";
+
+export { server };
 
 export const options = {
   part: {
@@ -17,11 +19,5 @@ export const options = {
  */
 export function createServer(overrides: Partial<ValuesOf<typeof options>> = {}): (node: Node) => void {
   completeOptions("createServer", options, overrides);
-  return (node) => {
-    node.refuseUnsafeIntegers(echo);
-    serveEcho(node);
-  };
+  return server;
 }
-
-/** Registers the `echo` handler on a node. */
-export const server: (node: Node) => void = createServer();

@@ -13,22 +13,15 @@ test("the reply carries the echo and the msg_id of the request", async () => {
   });
 });
 
-function hasUnsafeInteger(value: unknown): boolean {
-  if (typeof value === "number") return Math.abs(value) > Number.MAX_SAFE_INTEGER;
-  return typeof value === "object" && value !== null && Object.values(value).some(hasUnsafeInteger);
-}
-
-test.each(["final", "1"] as const)("%s: an integer that may have been rounded is refused", async (part) => {
+test.each(["final", "1"] as const)("%s: a large number comes back", async (part) => {
   const node = await probe(createServer({ part }));
-  const reply = await node.request("c1", { type: "echo", echo: 2 ** 53 });
-  expect(reply).toMatchObject({ type: "error", code: 12 });
+  expect(await node.request("c1", { type: "echo", echo: 1e300 })).toMatchObject({ echo: 1e300 });
 });
 
-test("any other JSON value comes back unchanged", async () => {
+test("any JSON value comes back unchanged", async () => {
   const node = await probe(server);
   await fc.assert(
     fc.asyncProperty(fc.jsonValue(), async (value) => {
-      fc.pre(!hasUnsafeInteger(value));
       const sent = JSON.parse(JSON.stringify(value));
       const reply = await node.request("c1", { type: "echo", echo: sent });
       expect(reply.echo).toEqual(sent);
