@@ -1,9 +1,17 @@
 /** The meaning of a pass of `glomers challenges`, and the latency of a program in virtual time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { CHALLENGES, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";
+import {
+  CHALLENGES,
+  type Challenge,
+  parseTestArguments,
+  splitShellWords,
+  withoutTargets,
+} from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
+import { runChallenge } from "../src/challenges/run-challenge.ts";
 import { runHardRuns } from "../src/challenges/run-hard-runs.ts";
+import { Interruption } from "../src/run/interruption.ts";
 import { runTest } from "../src/run/run-test.ts";
 import { createBuiltInTest, vary } from "../src/run/test.ts";
 import { loadStoredCase } from "../src/shrink/stored-case.ts";
@@ -88,10 +96,15 @@ describe("a row passes", () => {
   });
 });
 
-/** Makes only the hard runs of a row, in virtual time. They may be scheduled as for `--bin`. */
-async function runHardOnly(id: string, mode: string, { isRealTime = false } = {}) {
+function getChallenge(id: string): Challenge {
   const challenge = CHALLENGES.find((row) => row.id === id);
   if (challenge === undefined) throw new Error(`no row ${id}`);
+  return challenge;
+}
+
+/** Makes only the hard runs of a row, in virtual time. They may be scheduled as for `--bin`. */
+async function runHardOnly(id: string, mode: string, { isRealTime = false } = {}) {
+  const challenge = getChallenge(id);
   const subject = await resolveSubject({ kind: "module", file: PROGRAM, args: [mode] }, directory.path);
   const options = parseTestArguments([...challenge.args.split(" "), "--module", PROGRAM]);
   const official = createBuiltInTest(subject, options, 1);
@@ -163,6 +176,34 @@ describe("the short recovery of real time", () => {
     ]);
   });
 });
+
+it.each(["plain-read", "gives-up-on-cas"])(
+  "a counter that needs a fresh seq-kv also fails if its row is hurried as in real time: %s",
+  async (mode) => {
+    const task = {
+      row: withoutTargets(getChallenge("4")),
+      sharedArguments: ["--module", PROGRAM],
+      programArgs: [mode],
+      seed: 14,
+      isRealTime: true,
+      presentation: {
+        colours: false,
+        columns: 100,
+        interactive: false,
+        isVerbose: false,
+        isOwnProgram: true,
+      },
+      storesPasses: false,
+      shrinksFailures: false,
+      isOfficialOnly: false,
+      mayOverlap: false,
+      isGuess: false,
+    };
+    const context = { directory: directory.path, interruption: new Interruption(() => {}), version: "0" };
+    const { disqualification } = await runChallenge(task, context, () => {});
+    expect(disqualification).toMatch(/^invalid in the (stale reads|last add) run$/);
+  },
+);
 
 describe("a program in virtual time", () => {
   const COUNTER = "test -w g-counter --node-count 3 --rate 100 --time-limit 5";

@@ -35,6 +35,11 @@ export interface ChallengeResult extends Result {
   readonly isNodesFault: boolean;
   /** Whether the report of the failed run says that load may have caused the failure. */
   readonly isOverloaded: boolean;
+  /**
+   * Set if the challenge would have passed, but a reply was late in a run whose timers were late by up to this
+   * much. Only an idle machine can tell whether the node was to blame.
+   */
+  readonly excusedDelayMs: number | null;
   /** Set if the program was our guess, and has not run as a node. */
   readonly falseStart: FalseStart | null;
   /** The explanation of a failure. Empty if the challenge passed. */
@@ -68,6 +73,7 @@ export const EMPTY_RESULT: ChallengeResult = {
   machineLoad: null,
   isNodesFault: false,
   isOverloaded: false,
+  excusedDelayMs: null,
   falseStart: null,
   text: "",
   conclusion: null,
@@ -92,12 +98,14 @@ export function createErrorResult(error: string): ChallengeResult {
 
 export function gradeResult(
   row: Challenge,
-  { status, metrics, disqualification }: ChallengeResult,
+  { status, metrics, disqualification, excusedDelayMs }: ChallengeResult,
   lookUpMetrics?: LookUpMetrics,
 ): Grade {
   if (disqualification === null && status !== "crashed") {
     const valid = status === "unknown" ? status : status === "valid";
-    return gradeRun(row, valid, new Map(metrics), lookUpMetrics);
+    const grade = gradeRun(row, valid, new Map(metrics), lookUpMetrics);
+    if (!grade.passed || excusedDelayMs === null) return grade;
+    return { ...grade, passed: false, shortfalls: ["a late reply"], isExcusable: true };
   }
   return {
     passed: false,

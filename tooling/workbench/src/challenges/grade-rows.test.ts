@@ -109,6 +109,12 @@ it("the result of a crashed node does not mention the machine's load", () => {
   expect(result(crashed)).toMatchObject({ outcome: "failed", notes: [] });
 });
 
+it("a late reply that the machine may have caused is neither a pass nor a failure", () => {
+  const excused = attempt(0.1, quiet, { excusedDelayMs: 72.4 });
+  expect(findRetryReason(excused, getChallenge("5c"))).toBe("timers were up to 73 ms late");
+  expect(exitCodeForResults([result(excused)])).toBe(exitCode.unknown);
+});
+
 it("a pass on a busy machine counts, and only the retry is noted", () => {
   const busy = { ...attempt(0.1, late), retryReason: "no processor was idle in 12 of 30 s" };
   expect(result(busy)).toMatchObject({

@@ -82,7 +82,7 @@ export function isInconclusive(result: ChallengeResult, row: Challenge): boolean
 /** Describes the machine's load if it may have caused the challenge to fail. Returns null otherwise. */
 export function findRetryReason(result: ChallengeResult | undefined, row: Challenge): string | null {
   if (result === undefined) return null;
-  const { status, interrupted, machineLoad, isNodesFault, isOverloaded } = result;
+  const { status, interrupted, machineLoad, isNodesFault, isOverloaded, excusedDelayMs } = result;
   if (interrupted !== null || isNodesFault) return null;
   const metrics = new Map(result.metrics);
   // If no operation timed out or was slow, delays cannot explain an invalid history. A retry that happens to be
@@ -90,6 +90,7 @@ export function findRetryReason(result: ChallengeResult | undefined, row: Challe
   if (status === "invalid" && metrics.get("availability") === 1 && !isOverloaded) return null;
   // Load only makes the metrics worse, so a pass under load counts.
   if (gradeResult(row, result).passed) return null;
+  if (excusedDelayMs !== null) return `timers were up to ${Math.ceil(excusedDelayMs)} ms late`;
   return describeLoad(machineLoad, row);
 }
 

@@ -14,6 +14,11 @@ export function provesBug(finding: Finding): boolean {
   return !getTraits(finding).mayBeDueToLoad;
 }
 
+/** Whether a reply did not come in time, and the run has blamed the machine's own delays instead of the node. */
+export function hasExcusedDelay({ outcome }: { readonly outcome: RunOutcome }): boolean {
+  return outcome.kind === "judged" && outcome.judged.findings.some(({ kind }) => kind === "busy-machine");
+}
+
 /** Returns the data race for which a run has failed, unless it also has a wrong result, which then comes first. */
 export function findLeadingRace(outcome: RunOutcome): Finding | null {
   if (outcome.kind === "crashed" || outcome.judged.status !== "invalid") return null;

@@ -13,9 +13,14 @@ export function mayHurry(row: Challenge, { isOfficialOnly, isRealTime }: Circums
   return isRealTime && !isOfficialOnly && listRequirements(row).length === 0;
 }
 
-export function listOfficialArguments(row: Challenge, circumstances: Circumstances): readonly string[] {
+/** The hard runs vary these. They must not be probed, because a probe's reads can hide the mistakes that they seek. */
+export function listCommonArguments(row: Challenge): readonly string[] {
   // A solution must cope with the behaviour of Maelstrom's own seq-kv.
-  const args = [...getTestArguments(row), "--seq-kv", "wrapping"];
+  return [...getTestArguments(row), "--seq-kv", "wrapping"];
+}
+
+export function listOfficialArguments(row: Challenge, circumstances: Circumstances): readonly string[] {
+  const args = [...listCommonArguments(row)];
   if (!circumstances.isOfficialOnly) args.push("--final-phase", "--official-figures");
   if (mayHurry(row, circumstances)) args.push("--probe-recovery");
   return args;

@@ -28,15 +28,15 @@ import { hasIdleCore } from "../run/machine-load.ts";
 import { createProgressObserver, renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
 import { runAndStore, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, runTest, runTrial, withSourceLines } from "../run/run-test.ts";
-import { createBuiltInTest, type ResolvedSubject, type Test, vary } from "../run/test.ts";
+import { createBuiltInTest, type ResolvedSubject, type Test } from "../run/test.ts";
 import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { resolveSubject } from "../subject/resolve-subject.ts";
 import { detectFalseStart } from "../subject/wrong-guess.ts";
 import { type ChallengeResult, collectMetrics, EMPTY_RESULT, gradeResult } from "./challenge-result.ts";
 import { describeFailedRun, describePassedRuns } from "./describe-challenge.ts";
 import { explainFailure, listWarnings, type Presentation } from "./explain-challenge.ts";
-import { findLeadingRace, isNodesFault } from "./nodes-fault.ts";
-import { listOfficialArguments, mayHurry } from "./official-run.ts";
+import { findLeadingRace, hasExcusedDelay, isNodesFault } from "./nodes-fault.ts";
+import { listCommonArguments, listOfficialArguments, mayHurry } from "./official-run.ts";
 import type { ProgressListener, RowProgress } from "./row-progress.ts";
 import { type BackgroundControls, runBeside } from "./run-beside.ts";
 import { type CompletedHardRun, hasOnlyRace, runHardRuns } from "./run-hard-runs.ts";
@@ -95,6 +95,7 @@ export async function runChallenge(
   const options = parseTestArguments(officialArgs, programArgs);
   const subject = built ?? (await resolveSubject(options.subject, directory, watch));
   const official = createBuiltInTest(subject, options, seed);
+  const commonOptions = parseTestArguments([...listCommonArguments(row), ...sharedArguments], programArgs);
   const storeConfig = { root: resolve(directory, options.store), version, onCreated: watch?.claimRun };
 
   /** Nobody reads the verdict of a watch's round that was cancelled, and judging a long run takes seconds. */
@@ -129,7 +130,7 @@ export async function runChallenge(
   }
 
   function execute({ name, changes }: HardRun, runSignal: AbortSignal): Promise<CompletedRun> {
-    const test = vary(official, { options: changes });
+    const test = createBuiltInTest(subject, { ...commonOptions, ...changes }, seed);
     const storeArguments = options.store === "store" ? [] : ["--store", options.store];
     const testArguments = [...toTestArguments(test.options), ...storeArguments];
     const controls = createControls(test, testArguments, ({ text }) =>
@@ -261,9 +262,11 @@ export async function runChallenge(
     directory,
   );
   const untested = describeUntested(run, completed);
+  const excusedRun = [...completed.map((hard) => hard.run), run].find(hasExcusedDelay);
   return {
     ...summary,
     ...result,
+    excusedDelayMs: excusedRun?.machineLoad?.latestMs ?? null,
     pageUrl,
     notes: [...listWarnings(row, run, completed), ...(untested === null ? [] : [untested])],
   };
