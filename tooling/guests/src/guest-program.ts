@@ -23,6 +23,8 @@ interface BuildOptions {
   readonly directory: string;
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
+  /** Is called once the program is known to be a guest, before the slow part of its build. */
+  readonly onStart?: () => void;
 }
 
 /** Enough of a file for its shebang, or to see that it is an executable. */
@@ -41,8 +43,10 @@ export async function buildGuestProgram(
   args: readonly string[],
   options: BuildOptions,
 ): Promise<GuestProgram | null> {
-  if (isGoProgram(path)) return buildGo(path, args, options);
-  if (!(await isJavaScriptProgram(path))) return null;
+  const isGo = isGoProgram(path);
+  if (!isGo && !(await isJavaScriptProgram(path))) return null;
+  options.onStart?.();
+  if (isGo) return buildGo(path, args, options);
   const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
   return buildJavaScriptProgram(path, args, options.directory);
 }

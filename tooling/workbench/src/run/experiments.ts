@@ -9,7 +9,7 @@ import {
   mayNeedPreemption,
   type Trial,
 } from "@gossip-glomers/diagnostics";
-import { getStatus, hasFailed, type TestOptions } from "@gossip-glomers/engine";
+import { getStatus, hasFailed, type RunResult, type TestOptions } from "@gossip-glomers/engine";
 import { toExperimentsFile } from "@gossip-glomers/engine/stored";
 import { listBaselineSends } from "@gossip-glomers/simulator";
 import { listFaultNames, selectUnofficial, withoutFaults } from "./fault-options.ts";
@@ -23,10 +23,9 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const { subject, options, outcome } = run;
   if (subject.kind === "bin" || outcome.kind === "crashed") return run;
   const { judged } = outcome;
-  if (judged.valid !== false || judged.findings[0]?.severity !== "error") return run;
+  if (judged.valid !== false) return run;
   const faults = listFaultNames(options);
-  const hasPreemption = mayNeedPreemption(judged.run, judged.findings[0]);
-  if (faults.length === 0 && !hasPreemption) return run;
+  if (faults.length === 0 && !needsPreemptionTrial(judged)) return run;
 
   // With the baseline, every message keeps its latency, so a repeat cannot pass by drawing luckier ones.
   const controls = { signal, baseline: listBaselineSends(outcome.events) };
@@ -36,13 +35,17 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     const hasOtherFailure = leadsWithRace(trial) && !leadsWithRace(run);
     return hasOtherFailure ? "undecided" : classify(trial);
   };
-  const faultless = faults.length === 0 ? null : await tryVariant(withoutFaults(options, faults));
+  // A guest's thread makes the first repeat while this one computes the findings.
+  const faultlessTrial = faults.length === 0 ? null : tryVariant(withoutFaults(options, faults));
+  const isExplained = judged.findings[0]?.severity === "error";
+  const faultless = await faultlessTrial;
+  if (!isExplained) return run;
   const needed = faultless === "passed" ? await findNeededFaults(options, faults, tryVariant) : [];
   const experiments: Experiments = {
     withoutFaults: faultless,
     needed,
     unofficial: selectUnofficial(options, needed.length > 0 ? needed : findJointlyNeeded(options, faults)),
-    withoutPreemption: hasPreemption ? await tryVariant({ ...options, preemptMs: 0 }) : null,
+    withoutPreemption: needsPreemptionTrial(judged) ? await tryVariant({ ...options, preemptMs: 0 }) : null,
   };
   if (signal.aborted) return run;
 
@@ -52,6 +55,10 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     outcome: { ...outcome, judged: { ...judged, findings } },
     files: [...run.files, toExperimentsFile(experiments)],
   };
+}
+
+function needsPreemptionTrial({ run, findings: [first] }: RunResult): boolean {
+  return first?.severity === "error" && mayNeedPreemption(run, first);
 }
 
 async function findNeededFaults(

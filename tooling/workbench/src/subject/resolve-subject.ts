@@ -67,22 +67,29 @@ export async function resolveSubject(
   const workerOptions = { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
   const isGo = isGoProgram(path);
   if (watch !== undefined && !isGo) watch.hasStaleModules = true;
-  // A thread takes about as long to start as `go` takes to tell that the cached build is current.
-  const spareWorker = isGo ? (watch?.getWorker(workerOptions) ?? new GuestWorker(workerOptions)) : undefined;
+  // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
+  let spareWorker: GuestWorker | undefined;
+  function startWorker(): void {
+    spareWorker = (isGo ? watch?.getWorker(workerOptions) : undefined) ?? new GuestWorker(workerOptions);
+  }
   const slowBuildTimer = setTimeout(() => {
-    if (spareWorker !== undefined && process.stderr.isTTY) {
+    if (isGo && process.stderr.isTTY) {
       printNotice("still building; the first build also compiles Go's standard library");
     }
   }, SLOW_BUILD_MS);
   try {
-    const program = await buildGuestProgram(path, args, { directory, notify: printNotice });
+    const program = await buildGuestProgram(path, args, {
+      directory,
+      notify: printNotice,
+      onStart: startWorker,
+    });
     if (program === null) return await importModule(path, args, directory);
     const pool = new GuestPool({ ...workerOptions, program, spareWorker });
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
   } catch (error) {
-    // A watch keeps its worker through a compile error.
-    if (watch === undefined) spareWorker?.end();
+    // A watch keeps Go's worker through a compile error.
+    if (watch === undefined || !isGo) spareWorker?.end();
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message, error);
     throw error;
   } finally {
