@@ -464,6 +464,19 @@ describe("--probe-recovery", () => {
     expect(findRecoveryEnd(result)).toBeCloseTo(7, 0);
   });
 
+  test.each([
+    ["fails a node whose client has left", 8, false],
+    ["spares a node whose client is still there", 4, true],
+  ])("waits for a late reply, and so %s", async (_, timeLimit, valid) => {
+    const server = wrap(unreplicatedNodes["g-counter"], async (node, type, next) => {
+      if (type === "read" && node.runtime.now() < 1000) await node.sleep((timeLimit + 3) * 1000);
+      return next();
+    });
+    const result = await run(`-w g-counter --node-count 1 --time-limit ${timeLimit} ${PROBED}`, server);
+    expect(result.valid).toBe(valid);
+    expect(findRecoveryEnd(result)).toBeGreaterThan(timeLimit + 10);
+  });
+
   test("does not wait beyond the recovery for a node that hangs", async () => {
     const server = wrap(unreplicatedNodes.broadcast, (node, _, next) =>
       node.runtime.now() > 3990 ? new Promise(() => {}) : next(),

@@ -31,7 +31,9 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   let stopTriggeredFaults = (): void => {};
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
-    if (recoveryProbe === undefined) {
+    // No probe can tell whether a late reply is still to come. After a shorter recovery it would go unseen, or
+    // find its client gone although Maelstrom's would still be there.
+    if (recoveryProbe === undefined || recorder.hasUnansweredRequest) {
       return unlessAborted(signal, () => interpreter.run(createRecoveryPhase(config)));
     }
     await unlessAborted(signal, () => interpreter.run(createRecoveryPhase({ ...config, recovery: 0 })));
