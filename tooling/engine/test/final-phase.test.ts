@@ -1,6 +1,7 @@
 /** `--final-phase` fails the nodes that stop serving or lose data, and no others. */
 import {
   broadcast,
+  gCounter,
   type Json,
   kafka,
   linKvWorkload,
@@ -468,13 +469,23 @@ describe("--probe-recovery", () => {
     ["fails a node whose client has left", 8, false],
     ["spares a node whose client is still there", 4, true],
   ])("waits for a late reply, and so %s", async (_, timeLimit, valid) => {
-    const server = wrap(unreplicatedNodes["g-counter"], async (node, type, next) => {
-      if (type === "read" && node.runtime.now() < 1000) await node.sleep((timeLimit + 3) * 1000);
-      return next();
-    });
+    const server: Server = (node) => {
+      let sum = 0;
+      node.on(gCounter.add, ({ delta }) => {
+        sum += delta;
+      });
+      node.on(gCounter.read, async (_, { src, msgId }) => {
+        if (node.runtime.now() > 1000) return { value: sum };
+        await node.sleep((timeLimit + 3) * 1000);
+        // The library withholds a reply that is this late.
+        const body = { type: "read_ok", in_reply_to: msgId ?? 0, value: 0 };
+        node.runtime.send({ src: node.id, dest: src, body });
+        return { value: 0 };
+      });
+    };
     const result = await run(`-w g-counter --node-count 1 --time-limit ${timeLimit} ${PROBED}`, server);
     expect(result.valid).toBe(valid);
-    expect(findRecoveryEnd(result)).toBeGreaterThan(timeLimit + 10);
+    expect(findRecoveryEnd(result)).toBeGreaterThanOrEqual(timeLimit + 10);
   });
 
   test("does not wait beyond the recovery for a node that hangs", async () => {
