@@ -65,7 +65,9 @@ function explainFailure(kafka: KafkaAnalysis, hasAnomalies: boolean): readonly F
   if (failure === undefined) return [];
   // "Nothing was checked" would contradict an anomaly, and repeat a blind spot.
   const isSuperseded = isByDefinition && (hasAnomalies || blindSpot !== null);
-  return failure.kind === "nothing-polled" && isSuperseded ? [] : explainMaelstromFailure(log, failure);
+  return failure.kind === "nothing-polled" && isSuperseded
+    ? []
+    : explainMaelstromFailure(log, failure, isByDefinition);
 }
 
 /** If every poll has the same mistake, one finding says so. It takes over the kind of the first error. */

@@ -43,6 +43,7 @@ const MIN_HUGE_OFFSET = 1_000_000;
 export function explainMaelstromFailure(
   analysis: LogAnalysis,
   failure: MaelstromFailure,
+  isByDefinition: boolean,
 ): readonly Finding[] {
   const { kind } = failure;
   const { severity, advice } = REPORTS[kind];
@@ -50,7 +51,9 @@ export function explainMaelstromFailure(
   // If a key has records and its polls are empty, the missing records get a finding of their own.
   if (kind === "only-empty-polls") cases = cases.filter(({ key }) => !analysis.writerOf.has(key));
   const explanations = cases.map((logCase) => () => buildFailureCase(analysis, kind, logCase));
-  const allAdvice = [phrase("advice-maelstrom-analysis-fails"), ...advice];
+  // An error makes the run invalid by the definition, and the note on the two verdicts then says the same.
+  const isNotedElsewhere = isByDefinition && severity === "error";
+  const allAdvice = isNotedElsewhere ? advice : [phrase("advice-maelstrom-analysis-fails"), ...advice];
   return buildFindings(analysis.run, kind, severity, explanations, { advice: allAdvice });
 }
 

@@ -1,3 +1,4 @@
+import { checkKafka } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { type LogEntry, LogRun } from "../../test/kafka/log-run.ts";
 import { summarize } from "../../test/run-builder.ts";
@@ -61,4 +62,25 @@ test("sends that all get the same offset are one finding, which leads the empty 
   for (const value of [1, 2, 3]) run.send("n0", { value, offset: 0 });
   const [finding] = run.poll("n0", []).poll("n0", []).poll("n0", []).diagnose();
   expect(finding?.story.headline).toBe("All 3 acknowledged sends got offset 0.");
+});
+
+test("swapped pairs are recognised although a race gave two sends one offset", () => {
+  const run = new LogRun();
+  for (const entry of LOG) run.send("n0", entry);
+  run.send("n0", { value: 5, offset: 5 }).send("n0", { value: 6, offset: 5 });
+  const log = [...LOG, { value: 5, offset: 4 }, { value: 6, offset: 5 }];
+  const [finding] = run.poll("n0", log.map(swap)).diagnose();
+  expect(finding?.story.phrases.headline.id).toBe("all-pairs-swapped");
+});
+
+test("only one finding says that Maelstrom cannot judge a value that nobody sent", () => {
+  const run = new LogRun().send("n0", { value: 1, offset: 0 });
+  run.poll("n0", [
+    { value: 1, offset: 0 },
+    { value: 9, offset: 1 },
+  ]);
+  const mentions = summarize(run.diagnose()).filter((line) => line.includes("Maelstrom"));
+  expect(mentions).toEqual([expect.stringContaining("verdicts-differ: Maelstrom cannot judge")]);
+  const [compatible] = run.builder.diagnose(checkKafka, { maelstromCompat: true });
+  expect(compatible?.story.because).toContain("Maelstrom's analysis fails");
 });

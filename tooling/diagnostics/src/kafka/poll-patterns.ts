@@ -117,7 +117,11 @@ function explainSwappedPairs(
     if (send === undefined) return undefined;
     // A send without a reply has no offset to compare with.
     if (!isAcknowledged(send)) continue;
-    if (send.offset !== pair.value) return undefined;
+    if (send.offset !== pair.value) {
+      // A race may give two sends one offset. No poll can agree with both, however it orders its pairs.
+      if (sharesOffset(run, send)) continue;
+      return undefined;
+    }
     // A pair such as [3,3] fits either way, so it is no evidence.
     const isAlsoRightAsItIs = findSend(pair.poll.key, pair.value)?.offset === pair.offset;
     if (!isAlsoRightAsItIs) examples.push({ ...pair, send });
@@ -130,6 +134,12 @@ function explainSwappedPairs(
     facts: [describePair(first)],
     advice: phrase("advice-offset-comes-first"),
   });
+}
+
+function sharesOffset(run: Run, send: AcknowledgedExchange): boolean {
+  return listAcknowledged(run, "send", send.key).some(
+    (other) => other !== send && other.offset === send.offset,
+  );
 }
 
 /** Every polled offset differs by the same amount from the one that the send returned. */

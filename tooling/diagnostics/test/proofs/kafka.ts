@@ -12,10 +12,13 @@ export const KAFKA_PROOFS: Proofs = {
 
   "all-polls-empty": (_, raw) => listPolls(raw).every(({ records }) => records.length === 0),
 
-  // Each polled pair, read as [value, offset], agrees with a send.
+  // Each polled pair, read as [value, offset], agrees with a send, unless another send got that one's offset too.
   "all-pairs-swapped": (_, raw) =>
     listPolls(raw).every(({ key, records }) =>
-      records.every(({ offset, value }) => mayHaveOffset(raw, { key, value: String(offset) }, Number(value))),
+      records.every(({ offset, value }) => {
+        const record = { key, value: String(offset) };
+        return mayHaveOffset(raw, record, Number(value)) || sharesOffset(raw, record);
+      }),
     ),
 
   "all-offsets-shifted": ({ shift }, raw) =>
@@ -67,6 +70,12 @@ export const KAFKA_PROOFS: Proofs = {
 function mayHaveOffset(raw: RawTrace, record: RecordParams, offset: number): boolean {
   const send = findSend(raw, record);
   return send !== undefined && (send.offset === undefined || send.offset === offset);
+}
+
+function sharesOffset(raw: RawTrace, record: RecordParams): boolean {
+  const send = findSend(raw, record);
+  const sharing = listSends(raw).filter(({ key, offset }) => key === record.key && offset === send?.offset);
+  return send !== undefined && sharing.length > 1;
 }
 
 function listPollsAnsweredBy(raw: RawTrace, fact: { key: string; node: string | null }): readonly RawPoll[] {
