@@ -3,6 +3,7 @@
  * transactions. Either a service gave the reader an old value, or the write did not get from node to node.
  */
 import { type Datum, Journal, type Operation, type Run } from "@gossip-glomers/history";
+import { mayCarry } from "../evidence/carriers.ts";
 import { listHandlerCalls, listHandlerReads, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
@@ -31,14 +32,18 @@ export function explainMissedWrite(run: Run, missed: MissedWrite): CauseWithFaul
   if (Journal.of(run).arrivalPosition(writing.request) > reading.handlerReplyPosition) return undefined;
   if (listHandlerCalls(run, reading).length > 0) return explainReadOfService(run, read, key);
 
-  const usesService = listServiceCalls(run).length > 0;
-  const restart = usesService ? undefined : explainRestart(run, reading.node, write.time, read.time);
+  const restart = explainRestart(run, reading.node, write.time, read.time);
+  if (restart !== undefined && !mayBeInService(run, missed.value, writing)) return restart;
   const isolation = writing.node === reading.node ? undefined : explainIsolatedNodes(run, reading.node);
   return (
-    restart ??
-    isolation ??
-    explainFate(run, missed, { writing, reading }) ??
-    explainReadWithoutServiceCall(run, read)
+    isolation ?? explainFate(run, missed, { writing, reading }) ?? explainReadWithoutServiceCall(run, read)
+  );
+}
+
+/** A restart cannot lose a value that a node has stored in a service. */
+function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
+  return listServiceCalls(run).some(
+    ({ type, request }) => type !== "read" && request.at >= writing.request.at && mayCarry(request, value),
   );
 }
 

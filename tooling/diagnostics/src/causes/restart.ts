@@ -5,7 +5,14 @@
  *     (n0 is killed, and restarts)
  *     n0 → c2   read_ok   with the older value
  */
-import { listCrashes, type Nanoseconds, type Run } from "@gossip-glomers/history";
+import {
+  findNodes,
+  isInForce,
+  listCrashes,
+  type Nanoseconds,
+  type ProcessFault,
+  type Run,
+} from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
@@ -25,8 +32,20 @@ export function explainRestart(
 ): CauseWithFaults | undefined {
   const crash = listCrashes(run, node).find(({ from }) => confirmedAt <= from && from <= repliedAt);
   if (crash === undefined) return undefined;
+  const others = listCrashesOfAllOthers(run, crash);
   return {
-    facts: [phrase("killed-in-between", { node, at: crash.from })],
-    faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash]),
+    facts: [phrase("killed-in-between", { node, at: crash.from, others: others.map((other) => other.node) })],
+    faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash, ...others]),
   };
+}
+
+/** Empty unless the whole cluster was down at some moment of `crash`. Then no copy in memory has survived. */
+function listCrashesOfAllOthers(run: Run, crash: ProcessFault): readonly ProcessFault[] {
+  const crashes = listCrashes(run);
+  const nodeCount = findNodes(run.messages.values()).length;
+  for (const { from } of crashes.filter((other) => isInForce(crash, other.from))) {
+    const inForce = crashes.filter((other) => isInForce(other, from));
+    if (inForce.length === nodeCount) return inForce.filter((other) => other !== crash);
+  }
+  return [];
 }

@@ -1,7 +1,7 @@
 /** The wording of the causes that several workloads share. */
 import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../wording/drops.ts";
-import { endSentence, formatTimes } from "../wording/english.ts";
+import { endSentence, formatTimes, listNodes } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime, formatTimeBefore } from "../wording/time.ts";
@@ -119,8 +119,8 @@ export const CAUSE_WORDING = {
     ),
 
   // Restarts and isolation
-  "killed-in-between": (p: { node: string; at: Nanoseconds }): string =>
-    `${p.node} went down in between, at ${formatTime(p.at)}.`,
+  "killed-in-between": (p: { node: string; at: Nanoseconds; others: readonly string[] }): string =>
+    `${p.node} went down in between, at ${formatTime(p.at)}${p.others.length === 0 ? "" : `, along with ${listNodes(p.others)}`}.`,
 
   // The fate of a write
   "write-never-sent": (p: Route): string => `${formatOrigin(p)}, but no node had told ${p.to} of it.`,

@@ -55,12 +55,21 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
     selectSteps([...own, ...steps], Number.POSITIVE_INFINITY).slice(own.length);
   const room = MAX_STEPS - own.length;
   const newStarts = listNew(starts);
-  const drawnStarts = newStarts.slice(0, Math.min(MAX_ADDED_STEPS, room));
-  const drawnEnds = listNew(ends).slice(0, MAX_ADDED_STEPS - drawnStarts.length);
+  // Once a story has blamed a kill and shown the restart, later kills would only bury it.
+  const blamesKill = own.some(({ role, isGuilty }) => role === "killed" && isGuilty);
+  const restart = blamesKill ? own.findLast(({ role }) => role === "restarted") : undefined;
+  const isLaterKill = ({ role, at }: Step): boolean =>
+    (role === "killed" || role === "restarted") && restart !== undefined && at > restart.at;
+  const drawnStarts = newStarts
+    .filter((step) => !isLaterKill(step))
+    .slice(0, Math.min(MAX_ADDED_STEPS, room));
+  const drawnEnds = listNew(ends)
+    .filter((step) => !isLaterKill(step))
+    .slice(0, MAX_ADDED_STEPS - drawnStarts.length);
   return {
     steps: [...drawnStarts, ...touched, ...drawnEnds].slice(0, room),
     quoteOmissions: (finished) => [
-      ...quoteUndrawn(newStarts.slice(drawnStarts.length)),
+      ...quoteUndrawn(newStarts.filter((step) => !drawnStarts.includes(step))),
       ...quoteTouchedMessages(run, faults, finished, span),
       ...quoteImpairments(run),
     ],
