@@ -224,7 +224,11 @@ describe("kafka", () => {
     );
     const send = (message: number) => `${message}s n0 send [[:send "1" ${message}]]`;
     expect((await run(args, server, send(1))).valid).toBe(true);
-    expectError(await run(args, server, send(1), send(2)), "lost-commit");
+    const result = await run(args, server, send(1), send(2));
+    expectError(result, "lost-commit");
+    const story = result.findings[0]?.story.steps.map(({ sentence }) => sentence).join("\n");
+    expect(story).toContain('"commit_offsets": offsets {"1":1}');
+    expect(story).toContain('"list_committed_offsets": keys ["1"]');
   });
 
   test("warns of a node that does not list the commits of another", async () => {

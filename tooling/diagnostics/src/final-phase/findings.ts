@@ -7,7 +7,7 @@ import {
   formatValue,
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
-import type { Datum, Run } from "@gossip-glomers/history";
+import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
@@ -16,6 +16,7 @@ import { listAcknowledged } from "../kafka/exchanges.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
 import type { Step } from "../story.ts";
 import { toReadResult } from "../transactions/read-result.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 
@@ -68,9 +69,19 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const commit = listAcknowledged(run, "commit_offsets", logKey).findLast(
     (exchange) => exchange.node === node && exchange.reply.at <= first.invocation.time,
   );
-  const commitSteps = commit ? [messageStep(run, commit.request), messageStep(run, commit.reply)] : [];
+  const commitSteps = commit ? [quoteRequest(run, commit.request), messageStep(run, commit.reply)] : [];
   const listsNothing = phrase("step-lists-offset", { node, key: logKey, offset: null });
   return describe(phrase("final-commit-unlisted", { node, key }), commitSteps, { phrase: listsNothing });
+}
+
+/** A commit is no operation of its own, so its default step would not say which offsets it has. */
+function quoteRequest(run: Run, request: SendEvent): Step {
+  const quoted = phrase("step-sends-body", {
+    from: request.src,
+    to: request.dest,
+    body: excerptBody(request),
+  });
+  return messageStep(run, request, { phrase: quoted });
 }
 
 function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {

@@ -33,6 +33,9 @@ import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
+/** The history has only the client's summary of these operations, so their steps quote the messages. */
+const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set(["assign", "poll", "list-committed-offsets"]);
+
 type OverridableField = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
 
 /**
@@ -78,7 +81,7 @@ export function describeInvocation(run: Run, operation: Operation): Phrase {
  */
 function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);
-  if ((f !== "assign" && f !== "poll") || request === undefined || typeOf(request) === "assign") return null;
+  if (!QUOTED_LOG_FUNCTIONS.has(f) || request === undefined || typeOf(request) === "assign") return null;
   return phrase("step-sends-body", { from: request.src, to: request.dest, body: excerptBody(request) });
 }
 
@@ -134,8 +137,7 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
   }
   if (type !== "ok")
     return phrase("step-rejects", { node, reason: error === undefined ? null : describeError(error) });
-  // The value of these operations is the client's summary, and not what the node wrote.
-  const logReply = f === "poll" || f === "assign" ? exchangeOf(run, completion.index).reply : undefined;
+  const logReply = QUOTED_LOG_FUNCTIONS.has(f) ? exchangeOf(run, completion.index).reply : undefined;
   if (logReply !== undefined) {
     return phrase("step-sends-body", { from: node, to: logReply.dest, body: excerptBody(logReply) });
   }

@@ -147,8 +147,7 @@ export const TRANSACTION_WORDING = {
   // The rule that a malformed reply breaks
   "advice-read-returns-list":
     "Answer with the list of all that was appended to the key, or with null if nothing was.",
-  "advice-repeat-every-step":
-    "The answer must repeat every step as it was asked, even after a retry. Only reads get a value.",
+  "advice-repeat-every-step": "The answer must repeat every step as it was asked. Only reads get a value.",
 
   // Steps
   "step-txn-request": (p: { client: string; microOps: readonly RequestedMicroOp[] }): string =>

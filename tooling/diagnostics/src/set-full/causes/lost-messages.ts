@@ -7,14 +7,14 @@
  *
  * Lost messages are normal, so the bug is that the sender stopped trying, unless it was killed first.
  */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, type Nanoseconds, type Run, type SendEvent } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { joinCauses } from "../../finding/cause.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
-/** A story has room for few steps, so it shows a lost message to only this many nodes. */
+/** A story has room for few steps, so it shows a lost message on only this many links. */
 const MAX_SHOWN_LINKS = 4;
 
 /** A sender that is killed within this time of a lost message may have been about to send it again. */
@@ -34,10 +34,24 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   if (kill !== undefined) return { ...kill, ...joinCauses(loss.cause, kill), node };
 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
-  const shown = [...attempts.slice(0, 1), ...carriers.slice(0, MAX_SHOWN_LINKS)];
+  const links = [...carriers, ...listOtherSendersAttempts(flow.run, loss, node)];
+  const shown = [...attempts.slice(0, 1), ...links.slice(0, MAX_SHOWN_LINKS)];
   return {
     ...explainLoss(loss),
     node,
     messages: shown,
   };
+}
+
+/** The first lost message of each other node to the reader. Without them, a story suggests that only `sender` tried. */
+function listOtherSendersAttempts(
+  run: Run,
+  { reader, carriers }: LostWrite,
+  sender: string,
+): readonly SendEvent[] {
+  if (!carriers.isCertain) return [];
+  const lost = carriers.messages.filter(
+    ({ id, src, dest }) => dest === reader && src !== sender && run.drops.has(id),
+  );
+  return [...groupBy(lost, ({ src }) => src).values()].flatMap((attempts) => attempts.slice(0, 1));
 }
