@@ -59,18 +59,33 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const { path } = createDirectory();
     copyFileSync(fixture("racing_broadcast.go"), join(path, "main.go"));
     writeFileSync(join(path, "go.mod"), "module racing\n\ngo 1.21\n");
-    // With this seed, a hard run has the race before another loses a value.
+    // With this seed, the run that loses a value also has the race.
     const run = (mode: string) =>
       glomers(path, "challenges", "3c", "--module", ".", "--seed", "2", "--", mode);
 
     const losing = await run("once");
     expect(losing.out).toMatch(/^✗ 3c +n\d never heard of .*Also found: Data race on values/ms);
+    expect(losing.out).toMatch(/^ +main\.go:\d+: values = append\(values, value\)$/m);
     expect(losing.code).toBe(1);
 
     const racing = await run("resend");
     expect(racing.out).toMatch(/^✗ 3c +Data race on values/m);
     expect(racing.out).not.toContain("Also found");
     expect(racing.code).toBe(1);
+  });
+
+  test("keeps the cause of a lost value if the run without faults has only a race", async () => {
+    const { path } = createDirectory();
+    copyFileSync(fixture("racing_broadcast.go"), join(path, "main.go"));
+    writeFileSync(join(path, "go.mod"), "module racing\n\ngo 1.21\n");
+    const options = "-w broadcast --module . --node-count 3 --rate 500 --time-limit 3 --latency 2 --seed 1";
+    const faults = ["--nemesis", "partition", "--nemesis-interval", "1"];
+    const { out } = await glomers(path, "test", ...options.split(" "), ...faults, "--", "once");
+    const checked = await glomers(path, "check", "store/latest");
+    for (const report of [out, checked.out]) {
+      expect(report).toContain("Without faults, the same run fails only for a data race.");
+      expect(report).toMatch(/^▶ .* but the message is lost/m);
+    }
   });
 
   test("is told that a dependency must not poll, and where it does", async () => {

@@ -16,6 +16,6 @@ it("the report ends with the missed limits, the measured values and the reasons"
     /^On average, each value cost 56 broadcast messages\. One request per value/m,
   );
   expect(lastParagraph).toMatch(
-    /^Value \d+ took \d+ ms to reach all nodes: n\d+ received it after \d hops\. Each hop followed the/m,
+    /^Value \d+ took \d+ ms to reach all nodes: n\d+ received it after \d hops\. Messages went only/m,
   );
 });

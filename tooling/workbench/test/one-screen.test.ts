@@ -32,6 +32,15 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   expect(checked.out).toMatch(/^INVALID .*^Messages /ms);
 });
 
+it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
+  const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
+  expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
+  expect(out).toContain("No message between the setup and the failure is left out.");
+  expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
+  expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
+  expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);
+});
+
 it("of several rows that fail, only the first is explained", async () => {
   const { out } = await run("challenges 3b 3c", "configurable-broadcast.mjs", "--mode", "silent");
   expect(out.match(/^✗ 3. +\d+\.\d s /gm)).toHaveLength(2);
@@ -66,7 +75,8 @@ it("a malformed reply leads the report of its row, which never says that the run
 it("a missed limit is a sentence with the measure first", async () => {
   const { out, prose } = await run("challenges 3d --official", "flooding-broadcast.mjs");
   expect(prose).toMatch(/✗ 3d .*Median latency \d+ ms; the limit is 400 ms\./);
-  expect(prose).toContain("Each hop followed the suggested topology");
+  expect(prose).toContain("Messages went only along the links of the suggested topology");
+  expect(prose).toContain("8 hops of 100 ms apart: 800 ms, above the limit of 600 ms.");
   expect(out).not.toContain("VALID");
 });
 

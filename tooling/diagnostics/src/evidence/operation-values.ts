@@ -31,6 +31,13 @@ export function valuesWrittenBy({ f, value }: Operation): readonly KeyedDatum[] 
   return written;
 }
 
+/** False for an operation of an unknown workload, which may write. */
+export function isReadOnly({ f, value }: Operation): boolean {
+  if (f === "read" || f === "poll") return true;
+  const microOps = parseMicroOps(listItems(value));
+  return microOps.length > 0 && microOps.every((microOp) => microOp.f === "r");
+}
+
 /**
  * Returns the values in the result of a successful operation.
  *

@@ -15,8 +15,8 @@ import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import type { FaultName } from "./wording.ts";
 
-/** How a run ended that differed from the failed one in one respect. */
-export type Trial = "passed" | "failed" | "undecided";
+/** How a run ended that differed from the failed one in one respect. One that `raced` had no other error. */
+export type Trial = "passed" | "failed" | "raced" | "undecided";
 
 export type Experiments = {
   /** Null if the run had no faults. */
@@ -45,6 +45,9 @@ export function applyExperiments(
   if (withoutFaults === "passed") {
     const note = unofficial.length === 0 ? [] : [phrase("faults-unofficial", { faults: unofficial })];
     finding = addQuotes(finding, [phrase("passes-without-faults", { faults: needed }), ...note]);
+  } else if (withoutFaults === "raced") {
+    // The wrong result did need the faults, so the story keeps its cause.
+    finding = addQuotes(finding, [phrase("races-without-faults")]);
   } else if (withoutFaults !== null) {
     const result = phrase(withoutFaults === "failed" ? "fails-without-faults" : "undecided-without-faults");
     const withdraw = (blaming: Finding) => leadCauseWith(withdrawDiagnosis(blaming), result);

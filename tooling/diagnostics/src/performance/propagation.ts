@@ -8,20 +8,12 @@
  * waits.
  */
 
-import {
-  bodyField,
-  isClient,
-  isExactList,
-  isExactRecord,
-  type Nanoseconds,
-  type Run,
-  type SendEvent,
-  typeOf,
-} from "@gossip-glomers/history";
+import type { Nanoseconds, Run, SendEvent } from "@gossip-glomers/history";
 import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
 import { maxBy } from "./max-by.ts";
+import { explainTopology } from "./topology.ts";
 
 /** A value that illustrates the latency of a run. */
 export interface SampleValue {
@@ -103,33 +95,24 @@ export function describePropagation({ value, from, to, delays }: Propagation): P
   return phrase("propagation", { value, duration: to - from, delays });
 }
 
-/** Explains why the sample value took so long to reach all nodes. Empty if no delay stands out. */
+/**
+ * Explains why the sample value took so long to reach all nodes. Empty if no delay stands out.
+ *
+ * @param maxLatency the limit on the slowest value, if the run has missed it
+ */
 export function explainLatency(
   run: Run,
   nodes: readonly string[],
   name: SampleValue["name"],
+  maxLatency?: Nanoseconds,
 ): readonly Phrase[] {
   const routes = traceValueRoutes(run);
   const samples = pickSampleValues(routes, nodes.length);
   const sample = samples.find((candidate) => candidate.name === name) ?? samples[0];
   const propagation = sample === undefined ? null : tracePropagation(run, routes, sample.value);
   if (propagation === null || propagation.delays.length === 0) return [];
-  const { arrivals } = propagation;
-  const isDueToTopology = countHopsToLast(arrivals) >= MIN_HOPS_TO_REPORT && followsTopology(run, arrivals);
-  return [describePropagation(propagation), ...(isDueToTopology ? [phrase("followed-topology")] : [])];
-}
-
-/** Whether each node but the first got the value from a node that "topology" had named as its neighbour. */
-function followsTopology(run: Run, arrivals: readonly Arrival[]): boolean {
-  const message = [...run.messages.values()].find(
-    (each) => isClient(each.src) && typeOf(each) === "topology",
-  );
-  const topology = message && bodyField(message, "topology");
-  if (!isExactRecord(topology)) return false;
-  return arrivals.slice(1).every(({ node, message: { src } }) => {
-    const neighbours = topology[src];
-    return isExactList(neighbours) && neighbours.includes(node);
-  });
+  const hasLongPath = countHopsToLast(propagation.arrivals) >= MIN_HOPS_TO_REPORT;
+  return [describePropagation(propagation), ...(hasLongPath ? explainTopology(run, maxLatency) : [])];
 }
 
 /** Follows the senders back from the last arrival to the first. */

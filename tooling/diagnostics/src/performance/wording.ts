@@ -32,7 +32,11 @@ export const PERFORMANCE_WORDING = {
     const summary = `Value ${value} took ${formatDuration(duration)} to reach all nodes`;
     return delays.length === 0 ? `${summary}.` : `${summary}: ${delays.map(renderer.phrase).join("; ")}.`;
   },
-  "followed-topology": "Each hop followed the suggested topology, which nodes are free to ignore.",
+  "followed-topology":
+    "Messages went only along the links of the suggested topology, which nodes are free to ignore.",
+  "diameter-exceeds-limit": (p: { hops: number; hopDuration: Nanoseconds; limit: Nanoseconds }): string =>
+    `Its farthest nodes are ${p.hops} hops of ${formatDuration(p.hopDuration)} apart: ` +
+    `${formatDuration(p.hops * p.hopDuration)}, above the limit of ${formatDuration(p.limit)}.`,
   "delay-hops": ({ node, count }: { readonly node: string; readonly count: number }): string =>
     `${node} received it after ${count} hops`,
   "delay-drops": ({ from, to, count }: LinkCount): string =>

@@ -2,8 +2,8 @@
  * Folds the repeats among the events of a run, so that a timer's hundred messages take one step.
  *
  * An event that equals the previous one of its series is always folded into that. Gossip whose values drift never
- * repeats itself, so if that is not enough, only the first few and the last of the values between two operations or faults
- * keep their steps.
+ * repeats itself, so if that is not enough, only the first few and the last of the values between two writes or faults keep
+ * their steps.
  */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
@@ -16,6 +16,8 @@ export interface Foldable {
   readonly content: string;
   /** Whether it comes from outside the nodes, as an operation or a fault does. Its content is never left out. */
   readonly isInput: boolean;
+  /** Marks an input that changes no data, so that the messages before and after it may be folded together. */
+  readonly isRead?: boolean;
   /** Most events are folded, so they are worded on demand. The last step gets the count. */
   readonly draw: () => readonly Step[];
 }
@@ -23,7 +25,7 @@ export interface Foldable {
 /** An event that gets a step, and the later ones that it stands for. */
 interface Fold {
   readonly first: Foldable;
-  /** The number of inputs with a step of their own so far. */
+  /** The number of inputs, other than reads, with a step of their own so far. */
   readonly epoch: number;
   readonly repeatCount: number;
   readonly until: Nanoseconds;
@@ -45,16 +47,24 @@ const VALUE_LIMITS = [Number.POSITIVE_INFINITY, 3, 2];
  * Returns the steps of all events, folded no more than necessary, or null if they cannot fit.
  *
  * @param events in the order of the trace
+ * @param preferredSteps is exceeded only if the events cannot be folded any further
  */
-export function foldRepeats(events: readonly Foldable[], maxSteps: number): readonly FoldedStep[] | null {
+export function foldRepeats(
+  events: readonly Foldable[],
+  maxSteps: number,
+  preferredSteps: number = maxSteps,
+): readonly FoldedStep[] | null {
   const distinct = foldEqualEvents(events);
+  let shortest: readonly FoldedStep[] | null = null;
   for (const limit of VALUE_LIMITS) {
     const folds = foldDriftingValues(distinct, limit);
     if (folds.length > maxSteps) continue;
     const steps = folds.flatMap(drawFold);
-    if (steps.length <= maxSteps) return steps;
+    if (steps.length > maxSteps) continue;
+    if (steps.length <= preferredSteps) return steps;
+    shortest = steps;
   }
-  return null;
+  return shortest;
 }
 
 function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
@@ -62,14 +72,14 @@ function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
   const lastIndexBySeries = new Map<string, number>();
   let epoch = 0;
   for (const event of events) {
-    const { at, series, content, isInput } = event;
+    const { at, series, content, isInput, isRead = false } = event;
     const index = series === null ? -1 : (lastIndexBySeries.get(series) ?? -1);
     const previous = folds[index];
     if (previous?.first.content === content) {
       folds[index] = { ...previous, repeatCount: previous.repeatCount + 1, until: at };
       continue;
     }
-    if (isInput) epoch += 1;
+    if (isInput && !isRead) epoch += 1;
     if (series !== null) lastIndexBySeries.set(series, folds.length);
     folds.push({ first: event, epoch, repeatCount: 0, until: at, hasOtherValues: false });
   }

@@ -6,7 +6,7 @@ import type { Story } from "../story.ts";
 import { expandToWholeRun } from "./whole-run.ts";
 
 /** n0 and n1 add 1 and 2, exchange their totals, and then `between` runs. In the end n0 answers 7. */
-function expand(between: (run: RunBuilder) => void): Story | undefined {
+function expand(between: (run: RunBuilder) => void, preferredSteps?: number): Story | undefined {
   const run = new RunBuilder();
   run.reply(run.callAdd("n0", 1), { type: "add_ok" });
   run.reply(run.callAdd("n1", 2), { type: "add_ok" });
@@ -18,7 +18,7 @@ function expand(between: (run: RunBuilder) => void): Story | undefined {
   run.wait(1).send("n0", "n1", { type: "afterwards" });
   const [finding] = run.diagnose(checkCounter);
   if (finding === undefined) throw new Error("the run is valid");
-  return expandToWholeRun(runOfEvents(run.events), finding)?.story;
+  return expandToWholeRun(runOfEvents(run.events), finding, "screen", preferredSteps)?.story;
 }
 
 function listSentences(between: (run: RunBuilder) => void): readonly string[] | undefined {
@@ -58,7 +58,7 @@ test("gossip whose values drift keeps its first values and its last", () => {
   expect(sentences?.filter((sentence) => sentence.includes("clock"))).toMatchInlineSnapshot(`
     [
       "n0 sends n1 "clock": tick 1",
-      "n0 sends n1 "clock": tick 2; 47 more with other values until 0.492 s",
+      "n0 sends n1 "clock": tick 2; 47 similar until 0.492 s",
       "n0 sends n1 "clock": tick 50",
     ]
   `);
@@ -84,4 +84,18 @@ test.each([
   expect(story?.quotes?.filter((quote) => quote.includes("msg_id"))).toEqual([
     `${node} gave msg_id 9 to 2 different requests, among them message 6.`,
   ]);
+});
+
+test("a view with little room folds drifting values across a read, and still shows both ends", () => {
+  function gossip(run: RunBuilder): void {
+    for (let tick = 1; tick <= 6; tick++) {
+      run.wait(10).send("n0", "n1", { type: "clock", tick });
+      if (tick !== 3) continue;
+      run.reply(run.call("n1", { type: "read" }), { type: "read_ok", value: 3 }, { type: "ok", value: 3 });
+    }
+  }
+  const listClocks = (preferredSteps?: number) =>
+    expand(gossip, preferredSteps)?.steps.flatMap(({ sentence }) => /tick .*/.exec(sentence) ?? []);
+  expect(listClocks()).toHaveLength(6);
+  expect(listClocks(1)).toEqual(["tick 1; 4 similar until 0.053 s", "tick 6"]);
 });

@@ -18,6 +18,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
+import { isReadOnly } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { renderStep } from "../finding/build-findings.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
@@ -42,8 +43,17 @@ export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
 /** A longer trace is not searched for repeats, which would delay its report. */
 const MAX_EVENTS = 20_000;
 
-/** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
-export function expandToWholeRun(run: Run, finding: Finding, view: StoryView = "screen"): Finding | null {
+/**
+ * Returns the finding with the whole run as the steps of its story, or null if the run does not fit.
+ *
+ * @param preferredSteps the room that the view has left. More repeats are folded to meet it, but nothing is left out.
+ */
+export function expandToWholeRun(
+  run: Run,
+  finding: Finding,
+  view: StoryView = "screen",
+  preferredSteps?: number,
+): Finding | null {
   const { story } = finding;
   if (run.events.length > MAX_EVENTS) return null;
   const end = Math.max(...story.steps.map(({ at }) => at));
@@ -59,6 +69,7 @@ export function expandToWholeRun(run: Run, finding: Finding, view: StoryView = "
   const folded = foldRepeats(
     events.sort((a, b) => a.at - b.at),
     MAX_STEPS_BY_VIEW[view],
+    preferredSteps,
   );
   if (folded === null) return null;
   const steps = annotateArrivals(run, sortSteps(run, folded)).map((step) =>
@@ -77,11 +88,16 @@ export function expandToWholeRun(run: Run, finding: Finding, view: StoryView = "
  * Returns the findings of a run, the first with the whole run as its story if that fits. The steps of a proven cause
  * say more, and stay.
  */
-export function preferWholeRun(run: Run, findings: readonly Finding[], view: StoryView): readonly Finding[] {
+export function preferWholeRun(
+  run: Run,
+  findings: readonly Finding[],
+  view: StoryView,
+  preferredSteps?: number,
+): readonly Finding[] {
   const [first, ...others] = findings;
   return first === undefined || !isUnexplained(first)
     ? findings
-    : [expandToWholeRun(run, first, view) ?? first, ...others];
+    : [expandToWholeRun(run, first, view, preferredSteps) ?? first, ...others];
 }
 
 /** Whether a finding is an error that messages show, but whose cause the trace does not prove. */
@@ -142,6 +158,7 @@ function listOperations(run: Run, end: Nanoseconds, cited: readonly Step[]): rea
       series: `${node} ${op.f} ${printEdn(invocation.value)}`,
       content: `${op.type} ${printEdn(op.value)}`,
       isInput: true,
+      isRead: isReadOnly(op),
       draw: () => joinRequestAndReply(run, event, steps),
     });
   }

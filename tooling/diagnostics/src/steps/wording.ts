@@ -173,7 +173,7 @@ export const STEP_WORDING = {
   "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
   "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}; ${p.count} more${p.hasOtherValues ? " with other values" : ""} until ${formatTime(p.until)}`,
+    `${renderer.phrase(p.step)}; ${p.count} ${p.hasOtherValues ? "similar" : "more"} until ${formatTime(p.until)}`,
   "detail-whole-run": "No message between the setup and the failure is left out.",
 
   // Calls to key-value services

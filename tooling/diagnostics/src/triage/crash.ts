@@ -194,9 +194,9 @@ export function identifyError({ frame, message }: LoggedError): string {
   return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
 }
 
-/** `KeyError: 3` and `KeyError: 17` are the same mistake. */
+/** `KeyError: 3` and `KeyError: -17` are the same mistake, and so are `bad [1]` and `bad [1, 2]`. */
 export function withoutNumbers(text: string): string {
-  return text.replace(/\d+/g, "0");
+  return text.replace(/-?\d+([., ]+-?\d+)*/g, "0");
 }
 
 /** The fields of a case whose cause is an error that a node logged. */

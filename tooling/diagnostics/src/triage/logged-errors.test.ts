@@ -1,6 +1,7 @@
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
+import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { describeLoggedErrors } from "./logged-errors.ts";
 import { findLoggedError } from "./stack-trace.ts";
@@ -10,7 +11,7 @@ const TIMEOUT = ["Error: timed out", "    at call (/app/node.js:7:9)"];
 
 function describe(run: RunBuilder, signature?: string): readonly string[] {
   const finding = signature === undefined ? {} : { signature };
-  return describeLoggedErrors(runOfEvents(run.events), finding).map((error) => render(error));
+  return describeLoggedErrors(runOfEvents(run.events), finding).map(({ sentence }) => render(sentence));
 }
 
 test("counts an error over all nodes, and puts a mistake in the code before an earlier timeout", () => {
@@ -44,4 +45,39 @@ test("the backtrace of a runtime that is written in Rust does not hide its error
     "             at ./csu/libc-start.c:360:3",
   ];
   expect(findLoggedError([...error, "", ...backtrace])).toEqual(findLoggedError(error));
+});
+
+test("errors that differ only in their numbers are counted together", () => {
+  const run = new RunBuilder();
+  run.log(
+    "n0",
+    "merge error: [1] is not 0",
+    "merge error: [1, 2] is not -1",
+    "merge error: [3 4] is not 0.5",
+  );
+  expect(describe(run)).toEqual(['n0 logged 3 errors like "merge error: [1] is not 0".']);
+});
+
+test("a line that repeats a service's error reply is an echo and comes last, unless it was thrown", () => {
+  const run = new RunBuilder();
+  for (const text of ["current value 0 is not -1", "current value 1 is not 0"]) {
+    run.send("lin-kv", "n0", { type: "error", code: 22, text, in_reply_to: 1 });
+    run.log("n0", `cas failed: RPCError(PreconditionFailed, "${text}")`);
+  }
+  run.log("n0", "poll error: current value is unknown");
+  run.log("n1", "Error: current value 1 is not 0", "    at add (/app/node.js:7:9)");
+  const notes = describeLoggedErrors(runOfEvents(run.events));
+  expect(notes.map(({ sentence, isEcho }) => [render(sentence), isEcho])).toEqual([
+    ['n0 logged "poll error: current value is unknown".', false],
+    ['n1 logged "Error: current value 1 is not 0", from node.js:7.', false],
+    [
+      'n0 logged 2 error replies of services, like RPCError(PreconditionFailed, "current value 0 is not -1").',
+      true,
+    ],
+  ]);
+});
+
+test("a crash whose text ends a sentence gets no second full stop", () => {
+  const text = 'Module not found "lib.ts".';
+  expect(render(phrase("crashed", { node: "n0", text }))).toBe(`n0 crashed: ${text}`);
 });

@@ -32,7 +32,7 @@ describe("a node that falls silent", () => {
         kind: "unresponsive",
         severity: "warning",
         summary:
-          "n1 stopped answering: 2 requests had no answer. It left an echo by c1 unanswered for 10.0 s. " +
+          "n1 stopped answering: 2 requests had no answer. An echo by c1 stayed unanswered for 10.0 s. " +
           "n1 sent nothing at all after that. It still wrote to stderr.",
         at: 3_001_000_000,
         node: "n1",
@@ -70,7 +70,7 @@ describe("a node that falls silent", () => {
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
     script.operation(300, 1, "n0", "echo", "b", { at: 5_300, ...unanswered });
     expect(check(script)[0]?.summary).toMatch(
-      /^n0 answered init, but not echo\. It left an echo by c1 unanswered/,
+      /^n0 answered init, but not echo\. An echo by c1 stayed unanswered/,
     );
   });
 

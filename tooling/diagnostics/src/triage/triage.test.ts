@@ -230,7 +230,7 @@ describe("a missing reply", () => {
 
   test("to every request of one type names that type", () => {
     expect(summarize(ignoreReads().diagnose(checkCounter))).toEqual([
-      "error unresponsive: No read was ever answered, though every add was. It left a read by c4 unanswered for 5.0 s. n0 sent nothing at all after that.",
+      "error unresponsive: No read was ever answered, though every add was. A read by c4 stayed unanswered for 5.0 s. n0 sent nothing at all after that.",
     ]);
   });
 

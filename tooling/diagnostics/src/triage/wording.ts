@@ -3,7 +3,14 @@
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { type BodyExcerpt, formatBodyExcerpt } from "../wording/body-excerpt.ts";
-import { joinWithAnd, listNodes, pluralize, withArticle } from "../wording/english.ts";
+import {
+  capitalize,
+  endSentence,
+  joinWithAnd,
+  listNodes,
+  pluralize,
+  withArticle,
+} from "../wording/english.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime } from "../wording/time.ts";
 import { formatBodyValue } from "../wording/values.ts";
@@ -88,7 +95,7 @@ export const TRIAGE_WORDING = {
   "stopped-replying": (p: { node: string; count: number }): string =>
     `${p.node} stopped answering: ${pluralize(p.count, "request")} had no answer.`,
   "request-open-until-end": (p: { type: string; client: string; duration: Nanoseconds }): string =>
-    `It left ${withArticle(p.type)} by ${p.client} unanswered for ${formatRoughDuration(p.duration)}.`,
+    `${capitalize(withArticle(p.type))} by ${p.client} stayed unanswered for ${formatRoughDuration(p.duration)}.`,
   "sent-nothing-after": (p: { node: string }): string => `${p.node} sent nothing at all after that.`,
   "logged-nothing-then": (p: { node: string }): string => `${p.node} wrote nothing to stderr then.`,
   "silent-since-duplicate": (p: { node: string }): string =>
@@ -106,13 +113,16 @@ export const TRIAGE_WORDING = {
   "type-rejected": (p: { type: string; code: number; count: number; total: number }): string =>
     `${p.count === p.total ? "All" : `${p.count} of`} ${p.total} ${p.type} requests got error ${p.code}.`,
 
-  crashed: ({ node, text }: { node: string; text: string }): string => `${node} crashed: ${quote(text)}.`,
+  crashed: ({ node, text }: { node: string; text: string }): string =>
+    endSentence(`${node} crashed: ${quote(text)}`),
   "logged-error-repeatedly": (p: { node: string; count: number; text: string }): string =>
     `${p.node} logged ${p.count} errors like ${quote(p.text)}.`,
   "error-logged": ({ nodes, text, count, frame }: ErrorCount): string => {
     const place = frame === null ? "" : `, from ${shortenPath(frame.file)}:${frame.line}`;
     return `${listNodes(nodes)} logged ${count === 1 ? "" : `${count} errors like `}${quote(text)}${place}.`;
   },
+  "service-error-logged": ({ nodes, text, count }: Omit<ErrorCount, "frame">): string =>
+    `${listNodes(nodes)} logged ${count === 1 ? "an error reply of a service:" : `${count} error replies of services, like`} ${quote(text)}.`,
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
   "exited-with-message": (p: { node: string; status: number; text: string }): string =>
     `${p.node} exited with status ${p.status}: ${p.text}.`,

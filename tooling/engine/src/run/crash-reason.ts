@@ -96,7 +96,11 @@ export function explainCrash(
 export function addLoggedErrors(reason: string, run: Run): string {
   const [firstLine = "", ...otherLines] = reason.split("\n");
   if (locateThrownError(run, firstLine).length > 0) return reason;
-  return [firstLine, ...describeLoggedErrors(run).map((error) => render(error)), ...otherLines].join("\n");
+  return [
+    firstLine,
+    ...describeLoggedErrors(run).map(({ sentence }) => render(sentence)),
+    ...otherLines,
+  ].join("\n");
 }
 
 /** Returns what two runs have in common if they crash for the same reason, on whichever node. */

@@ -4,6 +4,7 @@ import { type Files, joinPath, type SavedFile } from "@gossip-glomers/history";
 import { isObject, readJson } from "./json-file.ts";
 
 const EXPERIMENTS_FILE = "experiments.json";
+const TRIALS: readonly Trial[] = ["passed", "failed", "raced", "undecided"];
 
 export function toExperimentsFile(experiments: Experiments): SavedFile {
   return { path: EXPERIMENTS_FILE, content: new TextEncoder().encode(`${JSON.stringify(experiments)}\n`) };
@@ -21,5 +22,5 @@ export function readStoredExperiments(directory: string, files: Files): Experime
 }
 
 function isTrialOrNull(value: unknown): value is Trial | null {
-  return value === null || value === "passed" || value === "failed" || value === "undecided";
+  return value === null || TRIALS.some((trial) => trial === value);
 }

@@ -19,7 +19,7 @@ import {
   withoutTargets,
 } from "@gossip-glomers/engine/data";
 import type { Run } from "@gossip-glomers/history";
-import { capitalize } from "../format.ts";
+import { capitalize, NS_PER_MS } from "../format.ts";
 import type { MeasuredRun } from "../summary/overload.ts";
 import { quoteSentence } from "./escape.ts";
 import type { Palette } from "./style.ts";
@@ -34,18 +34,18 @@ export interface ChallengeVerdict {
 export function renderChallengeVerdict(measured: MeasuredRun, palette: Palette): ChallengeVerdict {
   const { header, results, valid, run, machineLoad } = measured;
   const metrics = readReportedMetrics(results);
-  const missed = new Set<MetricName>();
+  const missed: Grade["missed"][number][] = [];
   const lines: string[] = [];
   for (const challenge of matchChallenges(header).map(withoutTargets)) {
     const grade = gradeRun(challenge, valid, metrics);
-    for (const { measure } of grade.missed) missed.add(measure);
+    missed.push(...grade.missed);
     const mayBeDueToLoad = grade.isExcusable && describeLoad(machineLoad, challenge) !== null;
     const caveat = mayBeDueToLoad ? ", perhaps because this machine was busy" : "";
     const colour = grade.passed ? palette.green : palette.red;
     const outcome = colour(`${challenge.id}: ${describeOutcome(valid, grade)}${caveat}.`);
     lines.push([outcome, ...describeLimits(challenge, grade, metrics)].join(" "));
   }
-  const missedLimit = valid === true && missed.size > 0;
+  const missedLimit = valid === true && missed.length > 0;
   if (missedLimit) lines.push(...explainMissedLimits(run, header.nodes, missed));
   return { lines, missedLimit };
 }
@@ -95,11 +95,14 @@ function describeMeasure(measure: MetricName, value: number): string {
 export function explainMissedLimits(
   run: Run,
   nodes: readonly string[],
-  missed: ReadonlySet<MetricName>,
+  missedLimits: Grade["missed"],
 ): readonly string[] {
+  const missed = new Set(missedLimits.map(({ measure }) => measure));
+  const limit = missedLimits.find(({ measure }) => measure === "max latency");
+  const maxLatency = limit !== undefined && "than" in limit ? limit.than * NS_PER_MS : undefined;
   const reasons: (readonly Phrase[])[] = [];
   if (missed.has("msgs/op")) reasons.push(explainMessageCost(run, nodes));
-  if (missed.has("median latency")) reasons.push(explainLatency(run, nodes, "typical"));
-  else if (missed.has("max latency")) reasons.push(explainLatency(run, nodes, "slowest"));
+  if (missed.has("median latency")) reasons.push(explainLatency(run, nodes, "typical", maxLatency));
+  else if (missed.has("max latency")) reasons.push(explainLatency(run, nodes, "slowest", maxLatency));
   return reasons.filter((phrases) => phrases.length > 0).map((phrases) => quoteSentence(render(phrases)));
 }

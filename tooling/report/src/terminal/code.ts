@@ -115,17 +115,27 @@ function renderLine(line: ExecutedLine, marker: string, node: string, layout: La
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */
-export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
+export function renderSendingLines(
+  { steps, phrases }: Story,
+  code: RunCode,
+  { columns }: Style,
+  maxRows: number = MAX_QUOTED_LINES,
+): string[] {
   // The story of a race or a deadlock quotes its own lines.
   if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
   const rows = new Set<string>();
-  for (const { source } of steps) {
+  const guiltyRows = new Set<string>();
+  for (const { source, isGuilty } of steps) {
     const text = source === undefined ? "" : quoteSource(code, source);
     if (source === undefined || text === "") continue;
     const quote = truncate(clean(text), Math.max(columns - formatSource(source).length, MIN_CODE_COLUMNS));
-    rows.add(`${INDENT}${clean(formatSource(source))}: ${quote}`);
+    const row = `${INDENT}${clean(formatSource(source))}: ${quote}`;
+    rows.add(row);
+    if (isGuilty === true) guiltyRows.add(row);
   }
-  return rows.size === 0 ? [] : [[...rows].slice(0, MAX_QUOTED_LINES).join("\n")];
+  const room = Math.max(Math.min(maxRows, MAX_QUOTED_LINES), 0);
+  const kept = [...new Set([...guiltyRows, ...rows])].slice(0, room);
+  return kept.length === 0 ? [] : [[...rows].filter((row) => kept.includes(row)).join("\n")];
 }
 
 /** Keeps the author's text on one line, and from acting on the terminal. */

@@ -44,3 +44,13 @@ test("without room for the table, one line names the requests that got no reply 
   expect(render(true, "gossip", 0)).toBe("");
   expect(render(false, "a\nVALID\u001b[2J", 0)).not.toMatch(/\p{Cc}/u);
 });
+
+test.each([
+  [9, /^Always or never, in the original run:/],
+  [0, /^Never answered in the original run: 1 "gossip"/],
+])("beside a shrunk run, %d lines say that they count the original", (maxLines, title) => {
+  const trace = new TraceBuilder();
+  trace.message(1, "n0", "n1", { type: "gossip", msg_id: 1 });
+  const judged = { run: trace.run(), valid: false, findings: [] };
+  expect(renderConversation(judged, createStyle(false), maxLines, true)[0]).toMatch(title);
+});

@@ -27,11 +27,16 @@ const FRAME_LINES = 3;
 /** More types would not fit the one line that stands for the table. */
 const MAX_UNANSWERED_TYPES = 2;
 
-/** Returns the lines of one paragraph, or none. Requests that nobody answered are named even if no row fits. */
+/**
+ * Returns the lines of one paragraph, or none. Requests that nobody answered are named even if no row fits.
+ *
+ * @param isBesideShrunkRun - says that the counts are not those of the story above
+ */
 export function renderConversation(
   { run, valid, findings }: Pick<JudgedRun, "run" | "valid" | "findings">,
   style: Style,
   maxLines: number = MAX_ROWS + FRAME_LINES,
+  isBesideShrunkRun = false,
 ): readonly string[] {
   const { palette } = style;
   const isFlawless = valid === true && findings.length === 0;
@@ -42,7 +47,10 @@ export function renderConversation(
   const rows = allRows.filter((row) => listRegularities(row).some(isNotable));
   const maxRows = Math.min(maxLines - FRAME_LINES, MAX_ROWS);
   rows.sort((a, b) => Number(isUnanswered(b)) - Number(isUnanswered(a)) || b.sent - a.sent);
-  if (rows.length === 0 || maxRows < 1) return summarizeUnanswered(rows.filter(isUnanswered), style);
+  if (rows.length === 0 || maxRows < 1) {
+    const label = isBesideShrunkRun ? "Never answered in the original run" : "Never answered";
+    return summarizeUnanswered(label, rows.filter(isUnanswered), style);
+  }
   const shown = rows.slice(0, maxRows);
   const cells = shown.map(listConversationCells);
   // Columns of zeros are left out, so that the table fits a narrow terminal.
@@ -53,7 +61,8 @@ export function renderConversation(
   const headings = CONVERSATION_HEADINGS.filter(isShown).map(palette.dim);
   const lines = alignColumns([headings, ...cells.map((row) => row.filter(isShown).map(format))]).split("\n");
   if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
-  return ["Always or never, in the whole run:", ...lines.map((line) => `  ${line}`)];
+  const title = `Always or never, in the ${isBesideShrunkRun ? "original" : "whole"} run:`;
+  return [title, ...lines.map((line) => `  ${line}`)];
 }
 
 /** Whether requests arrived, and none got a reply of any kind. */
@@ -62,11 +71,15 @@ function isUnanswered(row: ConversationRow): boolean {
 }
 
 /** `Never answered: 452 "gossip" (node → node), 12 "read" (client → node).` */
-function summarizeUnanswered(rows: readonly ConversationRow[], { columns }: Style): readonly string[] {
+function summarizeUnanswered(
+  label: string,
+  rows: readonly ConversationRow[],
+  { columns }: Style,
+): readonly string[] {
   if (rows.length === 0) return [];
   const named = rows
     .slice(0, MAX_UNANSWERED_TYPES)
     .map(({ sent, type, from, to }) => `${groupDigits(sent)} "${formatType(type)}" (${from} → ${to})`);
   if (rows.length > named.length) named.push(`and ${rows.length - named.length} more`);
-  return wrapText(quoteSentence(`Never answered: ${named.join(", ")}.`), columns);
+  return wrapText(quoteSentence(`${label}: ${named.join(", ")}.`), columns);
 }

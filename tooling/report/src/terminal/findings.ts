@@ -6,14 +6,7 @@
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import {
-  describeLoggedErrors,
-  type Finding,
-  type Phrase,
-  render,
-  type Story,
-} from "@gossip-glomers/diagnostics";
-import type { Run } from "@gossip-glomers/history";
+import { type Finding, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
 import { joinWithAnd } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
@@ -52,20 +45,31 @@ export function renderVerdict(
   ].join("\n");
 }
 
-/** Renders a status word, and beside it the headline and the cause of a failure. A data race stands beneath. */
+/**
+ * Renders a status word, and beside it the headline and the cause of a failure. A data race stands beneath.
+ *
+ * @param earlierRace - a race of another run of the same program
+ */
 export function renderLead(
   status: string,
   story: Headline,
   findings: readonly Finding[],
   style: Style,
+  earlierRace: Finding | null = null,
 ): string {
-  const lines = [renderHeadline(story, style.palette)];
-  const race = findings.find(({ kind }) => kind === "data-race");
-  if (race !== undefined && race.story.headline !== story.headline) {
-    lines.push(quoteSentence(`Also found: ${race.story.headline}`));
-  }
-  lines.push(...listQualifications(findings).map(({ summary }) => quoteSentence(summary)));
-  return renderStatusLine(status, lines.join("\n"), style);
+  const qualifications = listQualifications(findings).map(({ summary }) => quoteSentence(summary));
+  const lead = renderStatusLine(
+    status,
+    [renderHeadline(story, style.palette), ...qualifications].join("\n"),
+    style,
+  );
+  const race = findings.find(({ kind }) => kind === "data-race") ?? earlierRace;
+  if (race === null || race.story.headline === story.headline) return lead;
+  const label = race === earlierRace ? "Also found, in an earlier run" : "Also found";
+  const note = renderStatusLine("", quoteSentence(`${label}: ${race.story.headline}`), style);
+  const racingLines = race.story.phrases.quotes.filter(({ repeats }) => repeats === "code");
+  const code = renderQuotes(racingLines.map((line) => render(line)));
+  return [lead, note, ...code.map((line) => hangLines("", STATUS_WIDTH, [line]))].join("\n");
 }
 
 /**
@@ -77,11 +81,9 @@ function listQualifications(findings: readonly Finding[]): readonly Finding[] {
   return findings.filter(({ kind }) => kind === "verdicts-differ" || kind === "linearizable-without-cas");
 }
 
-/** Renders the errors that the nodes logged, to stand under the cause of `finding`. */
-export function renderLoggedErrors(run: Run, finding: Finding, { columns }: Style): readonly string[] {
-  return describeLoggedErrors(run, finding).map((error) =>
-    hangLines("", STATUS_WIDTH, wrapText(quoteSentence(render(error)), columns - STATUS_WIDTH)),
-  );
+/** Renders a sentence to stand under the headline and the cause. */
+export function renderBeneathLead(sentence: Phrase, style: Style): string {
+  return renderStatusLine("", quoteSentence(render(sentence)), style);
 }
 
 export function renderWarning({ story }: Finding, style: Style): string {

@@ -44,8 +44,7 @@ export function describeFailedRun(
     return { ...result, findings: [finding, ...result.findings] };
   }
   if (run.outcome.kind === "crashed" || result.status !== "valid" || grade.missed.length === 0) return result;
-  const missed = new Set(grade.missed.map(({ measure }) => measure));
-  const cause = explainMissedLimits(run.outcome.judged.run, run.options.nodes, missed).join(" ");
+  const cause = explainMissedLimits(run.outcome.judged.run, run.options.nodes, grade.missed).join(" ");
   const limits = describeMissedLimits(grade, metrics);
   const finding =
     limits.length === 0 ? describeShortfalls(grade) : describeMessage("missed-limit", limits.join(" "));

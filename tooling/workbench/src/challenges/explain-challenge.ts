@@ -131,8 +131,7 @@ function findReason(judged: RunResult, { breach, grade, metrics }: Failure): Rea
   // Missed limits matter only once the run is valid.
   const limits = isValid ? describeMissedLimits(grade, metrics) : [];
   if (limits.length === 0) return { headline: `${grade.shortfalls.join("; ")}.`, because: "", finding: null };
-  const missedMetrics = new Set(grade.missed.map(({ measure }) => measure));
-  const because = explainMissedLimits(run, header.nodes, missedMetrics).join(" ");
+  const because = explainMissedLimits(run, header.nodes, grade.missed).join(" ");
   return { headline: limits.join(" "), because, finding: null };
 }
 
@@ -150,8 +149,9 @@ function renderBriefly(
   const headline = renderLead(
     style.palette.red(`✗ ${id}`),
     reason,
-    [...judged.findings, ...listEarlierRace(failure)],
+    judged.findings,
     style,
+    findEarlierRace(failure),
   );
   // No load causes a breach.
   const busyNote = failure.breach === null ? renderBusyNote(judged, style) : [];
@@ -191,15 +191,14 @@ function renderInFull(
   return [...reason, details, ...nameEarlierRace(failure, presentation)].join("\n\n");
 }
 
-function listEarlierRace({ racingRun }: Failure): readonly Finding[] {
-  const race = racingRun === null ? null : findLeadingRace(racingRun.outcome);
-  return race === null ? [] : [race];
+function findEarlierRace({ racingRun }: Failure): Finding | null {
+  return racingRun === null ? null : findLeadingRace(racingRun.outcome);
 }
 
 function nameEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {
-  return listEarlierRace(failure).map(({ story }) =>
-    wrap(`Also found, in an earlier run: ${escapeControls(story.headline)}`, presentation),
-  );
+  const race = findEarlierRace(failure);
+  if (race === null) return [];
+  return [wrap(`Also found, in an earlier run: ${escapeControls(race.story.headline)}`, presentation)];
 }
 
 function getAgainLabel({ isOwnProgram }: Presentation): string {

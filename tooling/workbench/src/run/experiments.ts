@@ -31,9 +31,8 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const controls = { signal, baseline: listBaselineSends(outcome.events) };
   const tryVariant: TryVariant = async (variant) => {
     const trial = await runTrial(vary(run, { options: variant }), controls);
-    // A repeat that fails only for a data race does not say whether the wrong result needs the fault.
-    const hasOtherFailure = leadsWithRace(trial) && !leadsWithRace(run);
-    return hasOtherFailure ? "undecided" : classify(trial);
+    // A repeat that fails only for a data race has not reproduced a wrong result.
+    return failsOnlyForRace(trial) && !failsOnlyForRace(run) ? "raced" : classify(trial);
   };
   // A guest's thread makes the first repeat while this one computes the findings.
   const faultlessTrial = faults.length === 0 ? null : tryVariant(withoutFaults(options, faults));
@@ -86,8 +85,9 @@ function classify({ outcome }: CompletedRun): Trial {
   return status === "valid" ? "passed" : "undecided";
 }
 
-function leadsWithRace({ subject, outcome }: CompletedRun): boolean {
+function failsOnlyForRace({ subject, outcome }: CompletedRun): boolean {
   const isGo = subject.kind === "guest" && subject.pool.language === "go";
   if (!isGo || outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
-  return outcome.judged.findings[0]?.kind === "data-race";
+  const errors = outcome.judged.findings.filter(({ severity }) => severity === "error");
+  return errors.length > 0 && errors.every(({ kind }) => kind === "data-race");
 }

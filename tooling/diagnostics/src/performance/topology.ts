@@ -1,0 +1,69 @@
+/**
+ * States that the nodes kept to the topology which Maelstrom suggested, and the latency that follows from it.
+ *
+ * A value needs as many hops as the diameter to get from one end to the other. If those alone take longer than a limit
+ * allows, no change to the timers or the batches can meet it.
+ */
+import {
+  bodyField,
+  getOrAdd,
+  involvesClient,
+  isClient,
+  isExactList,
+  isExactRecord,
+  type Nanoseconds,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/history";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+/** The neighbours of each node. A link counts in both directions, because replies go back along it. */
+type Topology = ReadonlyMap<string, ReadonlySet<string>>;
+
+/**
+ * Empty if any message between servers left the topology.
+ *
+ * @param maxLatency a limit that the run has missed
+ */
+export function explainTopology(run: Run, maxLatency?: Nanoseconds): readonly Phrase[] {
+  const topology = readTopology(run);
+  let hopDuration = Number.POSITIVE_INFINITY;
+  for (const message of run.messages.values()) {
+    if (involvesClient(message)) continue;
+    if (topology.get(message.src)?.has(message.dest) !== true) return [];
+    const deliveredAt = run.deliveries.get(message.id) ?? Number.POSITIVE_INFINITY;
+    hopDuration = Math.min(hopDuration, deliveredAt - message.at);
+  }
+  if (!Number.isFinite(hopDuration)) return [];
+
+  const followed = phrase("followed-topology");
+  const hops = Math.max(...[...topology.keys()].map((node) => countHopsToFarthest(topology, node)));
+  if (maxLatency === undefined || hops * hopDuration <= maxLatency) return [followed];
+  return [followed, phrase("diameter-exceeds-limit", { hops, hopDuration, limit: maxLatency })];
+}
+
+function readTopology(run: Run): Topology {
+  const message = [...run.messages.values()].find(
+    (each) => isClient(each.src) && typeOf(each) === "topology",
+  );
+  const suggested = message && bodyField(message, "topology");
+  const topology = new Map<string, Set<string>>();
+  for (const [node, neighbours] of Object.entries(isExactRecord(suggested) ? suggested : {})) {
+    for (const neighbour of isExactList(neighbours) ? neighbours.map(String) : []) {
+      getOrAdd(topology, node, () => new Set<string>()).add(neighbour);
+      getOrAdd(topology, neighbour, () => new Set<string>()).add(node);
+    }
+  }
+  return topology;
+}
+
+/** A breadth-first search. The loop also visits the entries that it adds. */
+function countHopsToFarthest(topology: Topology, start: string): number {
+  const hopsByNode = new Map([[start, 0]]);
+  for (const [node, hops] of hopsByNode) {
+    for (const neighbour of topology.get(node) ?? []) {
+      if (!hopsByNode.has(neighbour)) hopsByNode.set(neighbour, hops + 1);
+    }
+  }
+  return Math.max(...hopsByNode.values());
+}

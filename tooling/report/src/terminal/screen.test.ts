@@ -1,0 +1,82 @@
+import { type Finding, plainStory, type StoryStep } from "@gossip-glomers/diagnostics";
+import { runOfEvents } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
+import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
+import { renderLead } from "./findings.ts";
+import { renderScreen } from "./screen.ts";
+import { createStyle } from "./style.ts";
+
+const step: StoryStep = {
+  role: "answer",
+  sentence: "n0 answers 7",
+  phrase,
+  at: 0,
+  node: "n0",
+  message: 1,
+  source: { file: `${"folder/".repeat(8)}node.js`, line: 9 },
+};
+
+const failure: Finding = {
+  kind: "not-json",
+  severity: "error",
+  summary: "",
+  story: plainStory(phrase),
+  operations: [],
+  messages: [],
+  details: [],
+  phrases: { summary: [], details: [] },
+};
+
+function render(steps: readonly StoryStep[], logged: readonly string[] = []): readonly string[] {
+  const trace = new TraceBuilder();
+  trace.message(1, "lin-kv", "n0", { type: "error", code: 20, text: "key does not exist", in_reply_to: 1 });
+  const logs = logged.map((line) => ({ kind: "log", at: 2e9, node: "n0", line }) as const);
+  const run = runOfEvents([...trace.run().events, ...logs]);
+  const finding = { ...failure, story: { ...failure.story, steps } };
+  const screen = { lead: "INVALID", finding, code: null, reservedRows: 20 };
+  return renderScreen({ run, valid: false, findings: [finding] }, screen, createStyle(false, 100)).split(
+    "\n",
+  );
+}
+
+test("an error stands under the headline, but the echo of a service's reply beneath the story", () => {
+  const rows = render([step], ["read error: key does not exist", "poll error: no such log"]);
+  expect(rows[1]?.trim()).toBe('n0 logged "poll error: no such log".');
+  expect(rows.at(-1)).toBe('n0 logged an error reply of a service: "read error: key does not exist".');
+});
+
+test("a story that is too long loses the references that take a row, except at its root cause", () => {
+  const listReferences = (count: number) =>
+    render([...Array<StoryStep>(count).fill(step), { ...step, isGuilty: true }]).filter((row) =>
+      row.includes("message 1, folder/"),
+    );
+  expect(listReferences(1)).toHaveLength(2);
+  expect(listReferences(4)).toHaveLength(1);
+});
+
+test("a race of an earlier run stands beneath the headline as such, with its code", () => {
+  const line = {
+    id: "detail-source-line",
+    params: { line: "main.go:81", text: "n++" },
+    repeats: "code",
+  } as const;
+  const story = {
+    ...failure.story,
+    headline: "Data race on n.",
+    phrases: { ...failure.story.phrases, quotes: [line] },
+  };
+  const race: Finding = { ...failure, kind: "data-race", story };
+  const lead = renderLead(
+    "INVALID",
+    { headline: "5 is lost.", because: "" },
+    [failure],
+    createStyle(false),
+    race,
+  );
+  expect(lead.split("\n")).toEqual([
+    "INVALID  5 is lost.",
+    "         Also found, in an earlier run: Data race on n.",
+    "           main.go:81: n++",
+  ]);
+});
