@@ -5,18 +5,13 @@
  *     (n0 is killed, and restarts)
  *     n0 → c2   read_ok   with the older value
  */
-import {
-  findNodes,
-  isInForce,
-  listCrashes,
-  type Nanoseconds,
-  type ProcessFault,
-  type Run,
-} from "@gossip-glomers/history";
+import { findNodes, isInForce, listCrashes, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import type { Cause } from "../finding/cause.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
 import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
+
+type Crash = ReturnType<typeof listCrashes>[number];
 
 /** A cause that also rests on steps which are not messages. */
 export interface CauseWithFaults extends Cause {
@@ -40,7 +35,7 @@ export function explainRestart(
 }
 
 /** Empty unless the whole cluster was down at some moment of `crash`. Then no copy in memory has survived. */
-function listCrashesOfAllOthers(run: Run, crash: ProcessFault): readonly ProcessFault[] {
+function listCrashesOfAllOthers(run: Run, crash: Crash): readonly Crash[] {
   const crashes = listCrashes(run);
   const nodeCount = findNodes(run.messages.values()).length;
   for (const { from } of crashes.filter((other) => isInForce(crash, other.from))) {
