@@ -26,13 +26,20 @@ function identify(step: Step): string {
   return JSON.stringify(step.phrase);
 }
 
-/** Sorts by time. Without latency many steps share a time, so the order of the trace breaks ties. */
 export function sortSteps<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
-  return steps.toSorted((a, b) => a.at - b.at || findPosition(run, a) - findPosition(run, b));
+  return steps.toSorted((a, b) => compareMoments(run, a, b));
+}
+
+/** The place of a step in its run. */
+export type Moment = Pick<Step, "at" | "message" | "operation">;
+
+/** Compares by time. Without latency many steps share a time, so the order of the trace breaks ties. */
+export function compareMoments(run: Run, a: Moment, b: Moment): number {
+  return a.at - b.at || findPosition(run, a) - findPosition(run, b);
 }
 
 /** A step that is neither a message nor a fault comes last in its instant. */
-function findPosition(run: Run, { message, operation }: Step): number {
+function findPosition(run: Run, { message, operation }: Moment): number {
   const sent = message === undefined ? undefined : run.messages.get(message);
   if (sent !== undefined) return Journal.of(run).sendPosition(sent);
   const event = operation === undefined ? undefined : run.operationEvents.get(operation);

@@ -15,7 +15,8 @@ function expand(between: (run: RunBuilder) => void, preferredSteps?: number): St
   between(run);
   const read = run.wait(5000).call("n0", { type: "read" });
   run.reply(read, { type: "read_ok", value: 7 }, { type: "ok", value: 7, final: true });
-  run.wait(1).send("n0", "n1", { type: "afterwards" });
+  // This is sent in the same instant as the wrong reply.
+  run.send("n0", "n1", { type: "afterwards" });
   const [finding] = run.diagnose(checkCounter);
   if (finding === undefined) throw new Error("the run is valid");
   return expandToWholeRun(runOfEvents(run.events), finding, "screen", preferredSteps)?.story;

@@ -11,7 +11,6 @@ import {
   isKvService,
   Journal,
   listFaults,
-  type Nanoseconds,
   type OperationEvent,
   printEdn,
   type Run,
@@ -27,7 +26,7 @@ import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
-import { annotateArrivals, sortSteps } from "./arrange.ts";
+import { annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { type Foldable, type FoldedStep, foldRepeats } from "./fold-repeats.ts";
@@ -55,14 +54,14 @@ export function expandToWholeRun(
   preferredSteps?: number,
 ): Finding | null {
   const { story } = finding;
-  if (run.events.length > MAX_EVENTS) return null;
-  const end = Math.max(...story.steps.map(({ at }) => at));
+  const end = sortSteps(run, story.steps).at(-1);
+  if (end === undefined || run.events.length > MAX_EVENTS) return null;
   const cited = listCitedSteps(run, finding);
   const events = [
     ...cited.map(toUnfoldable),
     ...listOperations(run, end, cited),
     ...listServerMessages(run, end, cited),
-    ...faultSteps(run, 0, end, listFaults(run))
+    ...faultSteps(run, 0, end.at, listFaults(run))
       .filter((step) => !cited.some((other) => isSameFault(step, other)))
       .map(toUnfoldable),
   ];
@@ -127,6 +126,11 @@ function appendRepeats({ repeats, ...step }: FoldedStep): Step {
     : { ...step, phrase: phrase("step-repeated", { step: step.phrase, ...repeats }) };
 }
 
+/** Without latency, many messages follow the failure within its instant. */
+function isSentAfter(run: Run, { at, id }: SendEvent, end: Moment): boolean {
+  return compareMoments(run, { at, message: id }, end) > 0;
+}
+
 function isSameFault(a: Step, b: Step): boolean {
   return a.role === b.role && a.at === b.at && a.node === b.node;
 }
@@ -135,11 +139,12 @@ function toUnfoldable(step: Step): Foldable {
   return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => [step] };
 }
 
-function listOperations(run: Run, end: Nanoseconds, cited: readonly Step[]): readonly Foldable[] {
+function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {
   const citedIds = new Set(cited.map(({ message }) => message));
   const citedIndices = new Set(cited.map(({ operation }) => operation));
-  const isMissing = ({ at, message, operation }: Step): boolean =>
-    at <= end && !citedIndices.has(operation) && (message === undefined || !citedIds.has(message));
+  const isCited = ({ message, operation }: Step): boolean =>
+    citedIndices.has(operation) || (message !== undefined && citedIds.has(message));
+  const isMissing = (step: Step): boolean => compareMoments(run, step, end) <= 0 && !isCited(step);
   const events: Foldable[] = [];
   const drawnIds = new Set<number | undefined>();
   for (const event of run.operationEvents.values()) {
@@ -147,7 +152,7 @@ function listOperations(run: Run, end: Nanoseconds, cited: readonly Step[]): rea
     if (op.type === "invoke" || request === undefined) continue;
     drawnIds.add(request).add(reply);
     const invocation = findInvocation(run, op);
-    if (invocation.time > end) continue;
+    if (invocation.time > end.at) continue;
     const steps = [requestStep(run, op), replyStep(run, op)].filter(isMissing);
     if (steps.length < 2) {
       events.push(...steps.map(toUnfoldable));
@@ -165,9 +170,9 @@ function listOperations(run: Run, end: Nanoseconds, cited: readonly Step[]): rea
   const firstRequest = Math.min(...[...drawnIds].filter((id) => id !== undefined));
   // An operation may make further calls, such as the commit after a poll. Those before the first are the setup.
   for (const message of run.messages.values()) {
-    const { id, at } = message;
-    if (!involvesClient(message) || id < firstRequest || at > end || drawnIds.has(id) || citedIds.has(id))
-      continue;
+    const { id } = message;
+    if (!involvesClient(message) || id < firstRequest || drawnIds.has(id) || citedIds.has(id)) continue;
+    if (isSentAfter(run, message, end)) continue;
     const quoted = phrase("step-sends-body", {
       from: message.src,
       to: message.dest,
@@ -195,15 +200,16 @@ function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly S
   return [{ ...answered, phrase: phrase("step-and-reply", { step: asked.phrase, reply: answered.phrase }) }];
 }
 
-function listServerMessages(run: Run, end: Nanoseconds, cited: readonly Step[]): readonly Foldable[] {
+function listServerMessages(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {
   const journal = Journal.of(run);
   const citedIds = new Set(cited.map(({ message }) => message));
   const events: Foldable[] = [];
   for (const message of run.messages.values()) {
-    if (involvesClient(message) || message.at > end || citedIds.has(message.id)) continue;
+    if (involvesClient(message) || isSentAfter(run, message, end) || citedIds.has(message.id)) continue;
     // The step of a service's reply repeats the request.
     const reply = isKvService(message.dest) ? journal.replyTo(message) : undefined;
-    if (reply !== undefined && reply.at <= end && findDisturbance(run, message) === undefined) continue;
+    const isAnswered = reply !== undefined && !isSentAfter(run, reply, end);
+    if (isAnswered && findDisturbance(run, message) === undefined) continue;
     events.push(toFoldable(run, message));
   }
   return events;
