@@ -86,8 +86,10 @@ function explainConstantOffset(run: Run): FindingCase | undefined {
 /** No poll returned anything, not even at the node that had acknowledged a record that it asked for. */
 function explainEmptyPolls(run: Run): FindingCase | undefined {
   const examples: Example[] = [];
+  let recordCount = 0;
   for (const key of groupExchangesByKey(run).keys()) {
     const sends = listAcknowledged(run, "send", key);
+    recordCount += sends.length;
     for (const poll of listAcknowledged(run, "poll", key)) {
       const send = sends.find((candidate) => isDueAtSameNode(candidate, poll));
       if (send !== undefined) examples.push({ send, poll });
@@ -96,7 +98,8 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   // The last poll is the best example, because the node has had the most time.
   const last = examples.sort((a, b) => a.poll.request.id - b.poll.request.id).at(-1);
   const pollCount = new Set(examples.map(({ poll }) => poll.request)).size;
-  if (last === undefined || pollCount < MIN_EXAMPLES) return undefined;
+  // The final phase asks for a missing record a hundred times, which is still one example.
+  if (last === undefined || Math.min(pollCount, recordCount) < MIN_EXAMPLES) return undefined;
 
   return buildPatternCase(run, last, phrase("polled-nothing", { key: last.poll.key }), {
     headline: phrase("all-polls-empty"),

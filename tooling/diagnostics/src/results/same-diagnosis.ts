@@ -1,14 +1,22 @@
 /**
  * Decides whether two runs show the same bug, so that a shrinker does not wander off to another one.
  *
- * Nodes, values and counts differ between two runs of one bug. The kind of the finding and its cause do not.
+ * Nodes, values and counts differ between two runs of one bug. Its cause does not, and neither does the sentence that
+ * states its symptom.
  */
+import { getTraits } from "../finding/traits.ts";
 import type { Finding } from "../finding.ts";
 
-type Diagnosis = Pick<Finding, "kind" | "signature">;
+/** If the original names no cause, the candidate must have its symptom, and may well reveal a cause for that. */
+export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean {
+  const hasSameKind = original.kind === candidate.kind;
+  if (original.signature !== undefined) return hasSameKind && original.signature === candidate.signature;
+  // If the missing value is the only one of a small run, nothing at all was read, and the kind says that instead.
+  const isNothingRead = getTraits(candidate).absence === "read";
+  return (hasSameKind || isNothingRead) && identifySymptom(original) === identifySymptom(candidate);
+}
 
-/** If the original names no cause, any finding of its kind matches: a smaller run may well reveal one. */
-export function hasSameDiagnosis(original: Diagnosis, candidate: Diagnosis): boolean {
-  if (original.kind !== candidate.kind) return false;
-  return original.signature === undefined || original.signature === candidate.signature;
+/** A model words all its headlines alike, so it names the symptom as well. */
+function identifySymptom({ story, symptom }: Finding): string {
+  return JSON.stringify([story.phrases.headline.id, symptom]);
 }

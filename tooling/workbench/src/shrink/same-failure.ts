@@ -1,5 +1,5 @@
 import { type Finding, hasSameDiagnosis } from "@gossip-glomers/diagnostics";
-import type { RunOutcome } from "@gossip-glomers/engine";
+import { getStatus, type RunOutcome } from "@gossip-glomers/engine";
 import { failureCause, findCrashSignature } from "../sweep/cause.ts";
 
 /**
@@ -12,7 +12,7 @@ export function showsSameFailure(original: RunOutcome, candidate: RunOutcome): b
   // Faults excuse failed operations, unless a final phase shows that the nodes stay dead.
   if (failureCause(candidate) === null) return false;
   const finding = findLeadingError(original);
-  if (finding !== null) return leadsWith(candidate, finding);
+  if (finding !== null) return getStatus(candidate) === getStatus(original) && leadsWith(candidate, finding);
   return failureCause(candidate) === cause && findCrashSignature(candidate) === findCrashSignature(original);
 }
 

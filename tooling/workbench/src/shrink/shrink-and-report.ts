@@ -62,7 +62,9 @@ export async function shrinkAndReport(
   // The stored command and the regression test keep the whole script, so that they work wherever they move.
   const folder = storeRun(shrunk, { root, version });
   const record = describeFailure(shrunk);
-  writeFailureRecord(folder, { ...record, shrunkFrom: found.again });
+  // A summary groups failures by cause, and the small run belongs with its original.
+  const { cause } = describeFailure(found);
+  writeFailureRecord(folder, { ...record, cause, shrunkFrom: found.again });
   const { headline } = record;
 
   const testFile = join(folder, REGRESSION_TEST_FILE);
