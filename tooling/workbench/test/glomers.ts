@@ -19,6 +19,7 @@ import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { afterAll, vi } from "vitest";
 import { splitAtTerminator } from "../src/cli/argv.ts";
 import type { Context, Output } from "../src/cli/context.ts";
+import { exitCode } from "../src/cli/exit-code.ts";
 import { readInputFile } from "../src/files.ts";
 import { runAndReport } from "../src/result/run-and-report.ts";
 import { Interruption } from "../src/run/interruption.ts";
@@ -163,10 +164,25 @@ export function glomersAnswering(
   return runInProcess({ select }, directory, args);
 }
 
+/** Runs `glomers` in this process, at a terminal whose user presses Ctrl-C once its status line shows `text`. */
+export function glomersInterruptedAt(
+  text: string,
+  directory: string,
+  ...args: readonly string[]
+): Promise<CliResult> {
+  const interruption = new Interruption(() => {});
+  const cause = { code: exitCode.interrupted, reason: "interrupted" };
+  const status = (line: string | null): void => {
+    if (line?.includes(text)) setImmediate(() => interruption.interrupt(cause));
+  };
+  return runInProcess({ interruption }, directory, args, { interactive: true, status });
+}
+
 async function runInProcess(
   overrides: Partial<Context>,
   directory: string,
   args: readonly string[],
+  terminal: Partial<Output> = {},
 ): Promise<CliResult> {
   const [argv, programArgs] = splitAtTerminator(args);
   const out: string[] = [];
@@ -179,6 +195,7 @@ async function runInProcess(
     clearScreen: () => {},
     print: (text) => out.push(`${text}\n`),
     printError: (text) => err.push(`${text}\n`),
+    ...terminal,
   };
   const context: Context = {
     output,

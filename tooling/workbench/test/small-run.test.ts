@@ -1,13 +1,15 @@
 /** Without a proven cause, `challenges` and `test` shrink a failure, and show all of the small run. */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, test, vi } from "vitest";
+import { SHRINKING } from "../src/run/progress.ts";
 import { runTest } from "../src/run/run-test.ts";
 import { createBuiltInTest } from "../src/run/test.ts";
 import { shrinkForReport } from "../src/shrink/shrink-for-report.ts";
+import { Trials } from "../src/shrink/trials.ts";
 import { resolveSubject } from "../src/subject/resolve-subject.ts";
-import { createTempDirectory, fixture, glomers } from "./glomers.ts";
+import { createTempDirectory, fixture, glomers, glomersInterruptedAt } from "./glomers.ts";
 
 const PROGRAM = ["--module", fixture("newest-total.mjs"), "--seed", "1"];
 const COUNTER = [
@@ -49,6 +51,35 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   },
 );
 
+test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
+  "Ctrl-C while %j shrinks gives the report and the exit code of the original run",
+  async (args) => {
+    const { code, out } = await glomersInterruptedAt(SHRINKING, directory.path, ...args);
+    expect(code).toBe(1);
+    expect(out).toContain("but the adds sum to");
+    expect(out).toMatch(/^Page /m);
+    expect(out).not.toContain("Shrunk");
+    expect(existsSync(latest("shrunk"))).toBe(false);
+    expect((await glomers(directory.path, "check", "store/latest")).code).toBe(1);
+  },
+);
+
+test("Ctrl-C while one row shrinks is an interruption if other rows have yet to run", async () => {
+  const args = ["challenges", "4", "5a", "--jobs", "1", ...PROGRAM];
+  expect((await glomersInterruptedAt(SHRINKING, directory.path, ...args)).code).toBe(130);
+});
+
+test("a log that hides a key's only message is shrunk to one send, under the same headline", async () => {
+  const program = ["--module", fixture("skips-only-message.mjs"), "--seed", "1"];
+  const args = ["-w", "kafka", "--node-count", "1", "--rate", "20", "--time-limit", "1", ...program];
+  const { out } = await glomers(directory.path, "test", ...args);
+  expect(out).toMatch(/^INVALID +No successful poll showed value/m);
+  expect(out).toMatch(/^Shrunk to a smaller run on 1 node:/m);
+  expect(out).not.toContain("No poll ever");
+  expect(out.match(/ to send \d+/g)).toHaveLength(1);
+  expect(out).toMatch(/poll_ok.*\d+ more/);
+});
+
 test("a failure with a proven cause is not shrunk", async () => {
   const args = [
     "-w",
@@ -72,11 +103,26 @@ test("an interruption, such as a save under --watch, ends the shrinking and stor
   const found = await runTest(createBuiltInTest(subject, options, 1));
   const empty = createTempDirectory();
   const controller = new AbortController();
+  const repeat = vi.spyOn(Trials.prototype, "repeat");
   const onStart = () => void setImmediate(() => controller.abort());
   expect(
     await shrinkForReport(found, empty.path, { signal: controller.signal, version: "0", onStart }),
   ).toBeNull();
   expect(controller.signal.aborted).toBe(true);
+  expect(repeat).toHaveBeenCalledOnce();
   expect(readdirSync(empty.path)).toEqual([]);
   empty.remove();
+});
+
+test("a candidate whose node hangs is abandoned when the time is up", async () => {
+  const source = readFileSync(fixture("newest-total.mjs"), "utf8");
+  writeFileSync(
+    join(directory.path, "hangs.mjs"),
+    source.replace("const reply =", "for (;;);\nconst reply ="),
+  );
+  const options = parseTestArguments(["-w", "g-counter", "--module", "hangs.mjs"]);
+  const candidate = createBuiltInTest(await resolveSubject(options.subject, directory.path), options, 1);
+  const trials = new Trials(() => true, candidate, { ms: 2000 });
+  expect(await trials.tryCandidate(candidate)).toBeNull();
+  expect(trials.hasRunOutOfTime).toBe(true);
 });

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
+import { SHRINKING } from "../src/run/progress.ts";
 import { createTempDirectory, fixture, spawnGlomers, waitFor } from "./glomers.ts";
 
 const directory = createTempDirectory();
@@ -53,4 +54,26 @@ it("a save cancels a run, whose report is not printed", async () => {
   const { out, err } = await watch.finished;
   expect(err).toContain("exited with code 5");
   expect(out + err).not.toContain("interrupted");
+});
+
+it("a save cancels the shrinking of a failure, even within a run that hangs", async () => {
+  const project = createTempDirectory();
+  onTestFinished(() => project.remove());
+  const node = join(project.path, "node.mjs");
+  const source = readFileSync(fixture("newest-total.mjs"), "utf8");
+  // Without the save, the shrinker would not get past its first run with fewer nodes.
+  const hanging = source.replace("    reply();", "    while (peers.length < 2);\n    reply();");
+  writeFileSync(node, hanging);
+  const args = "test -w g-counter --node-count 3 --rate 300 --time-limit 1 --latency 10 --seed 1".split(" ");
+  // Only a terminal is told of the shrinking.
+  const env = { NODE_OPTIONS: "--import=data:text/javascript,process.stdout.isTTY=true" };
+  const watch = spawnGlomers(project.path, [...args, "--module", "node.mjs", "--watch"], undefined, env);
+  await watch.waitForOutput(SHRINKING);
+  writeFileSync(node, source.replace("const reply =", "process.exit(5);\nconst reply ="));
+  await watch.waitForOutput("Waiting for a change");
+  watch.kill("SIGINT");
+  const { out, err } = await watch.finished;
+  expect(out + err).toContain("exited with code 5");
+  expect(out).not.toContain("Shrunk");
+  expect(out).not.toContain("Before  ");
 });

@@ -18,6 +18,9 @@ const readClock = performance.now.bind(performance);
 /** Starting a node takes about as long as this many events. */
 const EVENTS_PER_NODE = 100;
 
+/** A trial without events, such as one whose node hangs, is checked against the budget this often. */
+const BUDGET_CHECK_INTERVAL_MS = 100;
+
 /** With a number of events, the search is the same on every machine, and the time is only a backstop. */
 interface Budget {
   readonly ms: number;
@@ -123,11 +126,14 @@ export class Trials {
     const signal = AbortSignal.any(
       [overrun.signal, this.#controls.signal].filter((each) => each !== undefined),
     );
+    const abortIfOverdue = (): void => {
+      if (this.mustStop()) overrun.abort();
+    };
     const write = (): void => {
       // How many events follow the abort depends on the machine, so they do not count.
       if (signal.aborted) return;
       this.#eventCount += 1;
-      if (this.mustStop()) overrun.abort();
+      abortIfOverdue();
     };
     const beforeJudging = async () => {
       // One turn of the event loop delivers any signal that has arrived.
@@ -135,11 +141,15 @@ export class Trials {
       signal.throwIfAborted();
       return { aborted: () => this.mustStop() };
     };
+    const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {
-      return await runTrial(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
+      const run = await runTrial(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
+      return signal.aborted ? null : run;
     } catch (error) {
       if (signal.aborted) return null;
       throw error;
+    } finally {
+      clearInterval(timer);
     }
   }
 }
