@@ -8,6 +8,7 @@ export {
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";
+export { fingerprintFields } from "./evidence/message-body.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
 export type { FaultName } from "./experiments/wording.ts";

@@ -10,7 +10,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import { tickStep, ticks } from "d3-array";
-import { NS_PER_SECOND, truncate } from "../format.ts";
+import { groupDigits, NS_PER_SECOND, truncate } from "../format.ts";
 import { clamp } from "./geometry.ts";
 import type { Span } from "./timeline/span.ts";
 
@@ -30,6 +30,10 @@ export function computeTimeTicks({ from, to }: Span, count: number): readonly Ti
   const step = tickStep(from / NS_PER_SECOND, to / NS_PER_SECOND, Math.max(count, 2));
   const decimals = clamp(Math.ceil(-Math.log10(step) - EPSILON), 0, MAX_TICK_DECIMALS);
   return seconds.map((time) => ({ at: time * NS_PER_SECOND, label: time.toFixed(decimals) }));
+}
+
+export function formatCount(count: number, noun: string): string {
+  return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Formats a message body with one line per top-level field. */

@@ -99,7 +99,7 @@ export function Page(props: Props): JSX.Element {
         <h1>{headline}</h1>
         {because !== "" && <p class="because">{because}</p>}
         {data.shrunk !== undefined && shownCase?.finding === 0 && shownCase.index === 0 && (
-          <ShrunkCase shrunk={data.shrunk} />
+          <ShrunkCase shrunk={data.shrunk} said={[headline, because]} />
         )}
         {shownCase !== null && (
           <CaseView

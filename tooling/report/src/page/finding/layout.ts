@@ -72,7 +72,7 @@ const TEXT_X_WITHOUT_LIFELINES = 88;
 /** Longer sentences wrap before the lifelines are moved closer together. */
 const MIN_TEXT_WIDTH = 240;
 /** The details panel is beside the diagram if this much width remains, and below it otherwise. */
-const DETAILS_WIDTH = 234;
+const DETAILS_WIDTH = { plain: 234, withSource: 400 };
 
 export function layOutDiagram(
   steps: readonly StoryStep[],
@@ -84,9 +84,11 @@ export function layOutDiagram(
   const partition = findRelevantPartition(steps, partitions);
   const groups = groupBySide(steps, nodes, partition);
   const longestSentence = Math.max(...steps.map((step) => measureText(labelStep(step), step)));
+  const hasSource = steps.some(({ source }) => source !== undefined);
+  const detailsWidth = hasSource ? DETAILS_WIDTH.withSource : DETAILS_WIDTH.plain;
   const horizontal = isNarrow
     ? layOutNarrow(groups, availableWidth)
-    : layOutWide(groups, availableWidth, longestSentence);
+    : layOutWide(groups, availableWidth, longestSentence, detailsWidth);
   const { rows, pauses, height } = layOutRows(steps, horizontal.text.width, isNarrow, measureText);
   const wallRange = findWallRange(rows, partition, height);
   return { ...horizontal, rows, pauses, wallRange, height, isNarrow };
@@ -100,12 +102,17 @@ function layOutNarrow(groups: Groups, width: number): HorizontalLayout {
   return { ...columns, text: { x: 0, width: width - NARROW_TIME_WIDTH }, width };
 }
 
-function layOutWide(groups: Groups, availableWidth: number, longestSentence: number): HorizontalLayout {
+function layOutWide(
+  groups: Groups,
+  availableWidth: number,
+  longestSentence: number,
+  detailsWidth: number,
+): HorizontalLayout {
   const minTextWidth = Math.min(longestSentence, MIN_TEXT_WIDTH);
   const widthForLifelines = availableWidth - LEFT_MARGIN - TEXT_GAP - minTextWidth;
   // In order of preference: leave room for the details panel, fill the width, overflow.
   const columns = layOutColumns(groups, LEFT_MARGIN, [
-    widthForLifelines - DETAILS_WIDTH,
+    widthForLifelines - detailsWidth,
     widthForLifelines,
     Number.POSITIVE_INFINITY,
   ]);
@@ -113,14 +120,17 @@ function layOutWide(groups: Groups, availableWidth: number, longestSentence: num
   // A bare history names no nodes, so its diagram has only sentences.
   const lastColumn = columns.columns.at(-1);
   const textX = lastColumn === undefined ? TEXT_X_WITHOUT_LIFELINES : lastColumn.x + TEXT_GAP;
-  const widthBesideDetails = availableWidth - DETAILS_WIDTH - textX;
+  const widthBesideDetails = availableWidth - detailsWidth - textX;
   const maxTextWidth = widthBesideDetails >= minTextWidth ? widthBesideDetails : availableWidth - textX;
   const textWidth = Math.min(longestSentence, maxTextWidth);
   return { ...columns, text: { x: textX, width: textWidth }, width: textX + textWidth };
 }
 
+/** The details panel has the file's whole path. */
 function labelStep({ sentence, source }: StoryStep): string {
-  return source === undefined ? sentence : `${sentence} (${formatSource(source)})`;
+  if (source === undefined) return sentence;
+  const file = source.file.slice(source.file.lastIndexOf("/") + 1);
+  return `${sentence} (${formatSource({ ...source, file })})`;
 }
 
 function layOutRows(

@@ -11,17 +11,19 @@ const ignore = (): void => {};
 
 export function ShrunkCase({
   shrunk: { caption, data, trace },
+  said,
 }: {
   readonly shrunk: ShrunkPage;
+  /** The sentences above, which are not repeated. */
+  readonly said: readonly string[];
 }): JSX.Element {
   const run = useMemo(() => runOfEvents(parseTrace(trace).events), [trace]);
   const [shownCase] = useMemo(() => listCases(data, null), [data]);
+  const news = [shownCase?.headline, shownCase?.because].filter((text) => text && !said.includes(text));
   return (
     <div id="shrunk">
       <h2>{caption}</h2>
-      <p class="lead">
-        {shownCase?.headline} {shownCase?.because}
-      </p>
+      {news.length > 0 && <p class="lead">{news.join(" ")}</p>}
       {shownCase !== undefined && (
         <CaseView
           shownCase={shownCase}

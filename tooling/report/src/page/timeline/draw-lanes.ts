@@ -14,9 +14,16 @@ import {
   MAX_MARKS,
   strokeSegments,
 } from "./canvas.ts";
-import { LANE_AREA_TOP, laneToOperationY, laneToY, placeMessage, timeToX } from "./layout.ts";
-import { overlaps } from "./span.ts";
-import { findMessagesIn, type MessageTrack } from "./tracks.ts";
+import {
+  FOLD_BAND_WIDTH,
+  foldToX,
+  LANE_AREA_TOP,
+  laneToOperationY,
+  laneToY,
+  placeMessage,
+  timeToX,
+} from "./layout.ts";
+import { findUnfoldedMessages, findUnfoldedOperations, type MessageTrack } from "./tracks.ts";
 
 const LANE_STYLE = {
   compact: { hatchHeight: 12, fontSize: 12, followedWidth: 2.5 },
@@ -79,7 +86,7 @@ function drawLaneLines(context: Context, state: DrawState): void {
 }
 
 function drawMessages(context: Context, { tracks, span, followed, theme, layout }: DrawState): void {
-  const visible = findMessagesIn(tracks, span);
+  const visible = findUnfoldedMessages(tracks, span);
   const isDetailed = visible.length < MESSAGE_DETAIL_LIMIT;
   const drawMessage = (message: MessageTrack, colour: string, width: number): void => {
     const line = placeMessage(message, span, layout);
@@ -123,16 +130,15 @@ function drawArrowHead(context: Context, line: Segment, colour: string): void {
   context.fill();
 }
 
-/** Draws each operation as a bar above its node's line, with a label unless that would cover another or a message. */
+/** Draws each operation as a bar above its node's line, with a label unless that would cover another, a message or a fold. */
 function drawOperations(context: Context, { tracks, span, theme, layout, labelOperation }: DrawState): void {
-  const visible = tracks.operations.filter(
-    (operation) => operation.lane !== null && overlaps(operation, span),
-  );
+  const visible = findUnfoldedOperations(tracks, span).filter(({ lane }) => lane !== null);
   if (visible.length >= OPERATION_DETAIL_LIMIT || layout.isCompact) return;
   context.textAlign = "left";
   context.font = LABEL_FONT;
   const hasLabels = layout.right >= OPERATION_LABEL.minPlotRight;
-  const lines = findMessagesIn(tracks, span).map((message) => placeMessage(message, span, layout));
+  const lines = findUnfoldedMessages(tracks, span).map((message) => placeMessage(message, span, layout));
+  const foldXs = (span.folds ?? []).map((fold) => foldToX(layout, span, fold));
   const nextFreeXByLane = new Map<number, number>();
   for (const { index, lane, from, to, isOk } of visible) {
     if (lane === null) continue;
@@ -156,6 +162,7 @@ function drawOperations(context: Context, { tracks, span, theme, layout, labelOp
       ? laneToY(layout, lane) + OPERATION_LABEL.offsetBelowLane
       : y - OPERATION_LABEL.offset;
     if (labelEndX > layout.right || lines.some((line) => crosses(line, labelX, labelEndX, labelY))) continue;
+    if (foldXs.some((x) => labelX < x + FOLD_BAND_WIDTH / 2 && x - FOLD_BAND_WIDTH / 2 < labelEndX)) continue;
     nextFreeXByLane.set(lane, labelEndX + OPERATION_LABEL.gap);
     context.fillStyle = theme.soft;
     context.fillText(label, labelX, labelY);

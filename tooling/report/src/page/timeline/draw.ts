@@ -1,7 +1,7 @@
 /** Draws the timeline on a canvas. Lengths are in CSS pixels. */
 import { formatDuration } from "@gossip-glomers/diagnostics";
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { computeTimeTicks } from "../format.ts";
+import { computeTimeTicks, formatCount } from "../format.ts";
 import { createSegment } from "../geometry.ts";
 import {
   type Context,
@@ -16,12 +16,12 @@ import {
 } from "./canvas.ts";
 import { drawLanes } from "./draw-lanes.ts";
 import { drawOverview } from "./draw-overview.ts";
-import { AXIS_Y, LATENCY_PLOT, latencyToY, timeToX } from "./layout.ts";
+import { AXIS_Y, FOLD_BAND_WIDTH, foldToX, LATENCY_PLOT, latencyToY, timeToX } from "./layout.ts";
 import { listUnfoldedSpans } from "./time-scale.ts";
+import { countRepeats } from "./tracks.ts";
 
 const TICK_SPACING = 150;
 const LABEL_GAP = 8;
-const FOLD_BAND_WIDTH = 24;
 const GRID_TOP = AXIS_Y + 10;
 const LATENCY_DOT_SIZE = 2.5;
 const FAILURE_RING = { radius: 3.5, lineWidth: 1.5 };
@@ -45,7 +45,7 @@ export function drawTimeline(canvas: HTMLCanvasElement, state: DrawState): void 
   drawLanes(context, state);
 }
 
-function drawTimeAxis(context: Context, { span, theme, layout }: DrawState): void {
+function drawTimeAxis(context: Context, { tracks, span, theme, layout }: DrawState): void {
   const toX = (at: Nanoseconds): number => timeToX(layout, span, at);
   context.font = LABEL_FONT;
   context.textAlign = "center";
@@ -59,10 +59,14 @@ function drawTimeAxis(context: Context, { span, theme, layout }: DrawState): voi
     context.fillText(text, x, AXIS_Y + LABEL_BASELINE);
   };
   for (const { from, to } of span.folds ?? []) {
-    const centre = (toX(from) + toX(to)) / 2;
+    const centre = foldToX(layout, span, { from, to });
     context.fillStyle = theme.hairline;
     context.fillRect(centre - FOLD_BAND_WIDTH / 2, GRID_TOP, FOLD_BAND_WIDTH, layout.height);
     drawLabel(`+${formatDuration(to - from)}`, centre);
+    context.fillStyle = theme.soft;
+    const repeatCount = countRepeats(tracks, { from, to });
+    if (repeatCount > 0)
+      drawUpwards(context, formatCount(repeatCount, "repeat"), centre, layout.height - LABEL_GAP);
   }
   for (const part of listUnfoldedSpans(span).filter(({ from, to }) => from < to)) {
     for (const { at, label } of computeTimeTicks(part, (toX(part.to) - toX(part.from)) / TICK_SPACING)) {
@@ -71,6 +75,16 @@ function drawTimeAxis(context: Context, { span, theme, layout }: DrawState): voi
       drawLabel(`${label} s`, x);
     }
   }
+}
+
+function drawUpwards(context: Context, text: string, x: number, bottom: number): void {
+  context.save();
+  context.translate(x, bottom);
+  context.rotate(-Math.PI / 2);
+  context.textAlign = "left";
+  context.textBaseline = "middle";
+  context.fillText(text, 0, 0);
+  context.restore();
 }
 
 /** Draws a dot for each successful operation at the height of its latency, and a ring for each failed one. */

@@ -5,6 +5,7 @@
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { createSegment, type Segment } from "../geometry.ts";
+import type { Span } from "./span.ts";
 import { fractionToTime, type TimeScale, timeToFraction } from "./time-scale.ts";
 import type { MessageTrack } from "./tracks.ts";
 
@@ -14,6 +15,8 @@ export const LATENCY_PLOT = { top: 92, bottom: 150 };
 /** The lanes' area starts above the first lane, to make room for the labels of its operations. */
 export const LANE_AREA_TOP = 164;
 const FIRST_LANE_TOP = 172;
+
+export const FOLD_BAND_WIDTH = 24;
 
 const MAX_TALL_LANES = 10;
 const LANE_HEIGHT = { compact: 18.6, tall: 46 };
@@ -67,6 +70,11 @@ export function laneToOperationY(layout: Layout, lane: number): number {
 
 export function timeToX({ left, right }: AxisRange, scale: TimeScale, at: Nanoseconds): number {
   return left + timeToFraction(scale, at) * (right - left);
+}
+
+/** Returns the centre of a fold's band. */
+export function foldToX(range: AxisRange, scale: TimeScale, { from, to }: Span): number {
+  return timeToX(range, scale, (from + to) / 2);
 }
 
 export function xToTime({ left, right }: AxisRange, scale: TimeScale, x: number): Nanoseconds {

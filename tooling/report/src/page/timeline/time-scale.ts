@@ -1,6 +1,6 @@
 /**
- * Maps times to positions on the timeline. Idle time is folded, as in a story: otherwise ten seconds of recovery
- * would leave a fifth of the width to all the traffic.
+ * Maps times to positions on the timeline. Idle time and repeats are folded, as in a story: otherwise ten seconds
+ * of recovery would leave a fifth of the width to all the traffic.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { sum } from "d3-array";
@@ -18,7 +18,7 @@ const MIN_IDLE_FRACTION = 0.12;
 /** Each fold takes this fraction of the width. There is room for all, as a span has at most eight. */
 const FOLD_FRACTION = 0.07;
 
-/** @param moments - the times at which anything starts or ends, in ascending order */
+/** @param moments - the times at which anything new happens, in ascending order */
 export function foldIdleTime({ from, to }: Span, moments: readonly Nanoseconds[]): TimeScale {
   const folds: Span[] = [];
   for (const [index, start] of moments.entries()) {
@@ -34,6 +34,11 @@ export function foldIdleTime({ from, to }: Span, moments: readonly Nanoseconds[]
 export function listUnfoldedSpans({ from, to, folds = [] }: TimeScale): readonly Span[] {
   const starts = [from, ...folds.map((fold) => fold.to)];
   return starts.map((start, index) => ({ from: start, to: folds[index]?.from ?? to }));
+}
+
+/** Whether something begins and ends inside a fold. It is a repeat then, and the lanes leave it out. */
+export function isFolded({ folds = [] }: TimeScale, { from, to }: Span): boolean {
+  return folds.some((fold) => fold.from < from && to < fold.to);
 }
 
 /** Returns 0 for the start of the span, and 1 for its end. */

@@ -1,7 +1,7 @@
 /** The line above the timeline: the value to follow, the counts of visible items, and the legend. */
 import type { JSX } from "preact";
-import { groupDigits } from "../../format.ts";
 import type { FollowedValue } from "../follow.ts";
+import { formatCount } from "../format.ts";
 import { overlaps, type Span } from "./span.ts";
 import { findMessagesIn, type Tracks } from "./tracks.ts";
 
@@ -37,6 +37,7 @@ export function Toolbar(props: Props): JSX.Element {
           `. In all, ${formatCount(followed.messageIds.size, "message")} carried ${followed.query}`}
       </span>
       <span class="keys">
+        {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
         {tracks.messages.some(({ isLost }) => isLost) && <span>red: lost</span>}
         {tracks.operations.some(({ isOk }) => !isOk) && <span>red rings: failed</span>}
         {hasPartitions && <span>hatched: cut off</span>}
@@ -44,8 +45,4 @@ export function Toolbar(props: Props): JSX.Element {
       </span>
     </div>
   );
-}
-
-function formatCount(count: number, noun: string): string {
-  return `${groupDigits(count)} ${noun}${count === 1 ? "" : "s"}`;
 }

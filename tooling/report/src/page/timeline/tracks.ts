@@ -9,8 +9,9 @@ import {
 } from "@gossip-glomers/history";
 import { bisector, max } from "d3-array";
 import type { Partition } from "../../page-data.ts";
-import type { Span } from "./span.ts";
-import { foldIdleTime, type TimeScale } from "./time-scale.ts";
+import { listMoments } from "./moments.ts";
+import { overlaps, type Span } from "./span.ts";
+import { foldIdleTime, isFolded, type TimeScale } from "./time-scale.ts";
 
 export interface Tracks {
   /** The nodes, followed by the services that they use. */
@@ -24,7 +25,7 @@ export interface Tracks {
   readonly operations: readonly OperationTrack[];
   /** The highest latency of a successful operation. */
   readonly maxLatency: Nanoseconds;
-  /** The times at which the run, a message or an operation starts or ends, in ascending order. */
+  /** The times at which the run does something new, in ascending order. */
   readonly moments: readonly Nanoseconds[];
 }
 
@@ -72,10 +73,7 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
     };
   });
   const operations = buildOperationTracks(run, laneByName);
-  const times = new Set([0, end]);
-  for (const { sentAt, endedAt } of messages) times.add(sentAt).add(endedAt);
-  for (const { from, to } of operations) times.add(from).add(to);
-  const moments = [...times].sort((a, b) => a - b);
+  const moments = listMoments(run);
   return {
     lanes,
     extent: foldIdleTime({ from: 0, to: end }, moments),
@@ -101,6 +99,26 @@ export function findMessagesIn(
   const start = bySendTime.left(messages, from - maxFlightTime);
   const end = bySendTime.left(messages, to);
   return messages.slice(start, end).filter(({ endedAt }) => endedAt >= from);
+}
+
+export function findUnfoldedMessages(tracks: Tracks, scale: TimeScale): readonly MessageTrack[] {
+  return findMessagesIn(tracks, scale).filter((message) => !isFolded(scale, getFlight(message)));
+}
+
+export function findUnfoldedOperations({ operations }: Tracks, scale: TimeScale): readonly OperationTrack[] {
+  return operations.filter((operation) => overlaps(operation, scale) && !isFolded(scale, operation));
+}
+
+/** Counts the messages that a fold leaves out or, if there are none, the operations. */
+export function countRepeats({ messages, operations }: Tracks, fold: Span): number {
+  const scale = { ...fold, folds: [fold] };
+  const hiddenMessages = messages.filter((message) => isFolded(scale, getFlight(message)));
+  if (hiddenMessages.length > 0) return hiddenMessages.length;
+  return operations.filter((operation) => isFolded(scale, operation)).length;
+}
+
+function getFlight({ sentAt, endedAt }: MessageTrack): Span {
+  return { from: sentAt, to: endedAt };
 }
 
 function buildOperationTracks(run: Run, laneByName: ReadonlyMap<string, number>): readonly OperationTrack[] {
