@@ -4,6 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { type EditorBundle, loadEditorBundle } from "../embedded.ts";
 import { getSolution, getStarterCode } from "../lessons/sources.ts";
 import type { Step } from "../lessons/steps.ts";
+import { SOURCE_FILE } from "../worker/stack.ts";
 import { loadCode } from "../workspace/storage.ts";
 import { Editor, type EditorProps } from "./editor.tsx";
 
@@ -42,7 +43,7 @@ export function CodePanel({ sectionRef, step, onReplace, ...editorProps }: Props
       }}
     >
       <div class="editor-bar">
-        <b>node.ts</b>
+        <b>{SOURCE_FILE}</b>
         <span class="keyboard-hint">{hasPressedTab && "Esc, then Tab leaves the editor"}</span>
         {renderReplaceButton("Start again", getStarterCode(step))}
         {renderReplaceButton("Show a solution", getSolution(step))}

@@ -6,8 +6,8 @@ function createError(fields: object): Error {
 }
 
 test.each([
-  ["V8", "Error: failed\n    at send (glomers.js:3:9)\n    at tell (node.ts:9:12)\n    at node.ts:20:5"],
-  ["SpiderMonkey", "send@glomers.js:3:9\ntell@node.ts:9:12\n@node.ts:20:5"],
+  ["V8", "Error: failed\n    at send (glomers.js:3:9)\n    at tell (server.ts:9:12)\n    at server.ts:20:5"],
+  ["SpiderMonkey", "send@glomers.js:3:9\ntell@server.ts:9:12\n@server.ts:20:5"],
 ])("the lines in a stack of %s are listed innermost first", (_, stack) => {
   expect(findSourceLines(createError({ stack }), 1)).toEqual([9, 20]);
 });

@@ -6,11 +6,11 @@
  * other frame holds the worker's whole data URL. There, only the error's `line` property is of use.
  */
 
-/** The file name under which the learner's code is evaluated. */
-export const SOURCE_FILE = "node.ts";
+/** The file name under which the learner's code is evaluated. It has the same in a project that is taken home. */
+export const SOURCE_FILE = "server.ts";
 
-/** The lookbehind excludes the frames of other files, such as `observe-node.ts` and `src/node.ts`. */
-const SOURCE_FRAME = /(?<![\w/-])node\.ts:(\d+)/g;
+/** The lookbehind excludes the frames of other files, such as `test-server.ts` and `src/server.ts`. */
+const SOURCE_FRAME = /(?<![\w/-])server\.ts:(\d+)/g;
 
 /** JavaScriptCore's position of the innermost frame. Evaluated code has no `sourceURL`. */
 interface PositionedError extends Error {
