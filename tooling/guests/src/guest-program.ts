@@ -9,7 +9,7 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readHead } from "./files.ts";
 import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
-import type { MainModule } from "./javascript/build/resolve.ts";
+import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
 
 /**
@@ -62,7 +62,7 @@ async function buildGo(path: string, args: readonly string[], options: BuildOpti
 
 /** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */
 export async function findMainModule(folder: string): Promise<MainModule | null> {
-  const { resolveMainModule } = await import("./javascript/build/resolve.ts");
+  const { resolveMainModule } = await import("./javascript/build/node-resolver.ts");
   return resolveMainModule(folder);
 }
 

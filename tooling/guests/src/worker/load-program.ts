@@ -16,7 +16,7 @@ const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedProgram {
   /** Called once per run. Only a Go program can be recorded. */
-  prepareRun(options: TestOptions, recorder?: Recorder): CreateGuest;
+  prepareRun(options: TestOptions, recorder?: Recorder, omitsSourceLines?: boolean): CreateGuest;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
 }
@@ -37,7 +37,11 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
         return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
       }
       const { createGuest, describeStack } = loadJavaScript(program);
-      return { prepareRun: () => createGuest, describeStack };
+      return {
+        prepareRun: (_options, _recorder, omitsSourceLines) => (system) =>
+          createGuest(system, omitsSourceLines),
+        describeStack,
+      };
     }
   }
 }

@@ -44,7 +44,9 @@ const REPORT_INTERVAL_MS = 100;
 
 export type SimulatedRun = Recording & RunEnd;
 
-type SimulationConfig = Omit<RunConfig, "environment">;
+interface SimulationConfig extends Omit<RunConfig, "environment"> {
+  readonly omitsSourceLines?: boolean;
+}
 
 export interface JobContext<Note> {
   /** The command's working directory. */
@@ -131,7 +133,8 @@ async function runGuests<End>(
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
-  const createEnvironment = asGuests(loaded.prepareRun(options, recorder), noteStep, isFolder);
+  const createGuest = loaded.prepareRun(options, recorder, config.omitsSourceLines);
+  const createEnvironment = asGuests(createGuest, noteStep, isFolder);
   const hosts: GuestHost[] = [];
   const environment: CreateEnvironment = (environmentOptions) => {
     const created = createEnvironment(environmentOptions);

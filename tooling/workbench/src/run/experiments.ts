@@ -28,7 +28,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   if (faults.length === 0 && !needsPreemptionTrial(judged)) return run;
 
   // With the baseline, every message keeps its latency, so a repeat cannot pass by drawing luckier ones.
-  const controls = { signal, baseline: listBaselineSends(outcome.events) };
+  const controls = { signal, baseline: listBaselineSends(outcome.events), omitsSourceLines: true };
   const tryVariant: TryVariant = async (variant) => {
     const trial = await runTrial(vary(run, { options: variant }), controls);
     // A repeat that fails only for a data race has not reproduced a wrong result.

@@ -12,6 +12,7 @@ export interface RunJob extends TestCase {
   /** `screen` also judges the run, and sends its events only if it does not pass. */
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
+  readonly omitsSourceLines: boolean;
   readonly baseline?: readonly BaselineSend[];
   readonly reportsProgress: boolean;
 }

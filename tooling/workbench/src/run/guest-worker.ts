@@ -35,6 +35,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     workload,
     signal,
     endsEarly: job.endsEarly,
+    omitsSourceLines: job.omitsSourceLines,
     ...(job.baseline && { baseline: job.baseline }),
     observer: job.reportsProgress ? { progress } : {},
   };

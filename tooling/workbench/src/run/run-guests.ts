@@ -47,12 +47,13 @@ export async function exploreGuests(
 }
 
 function createRunJob(kind: "run" | "screen", config: GuestRunConfig): Job {
-  const { options, seed, endsEarly, baseline, observer } = config;
+  const { options, seed, endsEarly, omitsSourceLines, baseline, observer } = config;
   return {
     kind,
     options,
     seed,
     endsEarly: endsEarly === true,
+    omitsSourceLines: omitsSourceLines === true,
     ...(baseline && { baseline }),
     reportsProgress: observer?.progress !== undefined,
   };

@@ -31,7 +31,10 @@ import { type Test, withSubjectDefaults } from "./test.ts";
 import { watchRun } from "./watchdog.ts";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
-export type BaseRunConfig = Omit<RunConfig, "environment" | "machineLoad" | "mayShareState">;
+export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
+  /** For a run of which only the verdict is read. Stacks take a seventh of a JavaScript guest's time. */
+  readonly omitsSourceLines?: boolean;
+}
 
 /** The ways in which a caller observes, steers and ends a run. */
 export type RunControls = Omit<BaseRunConfig, keyof Test>;

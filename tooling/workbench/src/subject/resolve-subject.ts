@@ -209,7 +209,9 @@ async function resolveModule(file: string, directory: string): Promise<string> {
 
   const manifestPath = join(path, "package.json");
   const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
-  const main = await findMainModule(path);
+  // The resolver is slow to load, and without a manifest it could find only index.js.
+  const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
+  const main = mayHaveMain ? await findMainModule(path) : null;
   if (main?.exists === true) return main.path;
   const candidates = [findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
   const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));

@@ -78,14 +78,14 @@ class ModuleGraph {
   }
 
   /** Maps specifiers to the numbers of their files. It omits those that name no JavaScript, TypeScript or JSON. */
-  link(
+  async link(
     importer: string,
     specifiers: readonly string[],
     condition: "import" | "require",
-  ): Map<string, number> {
+  ): Promise<Map<string, number>> {
     const links = new Map<string, number>();
     for (const specifier of specifiers) {
-      const file = isBuiltin(specifier) ? null : resolveSpecifier(importer, specifier, condition);
+      const file = isBuiltin(specifier) ? null : await resolveSpecifier(importer, specifier, condition);
       if (file === null || !(isJavaScriptExtension(file) || file.endsWith(".json"))) continue;
       if (!this.files.includes(file)) this.files.push(file);
       links.set(specifier, this.files.indexOf(file));
@@ -125,8 +125,8 @@ async function buildModule(file: string, graph: ModuleGraph, directory: string):
   const staticImports = source.imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
   const imported = source.imports.map(({ n }) => n).filter((specifier) => specifier !== undefined);
   const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
-  const imports = graph.link(file, imported, "import");
-  const requires = graph.link(file, required, "require");
+  const imports = await graph.link(file, imported, "import");
+  const requires = await graph.link(file, required, "require");
   // Any other missing module is an error only if the program asks for it, as in Node.
   const missing = staticImports.find((specifier) => !isBuiltin(specifier) && !imports.has(specifier));
   if (missing !== undefined && !isDependency) throw new InvalidValue(describeMissingImport(path, missing));

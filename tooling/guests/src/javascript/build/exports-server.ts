@@ -3,6 +3,7 @@
  * program would then start, and take over the stdin and stdout of `glomers`.
  */
 import { ImportType } from "es-module-lexer";
+import { resolveSpecifier } from "./resolve.ts";
 import { isJavaScriptExtension, readSourceFile, type SourceFile } from "./source-file.ts";
 
 const SERVER_EXPORTS: ReadonlySet<string> = new Set(["server", "createServer"]);
@@ -14,10 +15,8 @@ export async function exportsServer(path: string): Promise<boolean> {
   for (const file of files) {
     const { names, reexports } = await listExports(await readSourceFile(file));
     if (names.some((name) => SERVER_EXPORTS.has(name))) return true;
-    if (reexports.length === 0) continue;
-    const { resolveSpecifier } = await import("./resolve.ts");
     for (const specifier of reexports) {
-      const target = resolveSpecifier(file, specifier, "import");
+      const target = await resolveSpecifier(file, specifier, "import");
       if (target !== null && isJavaScriptExtension(target)) files.add(target);
     }
   }

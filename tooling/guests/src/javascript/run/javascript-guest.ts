@@ -25,7 +25,7 @@ import { Unsupported, UnsupportedError } from "./unsupported.ts";
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedJavaScript {
-  readonly createGuest: (system: ProcessSystem) => Guest;
+  readonly createGuest: (system: ProcessSystem, omitsSourceLines?: boolean) => Guest;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -44,7 +44,8 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
     return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
   };
   return {
-    createGuest: (system) => new JavaScriptGuest(system, program, scripts, locator),
+    createGuest: (system, omitsSourceLines = false) =>
+      new JavaScriptGuest(system, program, scripts, locator, omitsSourceLines),
     describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
   };
 }
@@ -61,9 +62,10 @@ class JavaScriptGuest implements Guest {
     program: JavaScriptProgram,
     scripts: readonly ModuleScript[],
     locator: SourceLocator,
+    omitsSourceLines: boolean,
   ) {
     const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
-    const streams = new StandardStreams(system, locator);
+    const streams = new StandardStreams(system, omitsSourceLines ? null : locator);
     const loop = new EventLoop(system, () => streams.isReading);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
     const unsupported = new Unsupported(system, () => locator.describeCaller());

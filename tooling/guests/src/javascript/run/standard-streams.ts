@@ -13,7 +13,7 @@ export class StandardStreams {
   readonly stdout: Writable;
   readonly stderr: Writable;
   readonly #system: ProcessSystem;
-  readonly #locator: SourceLocator;
+  readonly #locator: SourceLocator | null;
   readonly #calls = new CallHistory();
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
   /** The senders of the messages that were serialized and not yet written, by their text. */
@@ -21,7 +21,8 @@ export class StandardStreams {
   /** Calls of `fs.read` that wait for input. */
   readonly #waitingReads: (() => void)[] = [];
 
-  constructor(system: ProcessSystem, locator: SourceLocator) {
+  /** @param locator - null if the messages need no source lines */
+  constructor(system: ProcessSystem, locator: SourceLocator | null) {
     this.#system = system;
     this.#locator = locator;
     this.stdin = Object.assign(new Readable({ read() {} }), { fd: 0, ref: returnThis, unref: returnThis });
@@ -77,6 +78,7 @@ export class StandardStreams {
    * in a later turn, when the sender is no longer on the stack.
    */
   noteSerialized(value: unknown, text: string | undefined): void {
+    if (this.#locator === null) return;
     if (typeof value !== "object" || value === null || text === undefined) return;
     if (!("dest" in value && "body" in value)) return;
     if (this.#senders.size >= MAX_SERIALIZED_MESSAGES) this.#senders.clear();
@@ -89,7 +91,7 @@ export class StandardStreams {
   #takeSender(line: string): SourceLocation | undefined {
     const sender = this.#senders.get(line);
     if (this.#senders.delete(line) || line === "") return sender;
-    return this.#locator.locateSender(null, this.#calls);
+    return this.#locator?.locateSender(null, this.#calls);
   }
 
   #createOutput(descriptor: 1 | 2): Writable {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { resolveMainModule } from "./resolve.ts";
+import { resolveMainModule } from "./node-resolver.ts";
 
 /** Returns the folder of a package that has not been built. A file of the same name lies beside it. */
 function createPackage(manifest: object): string {
