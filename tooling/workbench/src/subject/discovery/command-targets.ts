@@ -34,14 +34,22 @@ export function findCommandTargets(
   );
   const wrapped = named === undefined || named.isNode ? [] : readSource(tree, named.entry).split(/[\s"']+/);
 
+  // The first search that finds anything decides. A path is better evidence than a build, and a build than a mention.
   const searches = [
+    // The command names the source itself, in its own folder.
     () => keepBestMatches(nearby, command.bin, ({ entry }) => [entry]),
+    // The command lies in the folder of a single node.
     () => (folder !== "." && nearby.length === 1 ? nearby : []),
+    // The command names a source elsewhere.
     () => keepBestMatches(nodes, command.bin, ({ entry }) => [entry]),
+    // The command names a wrapper script, which names the source.
     () => keepMentioned(nodes, wrapped),
+    // The rule that builds the executable names the source.
     () => keepOne(keepMentioned(nodes, command.builders)),
+    // A node is built under the executable's name.
     () => keepBuildersOf(nearby, command),
     () => keepBuildersOf(nodes, command),
+    // The lines around the command name the source.
     () => keepMentioned(nodes, command.context),
   ];
   for (const search of searches) {

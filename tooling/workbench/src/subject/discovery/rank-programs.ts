@@ -26,9 +26,25 @@ export interface RankedProgram {
   readonly isForThisPart: boolean;
   /** Whether it may be meant for the first part only, as `kafka` beside `kafka-5b` may not be meant for 5c. */
   readonly isDoubtful: boolean;
-  /** Compared from the first number to the last. Higher is better. */
-  readonly score: readonly number[];
+  readonly score: Score;
 }
+
+/** Programs are compared by the first criterion in which they differ. Higher is better. */
+const CRITERIA = [
+  "isSupportedNode",
+  "hasPartCommand",
+  "commandPrecision",
+  "nameFit",
+  "namePrecision",
+  "hasCommand",
+  "handlesWorkload",
+  "entryHandlesWorkload",
+  "isTemplate",
+  "isNode",
+  "shallowness",
+] as const;
+
+type Score = { readonly [criterion in (typeof CRITERIA)[number]]: number | boolean };
 
 const FIT_SCORES: { readonly [fit in Fit]: number } = {
   "this part": 4,
@@ -74,7 +90,7 @@ function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
 }
 
 export function compareScores({ score }: RankedProgram, { score: other }: RankedProgram): number {
-  const differences = score.map((value, index) => value - (other[index] ?? 0));
+  const differences = CRITERIA.map((criterion) => Number(score[criterion]) - Number(other[criterion]));
   return differences.find((difference) => difference !== 0) ?? 0;
 }
 
@@ -125,22 +141,22 @@ function rankProgram(
     fit,
     evidence,
     isForThisPart: partCommand !== undefined || fit === "this part",
-    score: [
-      Number(candidate.isNode && evidence !== null),
-      Number(partCommand !== undefined),
+    score: {
+      isSupportedNode: candidate.isNode && evidence !== null,
+      hasPartCommand: partCommand !== undefined,
       // A command for 3e fits it better than one that may be for 3d.
-      letter === "" ? 0 : -(partCommand?.letters.length ?? 0),
-      FIT_SCORES[isTemplate && fit === "unknown" ? "this challenge" : fit],
+      commandPrecision: letter === "" ? 0 : -(partCommand?.letters.length ?? 0),
+      nameFit: FIT_SCORES[isTemplate && fit === "unknown" ? "this challenge" : fit],
       // `efficient-2` fits 3e better than `efficient`, which may be 3d.
-      fit === "this part" ? -(claim?.letters.length ?? 0) : 0,
-      Number(commands.length > 0),
-      Number(handles),
-      Number(candidate.entryWorkloads.includes(goal.workload)),
-      Number(isTemplate),
-      Number(candidate.isNode),
+      namePrecision: fit === "this part" ? -(claim?.letters.length ?? 0) : 0,
+      hasCommand: commands.length > 0,
+      handlesWorkload: handles,
+      entryHandlesWorkload: candidate.entryWorkloads.includes(goal.workload),
+      isTemplate,
+      isNode: candidate.isNode,
       // `counter/first-try` is a variant of `counter`.
-      -candidate.entry.split("/").length,
-    ],
+      shallowness: -candidate.entry.split("/").length,
+    },
   };
 }
 
