@@ -67,6 +67,8 @@ interface Failure {
   readonly report: ChallengeResult | null;
   /** Whether the lines above are one screen, without the table of results. */
   readonly isBrief: boolean;
+  /** Whether they explain the row, and leave its links to these lines. One that was not judged has a table too. */
+  readonly isExplained: boolean;
   readonly seed: number;
   readonly sharedWords: SharedWords;
 }
@@ -74,7 +76,7 @@ interface Failure {
 /** Returns the last lines after a row that has not passed: its verdict, and the command that repeats it. */
 export async function concludeFailure(
   program: OwnProgram,
-  { result, test: { verdict, findings }, report, isBrief, seed, sharedWords }: Failure,
+  { result, test: { verdict, findings }, report, isBrief, isExplained, seed, sharedWords }: Failure,
   context: Context,
 ): Promise<readonly string[]> {
   const { output } = context;
@@ -102,8 +104,8 @@ export async function concludeFailure(
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
-  if (isBrief && conclusion?.page) lines.push(labelCommand("Page", conclusion.page, output));
-  if (isBrief && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
+  if (isExplained && conclusion?.page) lines.push(labelCommand("Page", conclusion.page, output));
+  if (isExplained && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
   return ["", ...lines, renderAgain(seed, context)];
 }
 

@@ -43,7 +43,8 @@ function gradeSolution(
 
   const notes = [...grade.comparisons];
   if (retryReason !== null) notes.push(`run again alone, because ${retryReason}`);
-  if (load !== null) notes.push(`machine: ${load}`);
+  // The warning about an excused reply names the delay itself.
+  if (load !== null && result.excusedDelayMs === null) notes.push(`machine: ${load}`);
   notes.push(...result.notes);
   return { row, outcome, judgement: grade, measures: metrics, tookMs, notes };
 }

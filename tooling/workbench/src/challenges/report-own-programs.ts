@@ -27,6 +27,13 @@ interface RowOutcome {
   readonly outcome: ProgramOutcome;
 }
 
+/** The parts of the report that precede its conclusion. */
+interface Layout {
+  readonly isBrief: boolean;
+  readonly isExplained: boolean;
+  readonly hasQuestions: boolean;
+}
+
 /** @throws {OptionError} if there is only one program, and it could not be built */
 export async function reportOwnPrograms(
   table: ProgramTable,
@@ -75,7 +82,7 @@ export async function reportOwnPrograms(
   const lines = await conclude(
     rows,
     shown,
-    { isBrief, hasQuestions: questions.length > 0 },
+    { isBrief, isExplained: explanation !== null, hasQuestions: questions.length > 0 },
     options,
     context,
   );
@@ -120,7 +127,8 @@ function explainRow(row: RowOutcome, rowCount: number, { verbose }: Options): st
   if ("error" in row.outcome) return row.outcome.error.message;
   if (verbose) return null;
   const error = rowCount === 1 ? findAttempt(row)?.error : null;
-  return findReport(row)?.text ?? error ?? null;
+  const text = findReport(row)?.text ?? error ?? "";
+  return text === "" ? null : text;
 }
 
 function describeRow(row: RowOutcome, { directory }: Context): TestResult {
@@ -162,7 +170,7 @@ function listQuestions(table: ProgramTable, context: Context): readonly string[]
 async function conclude(
   rows: readonly RowOutcome[],
   shown: RowOutcome | undefined,
-  { isBrief, hasQuestions }: { readonly isBrief: boolean; readonly hasQuestions: boolean },
+  { isBrief, isExplained, hasQuestions }: Layout,
   options: Options,
   context: Context,
 ): Promise<readonly string[]> {
@@ -179,7 +187,7 @@ async function conclude(
   const repeating = options.hasRows ? context : { ...context, ...narrowCommand(result.row, context) };
   if (hasStarted(outcome)) {
     const test = describeRow(shown, context);
-    const failure = { result, test, report: findReport(shown), isBrief, seed, sharedWords };
+    const failure = { result, test, report: findReport(shown), isBrief, isExplained, seed, sharedWords };
     return concludeFailure(outcome.program, failure, repeating);
   }
   const sentences = [
