@@ -81,6 +81,24 @@ export function hasFailed({ outcome }: HandlerExchange): boolean {
   return outcome === "lost" || outcome === "refused";
 }
 
+/**
+ * Follows a chain of calls and their replies back to the message that set it off. Returns undefined unless each call
+ * was the reaction to the only input of its moment.
+ */
+export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
+  const journal = Journal.of(run);
+  let reaction = call;
+  for (;;) {
+    const since = journal.positionAt(reaction.at - REACTION_NS);
+    const [input, ...rivals] = journal.deliveriesBetween(call.src, since, journal.sendPosition(reaction));
+    if (input === undefined || rivals.length > 0) return undefined;
+    const earlierCall = journal.requestOf(input.message);
+    if (earlierCall === undefined) return input.message;
+    if (earlierCall.id >= reaction.id) return undefined;
+    reaction = earlierCall;
+  }
+}
+
 function listOwnExchanges(run: Run, handler: Handler, subject: Subject): readonly HandlerExchange[] {
   const journal = Journal.of(run);
   const node = handler.request.dest;

@@ -12,6 +12,7 @@
  * A small run needs none of this, and is shown in full (whole-run.ts).
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
+import { findTrigger } from "../evidence/handler-exchanges.ts";
 import type { Quote, Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
@@ -79,7 +80,10 @@ function markRootCause(steps: readonly Step[]): readonly Step[] {
   return steps.map((step) => (step === firstWrong ? { ...step, isGuilty: true } : step));
 }
 
-/** Warns if the node with the wrong reply made an added call while it also owed a reply to another client. */
+/**
+ * Warns if the node with the wrong reply made an added call while it also owed a reply to another client, unless the
+ * call can be traced to one of the story's requests.
+ */
 function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonly Step[]): readonly Phrase[] {
   const journal = Journal.of(run);
   const wrong = steps.find(({ isWrong }) => isWrong);
@@ -99,7 +103,11 @@ function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonl
         journal.arrivalPosition(request) < journal.sendPosition(call) &&
         call.id < reply.id,
     );
-    if (open.length > 1) return [phrase("detail-other-requests", { node })];
+    if (open.length < 2) continue;
+    const trigger = findTrigger(run, call);
+    const owner = open.find(({ request }) => request === trigger);
+    const isOwn = owner !== undefined && (ownIds.has(owner.request.id) || ownIds.has(owner.reply?.id));
+    if (!isOwn) return [phrase("detail-other-requests", { node })];
   }
   return [];
 }

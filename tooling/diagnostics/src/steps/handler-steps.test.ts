@@ -85,3 +85,21 @@ test("a wrong total is shown with an add whose message to the reader was lost, a
     'n0 sends n1 "packed": data "NQ==", but the message is lost',
   );
 });
+
+test.each([
+  ["long before", 10, false],
+  ["in the same instant", 0, true],
+])(
+  "a call may belong to another open request only if the trace leaves that open: one that came %s",
+  (_, gapMs, isDoubtful) => {
+    const run = new RunBuilder();
+    run.reply(run.call("n1", { type: "generate" }), { type: "generate_ok", id: 7 }, { type: "ok", value: 7 });
+    const other = run.call("n0", { type: "generate" });
+    const call = run.wait(gapMs).call("n0", { type: "generate" });
+    callService(run, 1, { type: "read", key: "next" }, { type: "read_ok", value: 7 });
+    run.reply(call, { type: "generate_ok", id: 7 }, { type: "ok", value: 7 });
+    run.wait(10).reply(other, { type: "generate_ok", id: 8 }, { type: "ok", value: 8 });
+    const quotes = run.diagnose(checkUniqueIds)[0]?.story.quotes ?? [];
+    expect(quotes.some((quote) => quote.includes("also handling"))).toBe(isDoubtful);
+  },
+);
