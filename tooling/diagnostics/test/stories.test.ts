@@ -12,21 +12,25 @@ import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { renderFinding } from "../src/finding/render-finding.ts";
 import type { Finding } from "../src/finding.ts";
+import { expandToWholeRun } from "../src/steps/whole-run.ts";
 import type { Story } from "../src/story.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";
 import { chooseChecker } from "./choose-checker.ts";
 import { formatStory } from "./format-story.ts";
 import { chooseDecoder } from "./proofs/value-decoders.ts";
 import { verifyFindings } from "./proofs/verify-findings.ts";
+import { verifyWholeRun } from "./proofs/whole-run.ts";
 import { findOverlongStories } from "./story-limits.ts";
 
 const STORIES = join(import.meta.dirname, "stories");
 const stories: Story[] = [];
+let wholeRunCount = 0;
 
 describe.each(readdirSync(STORIES))("%s", (name) => {
   const directory = join(STORIES, name);
   const { header, events } = readTrace(directory);
-  const { findings } = judgeAndDiagnose(runOfEvents(events), chooseChecker(header), {
+  const run = runOfEvents(events);
+  const { findings } = judgeAndDiagnose(run, chooseChecker(header), {
     availability: null,
     maelstromCompat: false,
   });
@@ -66,6 +70,14 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
     }
   });
 
+  test("as a whole run, draws or counts each message once", () => {
+    for (const preferredSteps of [undefined, 1]) {
+      const whole = findings[0] && expandToWholeRun(run, findings[0], "full-report", preferredSteps);
+      if (whole) wholeRunCount++;
+      expect(whole ? verifyWholeRun(whole.story.steps, events) : []).toEqual([]);
+    }
+  });
+
   test("keeps to the length limits, and marks at most one root cause", () => {
     expect(findOverlongStories(findings)).toEqual([]);
     for (const { story } of findings)
@@ -79,6 +91,10 @@ test("a story says if the messages that it quotes may belong to other requests",
     expect.stringContaining("n0 was also handling"),
   ]);
   expect(quotesOf("answered 28, but the adds sum to 18")).toEqual([expect.stringMatching(/^acknowledged/)]);
+});
+
+test("many of the runs are small enough to be shown whole", () => {
+  expect(wholeRunCount).toBeGreaterThan(100);
 });
 
 test("no story contains a value that was printed wrongly", () => {

@@ -18,12 +18,13 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { mayCarry } from "../evidence/carriers.ts";
+import { listScalars, mayCarry } from "../evidence/carriers.ts";
 import { type HandlerExchange, hasFailed, listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { containsError, fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Step } from "../story.ts";
+import { bodyValue } from "../wording/phrase.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
@@ -62,8 +63,12 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
     return rankExchanges(handler, steps, entries).slice(0, limit);
   });
 
+  const written = operations
+    .flatMap(valuesWrittenBy)
+    .filter(([, writtenKey]) => key === undefined || writtenKey === key)
+    .flatMap(([value]) => listScalars(value).map((scalar) => bodyValue(scalar)));
   const quoteExchanges = (exchanges: readonly HandlerExchange[]) =>
-    exchanges.flatMap(listTellingMessages).map((message) => quotedStep(run, message, key));
+    exchanges.flatMap(listTellingMessages).map((message) => quotedStep(run, message, key, written));
   const rank = ({ request }: HandlerExchange) => (request.dest === wrong?.node ? 0 : 1);
   const failureSteps = quoteExchanges(failures.sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES));
   return { failures: failureSteps, others: quoteExchanges(others) };

@@ -16,20 +16,26 @@ import {
 import { KEY_DOES_NOT_EXIST, listServiceCalls, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import type { Step } from "../story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { messageStep } from "./steps.ts";
 
 /**
  * `n1 sends n0 "ack": value 5`, or `n1 asks lin-kv to set "log" to [1,8]`.
  *
  * @param key the clients' key that the story is about; a long object is abbreviated to that field
+ * @param written the values that the story's operations wrote; a long list that was read keeps their entries
  */
-export function quotedStep(run: Run, message: SendEvent, key?: string): Step {
+export function quotedStep(
+  run: Run,
+  message: SendEvent,
+  key?: string,
+  written: readonly BodyValue[] = [],
+): Step {
   const { id, src, dest } = message;
   if (isClient(src) || isClient(dest)) return messageStep(run, message);
   if (typeOf(message) === "") return messageStep(run, message);
   const quoted =
-    describeServiceMessage(run, message, key) ??
+    describeServiceMessage(run, message, key, written) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
   return messageStep(run, message, { phrase: appendDeliveryOutcome(run, id, quoted) });
 }
@@ -40,11 +46,24 @@ export function appendDeliveryOutcome({ drops, deliveries }: Run, messageId: num
   return phrase(drops.has(messageId) ? "step-but-lost" : "step-but-late", { step });
 }
 
+/** Whether the step of a service's reply also says what was asked. */
+export function repeatsRequest(run: Run, reply: SendEvent): boolean {
+  const request = Journal.of(run).requestOf(reply);
+  if (!isExactRecord(request?.body) || !isWellFormed(request.body)) return false;
+  const hasFailedRead = typeOf(request) === "read" && typeOf(reply) === "error";
+  return !hasFailedRead || bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
+}
+
 /**
  * The phrase of a reply repeats the request, so it can stand alone. Returns null if no service is involved,
  * or if only the message itself says what it was.
  */
-function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phrase | null {
+function describeServiceMessage(
+  run: Run,
+  message: SendEvent,
+  key: string | undefined,
+  written: readonly BodyValue[],
+): Phrase | null {
   const request = isKvService(message.src) ? Journal.of(run).requestOf(message) : message;
   if (!isExactRecord(request?.body) || !isKvService(request.dest)) return null;
   if (!isWellFormed(request.body)) return null;
@@ -68,11 +87,13 @@ function describeServiceMessage(run: Run, message: SendEvent, key?: string): Phr
     if (type === "write") return phrase("step-service-write", getValue());
     return phrase("step-service-cas", getUpdate());
   }
-  if (bodyField(message, "code") === KEY_DOES_NOT_EXIST)
-    return phrase("step-service-key-missing", { ...access, isCas: type === "cas" });
-  if (typeOf(message) === "error")
-    return type === "read" ? null : phrase("step-service-rejects", getUpdate());
-  if (type === "read") return phrase("step-service-returns", getValue());
+  if (!repeatsRequest(run, message)) return null;
+  if (bodyField(message, "code") === KEY_DOES_NOT_EXIST) {
+    if (type === "read") return phrase("step-service-key-missing", access);
+    if (type === "cas") return phrase("step-service-rejects-missing-key", getUpdate());
+  }
+  if (typeOf(message) === "error") return phrase("step-service-rejects", getUpdate());
+  if (type === "read") return phrase("step-service-returns", { ...getValue(), written });
   const sets = phrase("step-service-sets", getUpdate());
   return type === "write" && repeatsStoredValue(run, request)
     ? phrase("step-but-unchanged", { step: sets })

@@ -1,4 +1,4 @@
-import { checkCounter } from "@gossip-glomers/checkers";
+import { checkCounter, checkUniqueIds } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
@@ -99,4 +99,47 @@ test("a view with little room folds drifting values across a read, and still sho
     expand(gossip, preferredSteps)?.steps.flatMap(({ sentence }) => /tick .*/.exec(sentence) ?? []);
   expect(listClocks()).toHaveLength(6);
   expect(listClocks(1)).toEqual(["tick 1; 4 similar until 0.053 s", "tick 6"]);
+});
+
+test("a repeated read is counted at its request and at its reply, with the share of other clients", () => {
+  const sentences = listSentences((run) => {
+    for (let count = 0; count < 3; count++) {
+      const call = run.wait(10).call("n1", { type: "read" });
+      run.send("n1", "n0", { type: "ping" });
+      run.reply(call, { type: "read_ok", value: 3 }, { type: "ok", value: 3 });
+    }
+  });
+  expect(sentences?.slice(4, -2)).toEqual([
+    "c4 asks n1 to read; 2 more until 0.035 s, 2 with 2 other clients",
+    'n1 sends n0 "ping"; 2 more until 0.035 s',
+    "n1 answers 3; 2 more until 0.035 s, 2 with 2 other clients",
+  ]);
+});
+
+test("equal writes keep their steps, and a refusal says what was asked", () => {
+  const sentences = listSentences((run) => {
+    for (const from of [1, 2]) {
+      run.reply(run.callAdd("n1", 0), { type: "add_ok" });
+      run.send("n1", "lin-kv", { type: "cas", key: "sum", from, to: from + 1, msg_id: from });
+      run.send("lin-kv", "n1", { type: "error", code: 20, in_reply_to: from });
+    }
+  });
+  expect(sentences?.slice(4, -2)).toEqual([
+    "c4 asks n1 to add 0; n1 confirms it",
+    `lin-kv has no "sum" for n1's cas from 1 to 2`,
+    "c6 asks n1 to add 0; n1 confirms it",
+    `lin-kv has no "sum" for n1's cas from 2 to 3`,
+  ]);
+});
+
+test("a cited operation keeps its two steps, unless room is short", () => {
+  const run = new RunBuilder();
+  for (const node of ["n0", "n1"])
+    run.reply(run.call(node, { type: "generate" }), { type: "generate_ok", id: 7 }, { type: "ok", value: 7 });
+  const [finding] = run.diagnose(checkUniqueIds);
+  const countSteps = (preferredSteps: number) =>
+    finding &&
+    expandToWholeRun(runOfEvents(run.events), finding, "screen", preferredSteps)?.story.steps.length;
+  expect(countSteps(4)).toBe(4);
+  expect(countSteps(3)).toBe(3);
 });

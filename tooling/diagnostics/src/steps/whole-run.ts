@@ -3,10 +3,14 @@
  *
  * Without a proven cause, any selection of steps is a guess, and may leave out the one message that matters. A small
  * run needs no selection.
+ *
+ * Invariant: every message between the setup and the failure is drawn or counted by exactly one step. The step of a
+ * service's reply also stands for its request, if it repeats what that asked.
  */
 import {
   exchangeOf,
   findDisturbance,
+  groupBy,
   involvesClient,
   isKvService,
   Journal,
@@ -15,10 +19,10 @@ import {
   printEdn,
   type Run,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { isReadOnly } from "../evidence/operation-values.ts";
-import { findInvocation } from "../evidence/operations.ts";
 import { renderStep } from "../finding/build-findings.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
 import type { Finding } from "../finding.ts";
@@ -29,8 +33,8 @@ import { render } from "../wording/render.ts";
 import { annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
-import { type Foldable, type FoldedStep, foldRepeats } from "./fold-repeats.ts";
-import { quotedStep } from "./quoted-steps.ts";
+import { type Fold, type Foldable, foldRepeats } from "./fold-repeats.ts";
+import { quotedStep, repeatsRequest } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
 import { messageStep, replyStep, requestStep } from "./steps.ts";
 
@@ -51,28 +55,29 @@ export function expandToWholeRun(
   run: Run,
   finding: Finding,
   view: StoryView = "screen",
-  preferredSteps?: number,
+  preferredSteps: number = MAX_STEPS_BY_VIEW[view],
 ): Finding | null {
   const { story } = finding;
   const end = sortSteps(run, story.steps).at(-1);
   if (end === undefined || run.events.length > MAX_EVENTS) return null;
   const cited = listCitedSteps(run, finding);
-  const events = [
-    ...cited.map(toUnfoldable),
+  const uncited = [
     ...listOperations(run, end, cited),
     ...listServerMessages(run, end, cited),
     ...faultSteps(run, 0, end.at, listFaults(run))
       .filter((step) => !cited.some((other) => isSameFault(step, other)))
       .map(toUnfoldable),
   ];
-  const folded = foldRepeats(
-    events.sort((a, b) => a.at - b.at),
-    MAX_STEPS_BY_VIEW[view],
-    preferredSteps,
-  );
-  if (folded === null) return null;
-  const steps = annotateArrivals(run, sortSteps(run, folded)).map((step) =>
-    renderStep(run, appendRepeats(step)),
+  function foldAround(citedSteps: readonly Step[]): readonly Fold[] | null {
+    const events = [...citedSteps.map(toUnfoldable), ...uncited].sort((a, b) => a.at - b.at);
+    return foldRepeats(events, MAX_STEPS_BY_VIEW[view], preferredSteps);
+  }
+  let folds = foldAround(cited);
+  if (folds !== null && folds.length > preferredSteps) folds = foldAround(joinCitedSteps(run, cited));
+  if (folds === null) return null;
+  const drawn = folds.map((fold) => ({ ...fold.first.draw(), fold }));
+  const steps = annotateArrivals(run, sortSteps(run, drawn)).map(({ fold, ...step }) =>
+    renderStep(run, appendRepeats(step, fold)),
   );
   const quotes = [
     phrase("detail-whole-run"),
@@ -120,10 +125,35 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
   return steps;
 }
 
-function appendRepeats({ repeats, ...step }: FoldedStep): Step {
-  return repeats === undefined
-    ? step
-    : { ...step, phrase: phrase("step-repeated", { step: step.phrase, ...repeats }) };
+/** Where room is short, an operation that took no time gets only one step, unless it is marked. */
+function joinCitedSteps(run: Run, cited: readonly Step[]): readonly Step[] {
+  let steps = cited;
+  for (const answered of cited) {
+    const event = answered.operation === undefined ? undefined : run.operationEvents.get(answered.operation);
+    if (event === undefined || answered.role !== "answer" || answered.isWrong || answered.isGuilty) continue;
+    const asked = cited.find(({ role, message }) => role === "request" && message === event.request);
+    if (asked?.at !== answered.at || asked.isWrong || asked.isGuilty) continue;
+    const others = steps.filter((step) => step !== asked && step !== answered);
+    steps = [...others, ...joinRequestAndReply(run, event, [asked, answered])];
+  }
+  return steps;
+}
+
+function appendRepeats(step: Step, { first, repeats }: Fold): Step {
+  const last = repeats.at(-1);
+  if (last === undefined) return step;
+  const otherClients: { client: string; count: number }[] = [];
+  for (const [client, { length }] of groupBy(repeats, (event) => event.client)) {
+    if (client !== undefined && client !== first.client) otherClients.push({ client, count: length });
+  }
+  const repeated = phrase("step-repeated", {
+    step: step.phrase,
+    count: repeats.length,
+    until: last.at,
+    hasOtherValues: repeats.some(({ content }) => content !== first.content),
+    otherClients,
+  });
+  return { ...step, phrase: repeated };
 }
 
 /** Without latency, many messages follow the failure within its instant. */
@@ -136,58 +166,66 @@ function isSameFault(a: Step, b: Step): boolean {
 }
 
 function toUnfoldable(step: Step): Foldable {
-  return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => [step] };
+  return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => step };
 }
 
 function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {
-  const citedIds = new Set(cited.map(({ message }) => message));
+  const drawnIds = new Set(cited.map(({ message }) => message));
   const citedIndices = new Set(cited.map(({ operation }) => operation));
-  const isCited = ({ message, operation }: Step): boolean =>
-    citedIndices.has(operation) || (message !== undefined && citedIds.has(message));
-  const isMissing = (step: Step): boolean => compareMoments(run, step, end) <= 0 && !isCited(step);
+  const isDrawn = ({ message, operation }: Step): boolean =>
+    message === undefined ? citedIndices.has(operation) : drawnIds.has(message);
+  const isMissing = (step: Step): boolean => compareMoments(run, step, end) <= 0 && !isDrawn(step);
   const events: Foldable[] = [];
-  const drawnIds = new Set<number | undefined>();
+  let firstRequest = Number.POSITIVE_INFINITY;
   for (const event of run.operationEvents.values()) {
-    const { op, node, request, reply } = event;
+    const { op, request } = event;
     if (op.type === "invoke" || request === undefined) continue;
-    drawnIds.add(request).add(reply);
-    const invocation = findInvocation(run, op);
-    if (invocation.time > end.at) continue;
+    firstRequest = Math.min(firstRequest, request);
     const steps = [requestStep(run, op), replyStep(run, op)].filter(isMissing);
-    if (steps.length < 2) {
-      events.push(...steps.map(toUnfoldable));
-      continue;
-    }
-    events.push({
-      at: invocation.time,
-      series: `${node} ${op.f} ${printEdn(invocation.value)}`,
-      content: `${op.type} ${printEdn(op.value)}`,
-      isInput: true,
-      isRead: isReadOnly(op),
-      draw: () => joinRequestAndReply(run, event, steps),
-    });
+    for (const { message } of steps) drawnIds.add(message);
+    // The request of a cited reply says when that operation began, so it is not folded.
+    if (citedIndices.has(op.index)) events.push(...steps.map(toUnfoldable));
+    else
+      events.push(
+        ...joinRequestAndReply(run, event, steps).map((step) => toOperationFoldable(run, event, step)),
+      );
   }
-  const firstRequest = Math.min(...[...drawnIds].filter((id) => id !== undefined));
   // An operation may make further calls, such as the commit after a poll. Those before the first are the setup.
   for (const message of run.messages.values()) {
-    const { id } = message;
-    if (!involvesClient(message) || id < firstRequest || drawnIds.has(id) || citedIds.has(id)) continue;
+    const { id, src, dest } = message;
+    if (!involvesClient(message) || id < firstRequest || drawnIds.has(id)) continue;
     if (isSentAfter(run, message, end)) continue;
-    const quoted = phrase("step-sends-body", {
-      from: message.src,
-      to: message.dest,
-      body: excerptBody(message),
-    });
-    events.push({ ...toFoldable(run, message), draw: () => [messageStep(run, message, { phrase: quoted })] });
+    const quoted = phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
+    events.push({ ...toFoldable(run, message), draw: () => messageStep(run, message, { phrase: quoted }) });
   }
   return events;
+}
+
+/** A write is never folded: the messages that it causes would seem to belong to the earlier one. */
+function toOperationFoldable(run: Run, { op, node, client }: OperationEvent, step: Step): Foldable {
+  const { request, reply } = exchangeOf(run, op.index);
+  if (!isReadOnly(op) || request === undefined) return toUnfoldable(step);
+  return {
+    at: step.role === "request" ? request.at : step.at,
+    series: `${node} ${describeContent(request)} ${step.role} ${step.phrase.id} ${step.node}`,
+    // A request whose reply differs keeps its step, too.
+    content: `${op.type} ${printEdn(op.value)} ${reply && describeContent(reply)}`,
+    client,
+    isInput: true,
+    isRead: true,
+    draw: () => step,
+  };
+}
+
+function describeContent(message: SendEvent): string {
+  return `${typeOf(message)} ${fingerprintFields(message)}`;
 }
 
 /** One step is enough for both, unless the node sent or received anything in between. */
 function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly Step[]): readonly Step[] {
   const { request, reply } = exchangeOf(run, op.index);
   const [asked, answered] = steps;
-  if (request === undefined || reply === undefined || asked === undefined || answered === undefined)
+  if (request === undefined || reply === undefined || asked === undefined || answered?.message !== reply.id)
     return steps;
   const journal = Journal.of(run);
   const from = journal.arrivalPosition(request) + 1;
@@ -206,10 +244,10 @@ function listServerMessages(run: Run, end: Moment, cited: readonly Step[]): read
   const events: Foldable[] = [];
   for (const message of run.messages.values()) {
     if (involvesClient(message) || isSentAfter(run, message, end) || citedIds.has(message.id)) continue;
-    // The step of a service's reply repeats the request.
     const reply = isKvService(message.dest) ? journal.replyTo(message) : undefined;
-    const isAnswered = reply !== undefined && !isSentAfter(run, reply, end);
-    if (isAnswered && findDisturbance(run, message) === undefined) continue;
+    const isRepeatedByReply =
+      reply !== undefined && !isSentAfter(run, reply, end) && repeatsRequest(run, reply);
+    if (isRepeatedByReply && findDisturbance(run, message) === undefined) continue;
     events.push(toFoldable(run, message));
   }
   return events;
@@ -219,9 +257,9 @@ function toFoldable(run: Run, message: SendEvent): Foldable {
   const call = isKvService(message.src) ? Journal.of(run).requestOf(message) : undefined;
   return {
     at: message.at,
-    series: nameSeries(run, message),
+    series: `${nameSeries(run, message)} ${call && typeOf(call)}`,
     content: `${fingerprintFields(message)} ${call && fingerprintFields(call)}`,
     isInput: false,
-    draw: () => [{ ...quotedStep(run, message), ...(call?.source && { source: call.source }) }],
+    draw: () => ({ ...quotedStep(run, message), ...(call?.source && { source: call.source }) }),
   };
 }

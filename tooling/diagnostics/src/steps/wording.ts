@@ -41,6 +41,13 @@ interface RepeatedStep extends InnerStep {
   readonly count: number;
   readonly until: Nanoseconds;
   readonly hasOtherValues: boolean;
+  /** The repeats that belong to another client than the step's. They are part of `count`. */
+  readonly otherClients: readonly ClientCount[];
+}
+
+interface ClientCount {
+  readonly client: string;
+  readonly count: number;
 }
 
 interface AnsweredStep extends InnerStep {
@@ -85,6 +92,11 @@ interface ServiceAccess {
 
 interface ServiceValue extends ServiceAccess {
   readonly value: BodyValue;
+}
+
+interface ServiceRead extends ServiceValue {
+  /** The values that the story's operations wrote. A long list keeps their entries. */
+  readonly written?: readonly BodyValue[];
 }
 
 interface ServiceUpdate extends ServiceAccess {
@@ -173,7 +185,7 @@ export const STEP_WORDING = {
   "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
   "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}; ${p.count} ${p.hasOtherValues ? "similar" : "more"} until ${formatTime(p.until)}`,
+    `${renderer.phrase(p.step)}; ${p.count} ${p.hasOtherValues ? "similar" : "more"} until ${formatTime(p.until)}${formatOtherClients(p.otherClients)}`,
   "detail-whole-run": "No message between the setup and the failure is left out.",
 
   // Calls to key-value services
@@ -181,17 +193,17 @@ export const STEP_WORDING = {
   "step-service-write": (p: ServiceValue): string =>
     `${p.node} writes ${formatBodyValue(p.value, undefined, p.key)} to ${formatServiceKey(p)}`,
   "step-service-cas": (p: ServiceUpdate): string => `${p.node} asks ${p.service} to set ${formatUpdate(p)}`,
-  "step-service-returns": (p: ServiceValue): string =>
-    `${p.service} tells ${p.node} that ${formatServiceKey(p)} is ${formatBodyValue(p.value, undefined, p.key)}`,
+  "step-service-returns": (p: ServiceRead): string =>
+    `${p.service} tells ${p.node} that ${formatServiceKey(p)} is ${formatBodyValue(p.value, undefined, p.key, p.written)}`,
   "step-service-sets": (p: ServiceUpdate): string => `${p.service} sets ${formatUpdate(p)} for ${p.node}`,
   "step-but-unchanged": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, as it was before`,
   "step-service-rejects": (p: ServiceUpdate): string =>
     `${p.service} refuses to set ${formatUpdate(p)} for ${p.node}`,
-  "step-service-key-missing": (p: ServiceAccess & { isCas: boolean }): string =>
-    p.isCas
-      ? `${p.service} refuses ${p.node}'s cas: ${formatServiceKey(p)} does not exist`
-      : `${p.service} tells ${p.node} that ${formatServiceKey(p)} does not exist`,
+  "step-service-rejects-missing-key": (p: ServiceUpdate): string =>
+    `${p.service} has no ${formatServiceKey(p)} for ${p.node}'s cas ${formatChange(p)}`,
+  "step-service-key-missing": (p: ServiceAccess): string =>
+    `${p.service} tells ${p.node} that ${formatServiceKey(p)} does not exist`,
 
   // Faults
   "step-exits": (p: { node: string }): string => `${p.node} exits`,
@@ -275,6 +287,14 @@ function formatValue(value: Operand, renderer: Renderer): string {
   return formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
 }
 
+/** `, 53 with c5` */
+function formatOtherClients(others: readonly ClientCount[]): string {
+  const [first] = others;
+  if (first === undefined) return "";
+  const total = others.reduce((sum, { count }) => sum + count, 0);
+  return `, ${total} with ${others.length === 1 ? first.client : `${others.length} other clients`}`;
+}
+
 function formatBodySummary(body: BodySummary): string {
   return "type" in body ? `"${body.type}"` : body.json;
 }
@@ -308,7 +328,10 @@ function formatServiceKey({ serviceKey }: ServiceAccess): string {
 
 /** `"sum" from 3 to 5` */
 function formatUpdate(update: ServiceUpdate): string {
-  const { from, to, key } = update;
+  return `${formatServiceKey(update)} ${formatChange(update)}`;
+}
+
+function formatChange({ from, to, key }: ServiceUpdate): string {
   const expected = from === null ? "" : `from ${formatBodyValue(from, to, key)} `;
-  return `${formatServiceKey(update)} ${expected}to ${formatBodyValue(to, from ?? undefined, key)}`;
+  return `${expected}to ${formatBodyValue(to, from ?? undefined, key)}`;
 }

@@ -32,38 +32,74 @@ export function formatOperand(
 }
 
 /** `abbreviateJson` for a param. */
-export function formatBodyValue(value: BodyValue, comparedTo?: BodyValue, key?: string | null): string {
+export function formatBodyValue(
+  value: BodyValue,
+  comparedTo?: BodyValue,
+  key?: string | null,
+  sought: readonly BodyValue[] = [],
+): string {
   const other = comparedTo && readExactJson(comparedTo.json);
-  return abbreviateJson(readExactJson(value.json), other, key ?? undefined);
+  return abbreviateJson(
+    readExactJson(value.json),
+    other,
+    key ?? undefined,
+    sought.map(({ json }) => readExactJson(json)),
+  );
 }
 
 /**
  * Abbreviates a part of a message. A long list keeps its end, because that is where it grows. A long object
  * keeps one field: `key`, or else the first that differs from `comparedTo`.
+ *
+ * @param sought a long list also keeps the first elements that are or contain one of these
  */
-export function abbreviateJson(value: ExactJson | undefined, comparedTo?: ExactJson, key?: string): string {
+export function abbreviateJson(
+  value: ExactJson | undefined,
+  comparedTo?: ExactJson,
+  key?: string,
+  sought: readonly ExactJson[] = [],
+): string {
   if (value === undefined || value === null) return "nothing";
   const json = printExactJson(value);
   if (json.length <= MAX_JSON_CHARS) return json;
-  if (isExactList(value)) return abbreviateList(value);
+  if (isExactList(value)) return abbreviateList(value, sought);
   if (isExactRecord(value)) {
     // Without an object to compare with, no field differs, and only `key` can select one.
     const other = isExactRecord(comparedTo) ? comparedTo : value;
     const name = chooseField(value, other, key);
-    if (name !== undefined) return abbreviateToField(value, name, other, key);
+    if (name !== undefined) return abbreviateToField(value, name, other, key, sought);
   }
   return truncate(json, MAX_JSON_CHARS);
 }
 
 /** `[…,7,8,9]`: as many of the last elements as fit. The last one is cut if it does not fit by itself. */
-function abbreviateList(list: readonly ExactJson[]): string {
+function abbreviateList(list: readonly ExactJson[], sought: readonly ExactJson[]): string {
   const printLast = (count: number): string => {
     const ellipsis = count < list.length ? "…," : "";
     return `[${ellipsis}${list.slice(-count).map(printExactJson).join()}]`;
   };
   let count = MAX_SHOWN_ELEMENTS;
   while (count > 1 && printLast(count).length > MAX_JSON_CHARS) count--;
-  return truncate(printLast(count), MAX_JSON_CHARS);
+  const matches = [...list.keys()].filter((index) => sought.some((value) => contains(list[index], value)));
+  if (matches.every((index) => index >= list.length - count))
+    return truncate(printLast(count), MAX_JSON_CHARS);
+  return printElements(list, new Set([...matches.slice(0, MAX_SHOWN_ELEMENTS - 1), list.length - 1]));
+}
+
+/** `[…,4,…,9]`. The indices must ascend, and end with the last. */
+function printElements(list: readonly ExactJson[], indices: ReadonlySet<number>): string {
+  const parts: string[] = [];
+  for (const index of indices) {
+    if (index > 0 && !indices.has(index - 1)) parts.push("…");
+    parts.push(truncate(printExactJson(list[index] ?? null), MAX_JSON_CHARS));
+  }
+  return `[${parts.join()}]`;
+}
+
+function contains(json: ExactJson | undefined, value: ExactJson): boolean {
+  if (isExactList(json)) return json.some((element) => contains(element, value));
+  if (isExactRecord(json)) return Object.values(json).some((field) => contains(field, value));
+  return isSameDatum(json, value);
 }
 
 /** Returns `key` if either object has such a field, and otherwise the first field in which they differ. */
@@ -74,11 +110,17 @@ function chooseField(record: ExactRecord, other: ExactRecord, key?: string): str
 }
 
 /** `{"9":[1,2],…}`, or `{…} without "9"` if only `other` has the field. Its value is abbreviated in turn. */
-function abbreviateToField(record: ExactRecord, name: string, other: ExactRecord, key?: string): string {
+function abbreviateToField(
+  record: ExactRecord,
+  name: string,
+  other: ExactRecord,
+  key: string | undefined,
+  sought: readonly ExactJson[],
+): string {
   const quotedName = abbreviateJson(name);
   if (!(name in record)) return `{…} without ${quotedName}`;
   const ellipsis = Object.keys(record).length > 1 ? ",…" : "";
-  return `{${quotedName}:${abbreviateJson(record[name], other[name], key)}${ellipsis}}`;
+  return `{${quotedName}:${abbreviateJson(record[name], other[name], key, sought)}${ellipsis}}`;
 }
 
 function truncate(text: string, maxChars: number): string {

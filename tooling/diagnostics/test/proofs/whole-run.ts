@@ -1,0 +1,136 @@
+/** Verifies that a whole run accounts for each message once, from nothing but its steps and the raw trace. */
+import { type ExactRecord, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
+import type { StoryStep } from "../../src/story.ts";
+import type { Phrase } from "../../src/wording/phrase.ts";
+import { isClient, toJson } from "./raw-trace.ts";
+import { withoutDeliveryNotes } from "./steps.ts";
+
+type Repeats = Extract<Phrase, { id: "step-repeated" }>["params"];
+
+/** What a step says of the trace: that a message was sent, and perhaps more like it. */
+interface Claim {
+  readonly message: SendEvent;
+  readonly repeats: Repeats | undefined;
+  readonly step: StoryStep;
+}
+
+/** Returns a line for each message that no step accounts for, and for each count that the trace does not bear out. */
+export function verifyWholeRun(
+  steps: readonly StoryStep[],
+  events: readonly TraceEvent[],
+): readonly string[] {
+  const messages = events.filter((event) => event.kind === "send");
+  const claims = steps.flatMap((step) => listClaims(step, messages));
+  const unclaimed = new Set(listRequiredMessages(steps, messages, events));
+  const problems: string[] = [];
+  for (const { message, step } of claims) {
+    if (claims.some((other) => other.message === message && other.step !== step))
+      problems.push(`Drawn twice: ${step.sentence}`);
+    unclaimed.delete(message);
+  }
+
+  const serviceReplies: SendEvent[] = [];
+  for (const { message, repeats, step } of claims.toSorted(compareClaims)) {
+    const counted = repeats === undefined ? [] : selectRepeats(message, repeats, [...unclaimed], events);
+    if (counted.length !== (repeats?.count ?? 0))
+      problems.push(`Only ${counted.length} are there: ${step.sentence}`);
+    for (const repeat of counted) unclaimed.delete(repeat);
+    if (unwrap(step.phrase).id.startsWith("step-service-")) serviceReplies.push(message, ...counted);
+  }
+  for (const reply of serviceReplies) {
+    const request = findRequest(messages, reply);
+    if (request !== undefined) unclaimed.delete(request);
+  }
+  return [...problems, ...[...unclaimed].map(({ id }) => `Left out: message ${id}`)];
+}
+
+function listClaims(step: StoryStep, messages: readonly SendEvent[]): readonly Claim[] {
+  const message = messages.find(({ id }) => id === step.message);
+  if (message === undefined) return [];
+  const repeats = step.phrase.id === "step-repeated" ? step.phrase.params : undefined;
+  const request = unwrap(step.phrase).id === "step-and-reply" ? findRequest(messages, message) : undefined;
+  const drawn = request === undefined ? [message] : [request, message];
+  return drawn.map((each) => ({ message: each, repeats, step }));
+}
+
+/** The narrowest claims choose first: those of equal messages, and among them the one that ends soonest. */
+function compareClaims({ repeats: a }: Claim, { repeats: b }: Claim): number {
+  const byValues = Number(a?.hasOtherValues ?? false) - Number(b?.hasOtherValues ?? false);
+  return byValues || (a?.until ?? 0) - (b?.until ?? 0);
+}
+
+/** Lists the messages up to the last step, without the clients' setup. */
+function listRequiredMessages(
+  steps: readonly StoryStep[],
+  messages: readonly SendEvent[],
+  events: readonly TraceEvent[],
+): readonly SendEvent[] {
+  const firstRequest = Math.min(
+    ...events.flatMap((event) => (event.kind === "op" ? (event.request ?? []) : [])),
+  );
+  const { at: end = 0, message: lastId = Number.POSITIVE_INFINITY } = steps.at(-1) ?? {};
+  const isSetup = ({ id, src, dest }: SendEvent) => id < firstRequest && (isClient(src) || isClient(dest));
+  return messages.filter((message) => message.at <= end && message.id <= lastId && !isSetup(message));
+}
+
+/** Selects the messages that a count can mean: on the link that it names, up to its time, and equal unless "similar". */
+function selectRepeats(
+  first: SendEvent,
+  { count, until, hasOtherValues, otherClients }: Repeats,
+  candidates: readonly SendEvent[],
+  events: readonly TraceEvent[],
+): readonly SendEvent[] {
+  const isLost = ({ id }: SendEvent) => events.some((event) => event.kind === "drop" && event.id === id);
+  const describe = (message: SendEvent) => {
+    const { msg_id: _msgId, in_reply_to: _inReplyTo, ...fields } = readBody(message);
+    return toJson(hasOtherValues ? [fields.type] : Object.entries(fields).sort());
+  };
+  const alike = candidates.filter(
+    (message) =>
+      message.id > first.id &&
+      message.at <= until &&
+      describe(message) === describe(first) &&
+      isLost(message) === isLost(first),
+  );
+  const selectOnLink = (client: string | undefined, limit: number) => {
+    const rename = (name: string) => (isClient(name) ? (client ?? name) : name);
+    return alike
+      .filter(({ src, dest }) => src === rename(first.src) && dest === rename(first.dest))
+      .slice(0, limit);
+  };
+  const otherCount = otherClients.reduce((sum, other) => sum + other.count, 0);
+  return [
+    ...selectOnLink(undefined, count - otherCount),
+    ...otherClients.flatMap((other) => selectOnLink(other.client, other.count)),
+  ];
+}
+
+/** Returns a step's phrase without the clauses that were appended to it. */
+function unwrap(phrase: Phrase): Phrase {
+  const inner = withoutDeliveryNotes(phrase);
+  switch (inner.id) {
+    case "step-repeated":
+    case "step-held-back":
+    case "step-delivered-twice":
+    case "step-but-unchanged":
+      return unwrap(inner.params.step);
+    default:
+      return inner;
+  }
+}
+
+function findRequest(messages: readonly SendEvent[], reply: SendEvent): SendEvent | undefined {
+  const { in_reply_to: msgId } = readBody(reply);
+  if (msgId === undefined) return undefined;
+  return messages.findLast(
+    (message) =>
+      message.id < reply.id &&
+      message.src === reply.dest &&
+      message.dest === reply.src &&
+      readBody(message).msg_id === msgId,
+  );
+}
+
+function readBody({ body }: SendEvent): ExactRecord {
+  return isExactRecord(body) ? body : {};
+}
