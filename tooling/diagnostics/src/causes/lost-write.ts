@@ -64,8 +64,11 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
   const ends = { ...name, origin: request.dest, to: reading.node };
   const requests = [reading.request, request];
   if (fate.kind === "never-sent") {
+    const reachedPeer = (message: SendEvent): boolean =>
+      message.dest !== ends.origin && Journal.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
+    const isPassedOn = carriers.isCertain && carriers.messages.some(reachedPeer);
     return addBlockedGoroutines(run, ends.origin, {
-      facts: [phrase("write-never-sent", ends)],
+      facts: [phrase("write-never-sent", { ...ends, isPassedOn })],
       cited: requests,
     });
   }

@@ -1,7 +1,7 @@
 /** The wording of the causes that several workloads share. */
 import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../wording/drops.ts";
-import { endSentence, formatTimes, listNodes } from "../wording/english.ts";
+import { endSentence, listNodes, pluralize } from "../wording/english.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import type { BodyValue } from "../wording/phrase.ts";
 import { formatRoughDuration, formatTime, formatTimeBefore } from "../wording/time.ts";
@@ -36,7 +36,7 @@ interface LostAttempts extends WriteName, Loss {
   readonly from: string;
   readonly to: string;
   readonly attemptCount: number;
-  /** Whether to add that the sender never tried again. */
+  /** Whether to add that no node sent it to the reader again. */
   readonly isFinal: boolean;
 }
 
@@ -123,7 +123,11 @@ export const CAUSE_WORDING = {
     `${p.node} went down in between, at ${formatTime(p.at)}${p.others.length === 0 ? "" : `, along with ${listNodes(p.others)}`}.`,
 
   // The fate of a write
-  "write-never-sent": (p: Route): string => `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
+  /** An origin that passed the write on is no more to blame than the nodes that it told, and is not named. */
+  "write-never-sent": (p: Route & { isPassedOn: boolean }): string =>
+    p.isPassedOn
+      ? `Several nodes had ${formatWrite(p)}, but none had told ${p.to} of it.`
+      : `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
   "write-lost": (p: LostAttempts): string => formatLostAttempts(p),
   /** The message may or may not carry the write, so the sentence does not say that it does. */
   "write-possibly-lost": (p: Route & Message & Loss): string =>
@@ -164,10 +168,15 @@ export const CAUSE_WORDING = {
   },
   "payload-unreadable": "What these messages carry cannot be read from the trace.",
   "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
+  "step-carries-value-again": (p: { from: string; to: string }): string => `${p.from} tells ${p.to} again`,
 } as const;
 
-function formatOrigin({ origin, value, isDelta }: Route): string {
-  return `${origin} had ${isDelta ? `an add of ${value}` : value}`;
+function formatOrigin(route: Route): string {
+  return `${route.origin} had ${formatWrite(route)}`;
+}
+
+function formatWrite({ value, isDelta }: WriteName): string {
+  return isDelta ? `an add of ${value}` : value;
 }
 
 function formatMessage({ origin, from, type }: Route & Message): string {
@@ -187,8 +196,8 @@ function formatLostAttempts(p: LostAttempts): string {
       : `${from} told ${to} of ${value} once,${DROP_CLAUSES[reason]}, and never again.`;
   }
   const clause = formatCircumstance(p) || ", but no such message arrived";
-  const ending = isFinal ? " Then it stopped." : "";
-  return `${from} tried ${formatTimes(attemptCount)} to tell ${to} of ${value}${clause}.${ending}`;
+  const ending = isFinal ? ` No later message to ${to} had it.` : "";
+  return `${from} sent ${pluralize(attemptCount, "message")} with ${formatWrite(p)} to ${to}${clause}.${ending}`;
 }
 
 /** `4 over n2's 6` */

@@ -93,7 +93,14 @@ function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: 
   const { run } = flow;
   if (!spread.isCertain || !spread.messages.includes(message)) return undefined;
   const { id, src: from, dest: to } = message;
-  const tells = appendDeliveryOutcome(run, id, phrase("step-carries-value", { from, to }));
+  const isRepeat = spread.messages.some(
+    (earlier) =>
+      earlier.src === from &&
+      earlier.dest === to &&
+      flow.journal.arrivalPosition(earlier) < flow.journal.sendPosition(message),
+  );
+  const carries = phrase(isRepeat ? "step-carries-value-again" : "step-carries-value", { from, to });
+  const tells = appendDeliveryOutcome(run, id, carries);
   if (!run.deliveries.has(id)) return { phrase: tells };
   // Why a node ignored a message may depend on the rest of its body.
   return lackingNodes.includes(to) ? { gives: [to] } : { phrase: tells, gives: [to] };

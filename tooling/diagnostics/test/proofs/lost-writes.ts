@@ -19,16 +19,25 @@ export const LOST_WRITE_PROOFS: Proofs = {
   "no-messages-between-nodes": ({ node }, raw) =>
     raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
 
-  "write-never-sent": (fact, raw, shown) => {
-    const read = findRead(fact.to, raw, shown);
-    return listWrites(fact, shown).some((write) => {
-      const sentInTime = raw
-        .to(fact.to)
-        .filter(({ src, sendPosition }) => isNode(src) && sendPosition < (read?.arrivalPosition ?? 0))
-        .filter(({ sendPosition }) => sendPosition > write.arrivalPosition);
-      return read !== undefined && !sentInTime.some((message) => surelyCarries(raw, message, write, fact));
-    });
-  },
+  "write-never-sent": exempting(
+    { isPassedOn: "Without it, the fact only says less." },
+    (fact, raw, shown) => {
+      const read = findRead(fact.to, raw, shown);
+      return listWrites(fact, shown).some((write) => {
+        const sentInTime = raw
+          .to(fact.to)
+          .filter(({ src, sendPosition }) => isNode(src) && sendPosition < (read?.arrivalPosition ?? 0))
+          .filter(({ sendPosition }) => sendPosition > write.arrivalPosition);
+        const reachedPeer = (message: RawMessage) =>
+          isNode(message.src) &&
+          message.dest !== write.dest &&
+          wasDelivered(message) &&
+          surelyCarries(raw, message, write, fact);
+        if (fact.isPassedOn && !raw.messages.some(reachedPeer)) return false;
+        return read !== undefined && !sentInTime.some((message) => surelyCarries(raw, message, write, fact));
+      });
+    },
+  ),
 
   "write-lost": exempting({ isFinal: "Without it, the fact only says less." }, (fact, raw, shown) =>
     listWrites(fact, shown).some((write) => {

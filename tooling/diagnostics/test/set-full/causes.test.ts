@@ -157,6 +157,40 @@ test("does not ask a node to keep its peers' values if no peer's message reached
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
+/** n0 tells n1 of 20 values and of 5. `between` runs before the last reads, in which n2 lacks 5. */
+function explainMissingAtN2(between: (run: RunBuilder) => void): Finding["story"] | undefined {
+  const run = new RunBuilder();
+  for (const [index, value] of VALUES.entries()) {
+    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+    for (const peer of ["n1", "n2"]) {
+      run.send("n0", peer, { type: "gossip", values: [value] });
+      readSet(run, peer, VALUES.slice(0, index + 1));
+    }
+  }
+  run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+  run.send("n0", "n1", { type: "gossip", values: [5] });
+  between(run);
+  for (const node of ["n0", "n1"]) readSet(run.wait(5000), node, [...VALUES, 5]);
+  readSet(run, "n2", VALUES);
+  return diagnoseEvents(run.events)[0]?.story;
+}
+
+test("does not single out an origin that passed the value on", () => {
+  expect(explainMissingAtN2(() => {})?.because).toBe("Several nodes had 5, but none had told n2 of it.");
+});
+
+test("counts the lost messages with a value, and shows where their sender sent it afterwards", () => {
+  const story = explainMissingAtN2((run) => {
+    for (const values of [[5], [5, 100]])
+      run.drop(run.wait(10).sendInFlight("n0", "n2", { type: "gossip", values }));
+    run.wait(500).send("n0", "n1", { type: "gossip", values: [5] });
+  });
+  expect(story?.because).toBe(
+    "n0 sent 2 messages with 5 to n2 while the network was cut. No later message to n2 had it.",
+  );
+  expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 tells n1 again");
+});
+
 describe("the steps", () => {
   test("show the kill as the root cause, and the restart", () => {
     const steps = diagnose({ createNode: queueingNode(), hasRestart: true }, 1)[0]?.story.steps ?? [];

@@ -10,6 +10,7 @@
 import { groupBy, type Nanoseconds, type Run, type SendEvent } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
+import { REACTION_NS } from "../../evidence/handler-exchanges.ts";
 import { joinCauses } from "../../finding/cause.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
@@ -35,12 +36,21 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
   const links = [...carriers, ...listOtherSendersAttempts(flow.run, loss, node)];
-  const shown = [...attempts.slice(0, 1), ...links.slice(0, MAX_SHOWN_LINKS)];
+  const shown = [...attempts.slice(0, 1), ...links.slice(0, MAX_SHOWN_LINKS), ...listLastResend(loss, last)];
   return {
     ...explainLoss(loss),
     node,
     messages: shown,
   };
+}
+
+/** The sender's last message with the value, if it came later. It shows where the value went instead. */
+function listLastResend({ carriers }: LostWrite, lastAttempt: SendEvent): readonly SendEvent[] {
+  if (!carriers.isCertain) return [];
+  const later = carriers.messages.filter(
+    ({ src, at }) => src === lastAttempt.src && at > lastAttempt.at + REACTION_NS,
+  );
+  return later.slice(-1);
 }
 
 /** The first lost message of each other node to the reader. Without them, a story suggests that only `sender` tried. */
