@@ -250,3 +250,27 @@ test("blames the write that lowered a sum, and not an earlier one that changed n
     /^n1 got 3 in n0's "share", and stored it\. By then, lin-kv held 7 from n0\./,
   );
 });
+
+test("blames the overwrite that an add was put on, and not one that its victim repaired", () => {
+  const run = new CounterRun();
+  const write = (node: string, value: number) =>
+    run.callService(node, { type: "write", value }, { type: "write_ok" });
+  const share = (value: number) => {
+    run.send("n0", "n1", { type: "share", value });
+    write("n1", value);
+  };
+  run.add("n0", 3, () => write("n0", 3));
+  run.add("n0", 4, () => write("n0", 7));
+  run.add("n0", 2, () => {
+    run.readStore("n0", 7);
+    share(3);
+    write("n0", 9);
+  });
+  share(7);
+  run.add("n0", 1, () => {
+    run.readStore("n0", 7);
+    write("n0", 8);
+  });
+  run.readStore("n0", 8);
+  expect(run.explainFinalRead("n0", 8)).toMatch(/^n1 got 7 in n0's "share", .* held 9 from n0\./);
+});

@@ -9,7 +9,7 @@
  * ../causes/service-updates.ts words each of them. This file picks the update that did the harm.
  */
 
-import { Journal, type Run } from "@gossip-glomers/history";
+import { groupBy, Journal, type Run } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite, explainRelayedOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
@@ -21,20 +21,56 @@ export function explainLostUpdate(run: Run): Cause | undefined {
   const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
   const uninformedWrites = updates.filter(isUninformedWrite);
   const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
-  const harmful =
-    overOtherNode.find((write) => lowersGrowingSum(run, write)) ??
-    overOtherNode.find((write) => changesNumber(write) || addsToOutdatedRead(run, write));
-  if (harmful !== undefined) return explainRelayedOverwrite(run, harmful) ?? explainOverwrite(harmful);
-
   // A node that remembers its sum repairs a loss with its next write, so the last update of a key matters
   // most.
   const lastUpdates = [...new Map(updates.map((update) => [getStorageKey(update), update])).values()];
+  const lowering = hasDecrements(listAdds(run)) ? [] : overOtherNode.filter(lowersNumber);
+  const lasting = listLastingWrites(run, lowering, updates, lastUpdates);
+  // A write whose number can be traced to a message says more than one that can only be compared with a read.
+  const harmful =
+    lasting.find((write) => explainRelayedOverwrite(run, write) !== undefined) ??
+    lasting[0] ??
+    lowering[0] ??
+    overOtherNode.find((write) => changesNumber(write) || addsToOutdatedRead(run, write));
+  if (harmful !== undefined) return explainRelayedOverwrite(run, harmful) ?? explainOverwrite(harmful);
+
   const overtaken = explainOvertakenWrite(updates, lastUpdates);
   if (overtaken !== undefined) return overtaken;
 
   const lossyWrites = uninformedWrites.filter((write) => losesOwnUpdate(run, write));
   const write = lossyWrites.find((lossy) => lastUpdates.includes(lossy)) ?? lossyWrites.at(-1);
   return write && explainOwnOverwrite(run, write);
+}
+
+/**
+ * Lists the writes whose number lasted: an add was put on top of it, or it stayed to the end. Any other
+ * may have done no harm, because a node that had read the overwritten number can go on from that.
+ */
+function listLastingWrites(
+  run: Run,
+  writes: readonly ServiceCall[],
+  updates: readonly ServiceCall[],
+  lastUpdates: readonly ServiceCall[],
+): readonly ServiceCall[] {
+  // Several nodes may store the same number, so each update is mapped to the first of those.
+  const origins = new Map<ServiceCall | undefined, ServiceCall>();
+  for (const update of updates) {
+    const earlier = changesNumber(update) ? undefined : origins.get(update.previousUpdate);
+    origins.set(update, earlier ?? update);
+  }
+  const finalWrites = lastUpdates.map((update) => origins.get(update));
+  const updatesByBasis = groupBy(updates, ({ lastRead }) => origins.get(lastRead?.previousUpdate));
+  return writes.filter((write) => {
+    const buildsOnWrite = (update: ServiceCall): boolean =>
+      getStoredNumber(update.lastRead) === getStoredNumber(write) &&
+      changesRead(update) &&
+      addsToLastRead(run, update);
+    return finalWrites.includes(write) || updatesByBasis.get(write)?.some(buildsOnWrite);
+  });
+}
+
+function changesRead(update: ServiceCall): boolean {
+  return getStoredNumber(update) !== getStoredNumber(update.lastRead);
 }
 
 /** A node that was restarted between its two writes did not race with itself. */
@@ -87,8 +123,12 @@ function losesOwnUpdate(run: Run, write: ServiceCall): boolean {
  * since.
  */
 function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
-  const { node, previousUpdate, lastRead, request } = write;
-  if (lastRead === undefined || lastRead.previousUpdate === previousUpdate) return false;
+  const { previousUpdate, lastRead } = write;
+  return lastRead !== undefined && lastRead.previousUpdate !== previousUpdate && addsToLastRead(run, write);
+}
+
+function addsToLastRead(run: Run, write: ServiceCall): boolean {
+  const { node, lastRead, request } = write;
   const sentAt = Journal.of(run).sendPosition(request);
   const openAdds = listAddsAt(run, node).filter(
     (add) => add.arrival < sentAt && sentAt < add.acknowledgement,
@@ -98,6 +138,9 @@ function addsToOutdatedRead(run: Run, write: ServiceCall): boolean {
 
 /** If no add is negative, a stored number can fall only because a part of it was lost. */
 function lowersGrowingSum(run: Run, update: ServiceCall): boolean {
-  const hasFallen = getStoredNumber(update) < getStoredNumber(update.previousUpdate);
-  return hasFallen && !hasDecrements(listAdds(run));
+  return lowersNumber(update) && !hasDecrements(listAdds(run));
+}
+
+function lowersNumber(update: ServiceCall): boolean {
+  return getStoredNumber(update) < getStoredNumber(update.previousUpdate);
 }
