@@ -38,5 +38,5 @@ export const RESULT_WORDING = {
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
     `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
-    `Maelstrom ${formatMaelstromVerdict(valid)} this history; --maelstrom-compat gives its verdict.`,
+    `Maelstrom ${formatMaelstromVerdict(valid)} this history, as "glomers check --maelstrom-compat" shows.`,
 } as const;

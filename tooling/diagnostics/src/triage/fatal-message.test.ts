@@ -108,3 +108,10 @@ test("if the error names no message, the last one that arrived is shown", () => 
   exit(run, panic("panic: not a number"));
   expect(explain(run).messages).toEqual([latest]);
 });
+
+test("a peer's message is not said to await an answer, although it has a msg_id", () => {
+  const run = new RunBuilder();
+  run.send("n1", "n0", { type: "broadcast_ok", msg_id: 1 });
+  exit(run, panic("panic: boom"));
+  expect(explain(run).text).toContain("It had last received a broadcast_ok from n1.");
+});

@@ -12,6 +12,7 @@
 
 import {
   bodyField,
+  isClient,
   Journal,
   type Nanoseconds,
   type Run,
@@ -21,7 +22,7 @@ import {
 
 export interface FatalMessage {
   readonly message: SendEvent;
-  /** Whether it is a request that the node had not replied to. */
+  /** Whether it is a client's request that the node had not replied to. A peer's `msg_id` need not ask for a reply. */
   readonly awaitsReply: boolean;
   /** The line of the node's output that quotes the message or its type, if there is one. */
   readonly quotedIn: string | null;
@@ -48,7 +49,7 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
-    awaitsReply: isOpenRequest(journal, message),
+    awaitsReply: isClient(message.src) && isOpenRequest(journal, message),
     quotedIn,
   });
 

@@ -7,7 +7,7 @@
  * claims that an error caused the failure.
  *
  * Correct nodes get a refused cas and a missing key all the time, and many log them. Such a line is marked as an echo
- * of the service's reply, so that a screen need not put it where a cause would stand.
+ * of the service's reply, so that a screen can leave it out.
  */
 import { bodyField, getOrAdd, isService, perRun, type Run, typeOf } from "@gossip-glomers/history";
 import { readStderr } from "../finding/stderr.ts";

@@ -190,12 +190,15 @@ export function describeActivity(run: Run, silence: Silence, end: Nanoseconds): 
   };
 }
 
-/** Says nothing if the node wrote only to itself or to clients. */
+/** Describes the traffic that went on longest. Says nothing if the node wrote only to itself or to clients. */
 function describeSending(node: string, sent: readonly SendEvent[]): readonly Phrase[] {
-  const toPeers = sent.filter((message) => isBetweenNodes(message) && message.dest !== node).length;
-  const toServices = sent.filter(({ dest }) => isService(dest)).length;
-  if (toPeers > 0) return [phrase("still-sent", { node, count: toPeers, receivers: "other nodes" })];
-  return toServices > 0 ? [phrase("still-sent", { node, count: toServices, receivers: "services" })] : [];
+  const isToPeer = (message: SendEvent): boolean => isBetweenNodes(message) && message.dest !== node;
+  const isToService = ({ dest }: SendEvent): boolean => isService(dest);
+  const last = sent.findLast((message) => isToPeer(message) || isToService(message));
+  if (last === undefined) return [];
+  const receivers = isToPeer(last) ? "other nodes" : "services";
+  const count = sent.filter(isToPeer(last) ? isToPeer : isToService).length;
+  return [phrase("still-sent", { node, count, receivers, lastAt: last.at })];
 }
 
 /** Says so if the node logged nothing while the client waited. Otherwise its lines are quoted. */

@@ -86,13 +86,23 @@ describe("a node that falls silent", () => {
     const script = hanging();
     script.message(9_000, "n1", "n0", { type: "gossip" });
     script.message(9_001, "n1", "n1", { type: "note to self" });
-    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to other nodes\.$/);
+    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to other nodes, at 9\.000 s\.$/);
+  });
+
+  test("is described by the traffic that went on longest, and by when that ended", () => {
+    const script = hanging();
+    script.message(8_000, "n1", "n0", { type: "gossip" });
+    script.message(8_500, "n1", "lin-tso", { type: "ts" });
+    script.message(9_000, "n1", "lin-tso", { type: "ts" });
+    expect(check(script)[0]?.summary).toMatch(
+      /n1 still sent 2 messages to services, the last at 9\.000 s\.$/,
+    );
   });
 
   test("talks to a service, and not to a node, if it asks lin-tso", () => {
     const script = hanging();
     script.message(9_000, "n1", "lin-tso", { type: "ts", msg_id: 1 });
-    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to services\.$/);
+    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to services, at 9\.000 s\.$/);
   });
 
   test("is said to have sent nothing if its last message came before the request", () => {

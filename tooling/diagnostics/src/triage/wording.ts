@@ -172,8 +172,13 @@ export const TRIAGE_WORDING = {
     `${p.from} and ${p.to} reply to each other's replies, ${p.count} times in a row.`,
   "operations-timed-out": (fact: { count: number }): string =>
     `${pluralize(fact.count, "operation")} timed out.`,
-  "still-sent": (p: { node: string; count: number; receivers: "other nodes" | "services" }): string =>
-    `${p.node} still sent ${pluralize(p.count, "message")} to ${p.receivers}.`,
+  "still-sent": (p: {
+    node: string;
+    count: number;
+    receivers: "other nodes" | "services";
+    lastAt: Nanoseconds;
+  }): string =>
+    `${p.node} still sent ${pluralize(p.count, "message")} to ${p.receivers}, ${p.count === 1 ? "" : "the last "}at ${formatTime(p.lastAt)}.`,
   "logged-before-silence": (p: { node: string; text: string }): string =>
     `After its last reply, ${p.node} wrote to stderr: ${quote(p.text)}.`,
   "logged-then": ({ node, text }: { node: string; text: string }): string =>
