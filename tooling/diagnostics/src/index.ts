@@ -59,6 +59,7 @@ export { removeColours } from "./wording/excerpts.ts";
 export {
   type HistoryValue,
   historyValue,
+  isAdvice,
   type Params,
   type Phrase,
   type PhraseId,

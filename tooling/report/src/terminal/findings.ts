@@ -6,7 +6,7 @@
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
+import { type Finding, isAdvice, type Phrase, render, type Story } from "@gossip-glomers/diagnostics";
 import { joinWithAnd } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 import { escapeControls, quoteLine, quoteSentence } from "./escape.ts";
@@ -66,7 +66,12 @@ export function renderLead(
   const race = findings.find(({ kind }) => kind === "data-race") ?? earlierRace;
   if (race === null || race.story.headline === story.headline) return lead;
   const label = race === earlierRace ? "Also found, in an earlier run" : "Also found";
-  const note = renderStatusLine("", quoteSentence(`${label}: ${race.story.headline}`), style);
+  const remedy = render(race.story.phrases.because.filter(isAdvice));
+  const note = renderStatusLine(
+    "",
+    quoteSentence(`${label}: ${race.story.headline} ${remedy}`.trim()),
+    style,
+  );
   const racingLines = race.story.phrases.quotes.filter(({ repeats }) => repeats === "code");
   const code = renderQuotes(racingLines.map((line) => render(line)));
   return [lead, note, ...code.map((line) => hangLines("", STATUS_WIDTH, [line]))].join("\n");

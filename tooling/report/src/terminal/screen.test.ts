@@ -40,10 +40,10 @@ function render(steps: readonly StoryStep[], logged: readonly string[] = []): re
   );
 }
 
-test("an error stands under the headline, but the echo of a service's reply beneath the story", () => {
+test("an error stands under the headline, but the echo of a service's reply is not on the screen", () => {
   const rows = render([step], ["read error: key does not exist", "poll error: no such log"]);
   expect(rows[1]?.trim()).toBe('n0 logged "poll error: no such log".');
-  expect(rows.at(-1)).toBe('n0 logged an error reply of a service: "read error: key does not exist".');
+  expect(rows.join("\n")).not.toContain("key does not exist");
 });
 
 test("a story that is too long loses the references that take a row, except at its root cause", () => {
@@ -55,16 +55,20 @@ test("a story that is too long loses the references that take a row, except at i
   expect(listReferences(4)).toHaveLength(1);
 });
 
-test("a race of an earlier run stands beneath the headline as such, with its code", () => {
+test("a race of an earlier run stands beneath the headline as such, with its remedy and its code", () => {
   const line = {
     id: "detail-source-line",
     params: { line: "main.go:81", text: "n++" },
     repeats: "code",
   } as const;
+  const because = [
+    { id: "accessed-at-once", params: { node: "n1" } },
+    { id: "advice-lock-both-lines", params: {} },
+  ] as const;
   const story = {
     ...failure.story,
     headline: "Data race on n.",
-    phrases: { ...failure.story.phrases, quotes: [line] },
+    phrases: { ...failure.story.phrases, because, quotes: [line] },
   };
   const race: Finding = { ...failure, kind: "data-race", story };
   const lead = renderLead(
@@ -76,7 +80,7 @@ test("a race of an earlier run stands beneath the headline as such, with its cod
   );
   expect(lead.split("\n")).toEqual([
     "INVALID  5 is lost.",
-    "         Also found, in an earlier run: Data race on n.",
+    "         Also found, in an earlier run: Data race on n. Hold the same mutex for both accesses.",
     "           main.go:81: n++",
   ]);
 });

@@ -1,7 +1,7 @@
 /**
  * Fits a failure on one screen: its headline and cause, logged errors, its story, and then the guilty handler or, if no
  * code was recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that nobody
- * answered and logged replies of services always get a line. `glomers check` has the rest.
+ * answered always get a line. `glomers check` has the rest.
  *
  * A long story first loses references, and is folded further. It never loses a step: then the screen grows instead.
  */
@@ -10,7 +10,6 @@ import {
   expandToWholeRun,
   type Finding,
   preferWholeRun,
-  render,
   type Story,
 } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
@@ -57,19 +56,15 @@ interface Content extends Omit<Screen, "shrunk"> {
   readonly run: Run;
   /** The lines that head the diagram of a shrunk run. */
   readonly caption: readonly string[];
-  /** Like the conversation, these lines are about the original run. */
-  readonly echoes: readonly string[];
 }
 
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
   const { shrunk, reservedRows } = screen;
   const shrunkFinding = shrunk?.judged.findings[0];
   const opening = [screen.lead];
-  const echoes: string[] = [];
   for (const { sentence, isEcho } of describeLoggedErrors(judged.run, screen.finding)) {
-    const scope = shrunkFinding === undefined ? "" : "In the original run, ";
-    if (isEcho) echoes.push(...wrapText(quoteSentence(scope + render(sentence)), style.columns));
-    else opening.push(renderBeneathLead(sentence, style));
+    // Correct nodes log refusals and missing keys too, and the line does not say which call it is about.
+    if (!isEcho) opening.push(renderBeneathLead(sentence, style));
   }
   const lead = opening.join("\n");
   const freeSteps = SCREEN_ROWS - reservedRows - countRows(lead) - WHOLE_RUN_FRAME_ROWS;
@@ -77,7 +72,7 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   if (!shrunk || shrunkFinding === undefined) {
     const { run } = judged;
     const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen", freeSteps);
-    return renderContent(judged, { ...screen, run, lead, caption: [], finding, echoes }, style);
+    return renderContent(judged, { ...screen, run, lead, caption: [], finding }, style);
   }
   const { headline, because } = shrunkFinding.story;
   const original = screen.finding.story;
@@ -89,15 +84,11 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   const { run } = shrunk.judged;
   // In a small run, a cause may fit by coincidence, so the run is shown in full even if it has one.
   const finding = expandToWholeRun(run, shrunkFinding, "screen", freeSteps - caption.length) ?? shrunkFinding;
-  return renderContent(
-    judged,
-    { run, lead, caption, finding, echoes, code: shrunk.code, reservedRows },
-    style,
-  );
+  return renderContent(judged, { run, lead, caption, finding, code: shrunk.code, reservedRows }, style);
 }
 
 function renderContent(judged: Judged, content: Content, style: Style): string {
-  const { run, lead, caption, echoes, code, reservedRows } = content;
+  const { run, lead, caption, code, reservedRows } = content;
   const { story } = content.finding;
   // The blank line before the next paragraph counts, too.
   const countFreeRows = (...paragraphs: readonly (readonly string[])[]): number =>
@@ -107,7 +98,7 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
     ...caption,
     ...renderCompactDiagram(story.steps, style, rows - caption.length),
   ];
-  const notes = [...echoes, ...renderTraffic(0)];
+  const notes = renderTraffic(0);
 
   if (code !== null) {
     const quotes = renderQuotes(listQuotesBesideCode(story));
@@ -121,8 +112,8 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
   const diagram = renderDiagram(countFreeRows(quotes, allSendingLines, notes));
   const sendingLines =
     code === null ? [] : renderSendingLines(story, code, style, countFreeRows(diagram, quotes, notes));
-  const traffic = renderTraffic(countFreeRows(diagram, quotes, sendingLines, echoes));
-  return joinParagraphs([[lead], diagram, quotes, sendingLines, [...echoes, ...traffic]]);
+  const traffic = renderTraffic(countFreeRows(diagram, quotes, sendingLines));
+  return joinParagraphs([[lead], diagram, quotes, sendingLines, traffic]);
 }
 
 /** The listing has the lines that the story of a race or a deadlock quotes. */
