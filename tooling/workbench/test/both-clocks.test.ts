@@ -222,6 +222,8 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ...listCases("durable-lin-kv.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "reply-first", inSequence("lin-kv")),
   ...listCases("wal-store.mjs", "correct o-sync no-sync no-directory-sync trust-clock trust-log", restart),
+  ["newest-snapshot.mjs", inSequence("txn-rw-register")],
+  ["skips-only-message.mjs", inSequence("kafka"), exitCode.invalid],
   ["newest-total.mjs", inSequence("g-counter")],
   ["local-locks.mjs", lockTwice, exitCode.invalid],
 ];
