@@ -52,22 +52,17 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
 );
 
 test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
-  "Ctrl-C while %j shrinks gives the report and the exit code of the original run",
+  "Ctrl-C while %j shrinks is an interruption, and still explains and stores the original run",
   async (args) => {
     const { code, out } = await glomersInterruptedAt(SHRINKING, directory.path, ...args);
-    expect(code).toBe(1);
+    expect(code).toBe(130);
     expect(out).toContain("but the adds sum to");
-    expect(out).toMatch(/^Page /m);
+    expect(existsSync(latest("page.html"))).toBe(true);
     expect(out).not.toContain("Shrunk");
     expect(existsSync(latest("shrunk"))).toBe(false);
     expect((await glomers(directory.path, "check", "store/latest")).code).toBe(1);
   },
 );
-
-test("Ctrl-C while one row shrinks is an interruption if other rows have yet to run", async () => {
-  const args = ["challenges", "4", "5a", "--jobs", "1", ...PROGRAM];
-  expect((await glomersInterruptedAt(SHRINKING, directory.path, ...args)).code).toBe(130);
-});
 
 test("a log that hides a key's only message is shrunk to one send, under the same headline", async () => {
   const program = ["--module", fixture("skips-only-message.mjs"), "--seed", "1"];

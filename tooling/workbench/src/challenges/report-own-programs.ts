@@ -60,10 +60,7 @@ export async function reportOwnPrograms(
   const explanation = shown === undefined ? null : explainRow(shown, rows.length, options);
   if (explanation !== null) output.print(rows.length > 1 ? `\n${explanation}` : explanation);
 
-  const hasFailed = shown?.result.outcome === "failed";
-  // Ctrl-C after the last verdict has only spared the wait for a small run.
-  const cause = hasFailed && interruption.isCtrlC && haveAllRun(table, rows) ? null : interruption.cause;
-  const isBrief = explanation !== null && hasFailed && cause === null;
+  const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
   if (!options.hasRows || (outcomes.length > 1 && isBrief) || (unstarted.length > 0 && results.length > 0)) {
     const unstartedIds = unstarted.map(({ result }) => result.row.id);
     output.print(
@@ -73,9 +70,9 @@ export async function reportOwnPrograms(
 
   const note = warnOfLargeStore(resolve(directory, options.store), options.store);
   if (note !== null) output.printError(note);
-  if (cause !== null) {
+  if (interruption.cause !== null) {
     output.print(renderAgain(options.seed, context));
-    return cause.code;
+    return interruption.cause.code;
   }
 
   const questions = listQuestions(table, context);
@@ -96,11 +93,6 @@ function listRowOutcomes(outcomes: readonly ProgramOutcome[]): readonly RowOutco
   const rows = outcomes.flatMap((outcome) => listResults(outcome).map((result) => ({ result, outcome })));
   const getPosition = ({ result }: RowOutcome): number => CHALLENGE_IDS.indexOf(result.row.id);
   return rows.sort((a, b) => getPosition(a) - getPosition(b));
-}
-
-function haveAllRun(table: ProgramTable, rows: readonly RowOutcome[]): boolean {
-  const assigned = [...table.values()].filter((choice) => "subject" in choice);
-  return rows.filter(({ result }) => result.outcome !== "not run").length === assigned.length;
 }
 
 function listResults(outcome: ProgramOutcome): readonly RowResult[] {

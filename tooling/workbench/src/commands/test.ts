@@ -158,9 +158,6 @@ async function testSeeds(
     const falseStart = detectFalseStart(outcome);
     if (falseStart !== null) for (const text of advise(falseStart)) output.printError(text);
     const code = exitCodeForOutcome(outcome);
-    // Ctrl-C after the verdict has only spared the wait for a small run.
-    const hasVerdict = outcome.kind === "judged" && outcome.judged.interrupted === null;
-    if (code === exitCode.invalid && hasVerdict && interruption.isCtrlC) return code;
     if (interruption.cause !== null) return interruption.cause.code;
     if (code !== exitCode.valid) return code;
   }

@@ -91,10 +91,6 @@ export class Interruption {
     return this.#cause;
   }
 
-  get isCtrlC(): boolean {
-    return this.#cause?.code === exitCode.interrupted;
-  }
-
   /** The first call aborts `signal`. A later call forces an exit, unless it is a duplicate of the first. */
   interrupt(cause: InterruptCause): void {
     if (this.#cause !== null) {
