@@ -5,7 +5,7 @@
  * repeats itself, so if that is not enough, only the first few and the last of the values between two writes or faults keep
  * their steps.
  *
- * Invariant: an event is one step, and each is either drawn or counted by exactly one step of its series.
+ * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
 import type { Step } from "../story.ts";
@@ -34,7 +34,10 @@ export interface Fold {
   readonly epoch: number;
 }
 
-/** The numbers of values that a series may show between two inputs, in order of preference. The last is always shown. */
+/**
+ * The numbers of values that a series may show between two writes or faults, in order of preference. A series always
+ * shows its last value.
+ */
 const VALUE_LIMITS = [Number.POSITIVE_INFINITY, 3, 2];
 
 /**
@@ -84,6 +87,7 @@ function foldDriftingValues(folds: readonly Fold[], limit: number): readonly Fol
   const replacements = new Map<Fold, Fold | null>();
   for (const stretch of stretches.values()) {
     if (stretch.length <= limit) continue;
+    // The last value has a step of its own. The step before it counts all values that are hidden.
     const [kept, ...hidden] = stretch.slice(limit - 2, -1);
     if (kept === undefined) continue;
     const absorbed = hidden.flatMap(({ first, repeats }) => [first, ...repeats]);

@@ -112,7 +112,7 @@ export function isUnexplained(finding: Finding): boolean {
 
 /**
  * The steps that show the symptom keep their wording and their marks. They lose the marks of who has a value,
- * because the other messages would have none.
+ * because the messages that are added have no such marks.
  */
 function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[] {
   const steps: Step[] = [];
@@ -190,7 +190,8 @@ function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly
         ...joinRequestAndReply(run, event, steps).map((step) => toOperationFoldable(run, event, step)),
       );
   }
-  // An operation may make further calls, such as the commit after a poll. Those before the first are the setup.
+  // An operation may make further calls, such as the commit after a poll.
+  // Calls before the first operation are the setup.
   for (const message of run.messages.values()) {
     const { id, src, dest } = message;
     if (!involvesClient(message) || id < firstRequest || drawnIds.has(id)) continue;
@@ -208,7 +209,7 @@ function toOperationFoldable(run: Run, { op, node, client }: OperationEvent, ste
   return {
     at: step.role === "request" ? request.at : step.at,
     series: `${node} ${describeContent(request)} ${step.role} ${step.phrase.id} ${step.node}`,
-    // A request whose reply differs keeps its step, too.
+    // The content includes the reply, so equal requests fold only if their replies are equal.
     content: `${op.type} ${printEdn(op.value)} ${reply && describeContent(reply)}`,
     client,
     isInput: true,

@@ -7,7 +7,7 @@ import { withoutDeliveryNotes } from "./steps.ts";
 
 type Repeats = Extract<Phrase, { id: "step-repeated" }>["params"];
 
-/** What a step says of the trace: that a message was sent, and perhaps more like it. */
+/** A step's claim that the trace has this message, and perhaps repeats of it. */
 interface Claim {
   readonly message: SendEvent;
   readonly repeats: Repeats | undefined;
