@@ -146,12 +146,15 @@ describe("challenges without rows", () => {
     "3a.mjs": `import { serve } from "./node.mjs"; const messages = [];
       serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
   };
-  const table = /^1 +--module echo\.mjs +by its name\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–6c +none$/m;
+  const table =
+    /^1 +--module echo\.mjs +by its name\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–3e +not attempted\n4–6c +none$/m;
 
   it("prints the table, runs every part that has a program, and ends with the verdicts and the first failure", async () => {
     const { code, out } = await glomers(createProject(repository), "challenges", "--seed", "1");
     expect(out).toMatch(table);
-    expect(out).toMatch(/^Passed +1 3a\nFailed +2\nNo program +3b 3c .*\n\nChallenge 2 failed/m);
+    expect(out).toMatch(
+      /^Passed +1 3a\nFailed +2\nNot attempted +3b 3c 3d 3e\nNo program +4 .*\n\nChallenge 2 failed/m,
+    );
     expect(out).toMatch(/^Again +glomers challenges 2 --seed 1\n$/m);
     expect(code).toBe(1);
   });

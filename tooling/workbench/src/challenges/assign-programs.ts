@@ -10,6 +10,7 @@ import {
 } from "../program/choose-program.ts";
 import { formatSubject } from "../program/describe-program.ts";
 import { rankPrograms } from "../program/discovery/rank-programs.ts";
+import { isUnattempted } from "../program/discovery/unattempted.ts";
 import { Folder } from "../program/folder.ts";
 import { getGoal } from "./challenge-options.ts";
 import { findTemplateLanguage } from "./folder-node.ts";
@@ -79,6 +80,11 @@ export function chooseForRows(
   const table = new Map<Challenge, ChosenProgram | NoChoice>();
   for (const row of rows) {
     const choice = chooseProgram(flags, getGoal(row), folder);
+    const isGuess = !("subject" in choice) || choice.origin === "guessed";
+    if (!hasRows && isGuess && isUnattempted(folder.contents, getGoal(row))) {
+      table.set(row, { ranked: [], contenders: [], isUnattempted: true });
+      continue;
+    }
     const isUnfounded = !hasRows && "subject" in choice && choice.guess?.evidence === null;
     table.set(
       row,

@@ -105,7 +105,7 @@ export function findLastMissedRow(row: Challenge, metrics: Metrics): Challenge {
     : row;
 }
 
-function findNextRow(row: Challenge): Challenge | undefined {
+export function findNextRow(row: Challenge): Challenge | undefined {
   const officialId = row.id.replace("+f", "");
   return PATH[PATH.findIndex(({ id }) => id === officialId) + 1];
 }

@@ -43,6 +43,7 @@ function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Table
   if ("subject" in choice)
     return { ids: [id], program: formatSubject(choice.options), reason: explainChoice(choice) };
   const { contenders } = choice;
+  if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
   if (contenders.length === 0) return { ids: [id], program: "none", reason: "" };
   const names = contenders.map(({ candidate, args }) => [candidate.entry, ...args].join(" "));
   const shown =

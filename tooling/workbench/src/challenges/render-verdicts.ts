@@ -2,9 +2,10 @@
 import { type RowResult, wrapText } from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
 import type { Output } from "../cli/context.ts";
+import type { NoChoice } from "../program/choose-program.ts";
 import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
 
-const LABEL_WIDTH = 13;
+const LABEL_WIDTH = 15;
 
 /**
  * @param unstartedIds - the rows whose program did not start as a node
@@ -20,9 +21,9 @@ export function renderVerdicts(
   const { green, red, yellow, dim } = picocolors.createColors(colours);
   const listIds = (outcome: RowResult["outcome"]): readonly string[] =>
     results.filter((result) => result.outcome === outcome).map(({ row }) => row.id);
-  const listUnassignedIds = (hasContenders: boolean): readonly string[] =>
+  const listUnassignedIds = (gap: Gap): readonly string[] =>
     listUnassigned(table)
-      .filter(([, { contenders }]) => contenders.length > 0 === hasContenders)
+      .filter(([, choice]) => classifyGap(choice) === gap)
       .map(([row]) => row.id);
   const verdicts = [
     { label: "Passed", paint: green, ids: listIds("passed") },
@@ -30,14 +31,22 @@ export function renderVerdicts(
     { label: "Not judged", paint: yellow, ids: listIds("not judged") },
     { label: "Not run", paint: yellow, ids: listIds("not run") },
     { label: "Not started", paint: yellow, ids: unstartedIds },
-    { label: "Not chosen", paint: yellow, ids: listUnassignedIds(true) },
-    { label: "No program", paint: dim, ids: listUnassignedIds(false) },
+    { label: "Not chosen", paint: yellow, ids: listUnassignedIds("unclear") },
+    { label: "Not attempted", paint: dim, ids: listUnassignedIds("unattempted") },
+    { label: "No program", paint: dim, ids: listUnassignedIds("not found") },
   ];
   const lines = verdicts
     .filter(({ ids }) => ids.length > 0)
     .map(({ label, paint, ids }) => paint(label.padEnd(LABEL_WIDTH)) + ids.join(" "));
   const notes = hasNotes ? listNotes(results).flatMap((note) => wrapText(note, columns)) : [];
   return [...notes, ...lines].join("\n");
+}
+
+type Gap = "unclear" | "unattempted" | "not found";
+
+function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
+  if (isUnattempted) return "unattempted";
+  return contenders.length > 0 ? "unclear" : "not found";
 }
 
 /** Many rows have the same note. */

@@ -9,12 +9,19 @@ import { toResultProgram } from "../program/describe-program.ts";
 import { adviseOnFalseStart } from "../program/wrong-guess.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { warnOfLargeStore } from "../store/size.ts";
-import { identifyQuestion, listOpenQuestions, narrowCommand, type ProgramTable } from "./assign-programs.ts";
+import {
+  identifyQuestion,
+  listOpenQuestions,
+  listUnassigned,
+  narrowCommand,
+  type ProgramTable,
+} from "./assign-programs.ts";
 import { getGoal } from "./challenge-options.ts";
 import type { DecidedRow, TimedResult } from "./challenge-result.ts";
 import type { ChallengesOptions } from "./command-options.ts";
 import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
+import { findNextRow } from "./next-step.ts";
 import { notePartialPass, printResults } from "./print-results.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
 import type { ProgramOutcome, TestedProgram } from "./run-own-programs.ts";
@@ -77,6 +84,7 @@ export async function reportOwnPrograms(
 
   const questions = listQuestions(table, context);
   const lines = await conclude(
+    table,
     rows,
     shown,
     { isBrief, isExplained: explanation !== null, hasQuestions: questions.length > 0 },
@@ -157,7 +165,17 @@ function listQuestions(table: ProgramTable, context: Context): readonly string[]
     ]);
 }
 
+/** Returns the rows up to the first that an unattempted part follows, because that part is the next step. */
+function selectLeadingRows(rows: readonly RowOutcome[], table: ProgramTable): readonly RowOutcome[] {
+  const unattemptedIds = listUnassigned(table)
+    .filter(([, choice]) => choice.isUnattempted)
+    .map(([{ id }]) => id);
+  const end = rows.findIndex(({ result }) => unattemptedIds.includes(findNextRow(result.row)?.id ?? ""));
+  return end === -1 ? rows : rows.slice(0, end + 1);
+}
+
 async function conclude(
+  table: ProgramTable,
   rows: readonly RowOutcome[],
   shown: RowOutcome | undefined,
   { isBrief, isExplained, hasQuestions }: Layout,
@@ -168,9 +186,11 @@ async function conclude(
   const sharedWords = { store: store === "store" ? [] : ["--store", store], args: flags.args };
   if (shown === undefined) {
     notePartialPass(options, context);
-    const last = rows.at(-1)?.outcome;
+    const leading = selectLeadingRows(rows, table);
+    const last = leading.at(-1)?.outcome;
     if (last === undefined || !hasStarted(last) || hasQuestions) return [];
-    return concludePass(last.program, last.results, sharedWords, context);
+    const results = leading.filter(({ outcome }) => outcome === last).map(({ result }) => result);
+    return concludePass(last.program, results, sharedWords, context);
   }
   const { result, outcome } = shown;
   // Without rows, the command would test the whole repository again.

@@ -69,6 +69,8 @@ export interface NoChoice {
   readonly ranked: readonly RankedProgram[];
   /** Those that the evidence points to: nodes that are level, or programs that must not run unasked. */
   readonly contenders: readonly RankedProgram[];
+  /** Set if the owner has not come to this part yet. It then has no contenders. */
+  readonly isUnattempted?: true;
 }
 
 export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {

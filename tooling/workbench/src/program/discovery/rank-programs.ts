@@ -33,6 +33,8 @@ export interface RankedProgram {
   readonly isForThisPart: boolean;
   /** Whether it may be meant for the first part only, as `kafka` beside `kafka-5b` may not be meant for 5c. */
   readonly isDoubtful: boolean;
+  /** The letters of the parts that its name and the owner's commands give it. */
+  readonly letters: string;
   readonly score: Score;
 }
 
@@ -44,6 +46,7 @@ const CRITERIA = [
   "nameFit",
   "namePrecision",
   "hasCommand",
+  "isLatest",
   "handlesWorkload",
   "entryHandlesWorkload",
   "isTemplate",
@@ -117,12 +120,30 @@ function weighEvidence(
   const followsNamedPart = candidates.some(
     (candidate) => candidate.isNode && claimsEarlierPart(candidate, goal),
   );
+  const precedingLetter = findFinalLetterBefore(ranked, goal);
   return ranked
     .map((program) => ({
       ...program,
+      // A new part starts from the program of the last one.
+      score: {
+        ...program.score,
+        isLatest: precedingLetter !== null && program.letters.includes(precedingLetter),
+      },
       isDoubtful: followsNamedPart && !program.isForThisPart && !isTemplateProgram(program.candidate),
     }))
     .sort((a, b) => compareScores(b, a));
+}
+
+/** Returns the letter at which the owner's commands and names stop. Null unless that precedes the goal's. */
+export function findFinalLetterBefore(
+  ranked: readonly Pick<RankedProgram, "letters">[],
+  goal: Goal,
+): string | null {
+  const final = ranked
+    .flatMap(({ letters }) => [...letters])
+    .sort()
+    .at(-1);
+  return final !== undefined && final < (getPartLetter(goal.row) ?? "") ? final : null;
 }
 
 function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
@@ -173,10 +194,11 @@ function rankProgram(
 ): Omit<RankedProgram, "isDoubtful"> {
   const claim = readCandidateClaim(candidate);
   const letter = getPartLetter(goal.row) ?? "";
-  const partCommand = commands
+  const narrowed = commands
     .map((command) => ({ ...command, letters: narrowLetters(command.letters, claim) }))
-    .sort((a, b) => a.letters.length - b.letters.length)
-    .find(({ letters }) => letters.includes(letter));
+    .sort((a, b) => a.letters.length - b.letters.length);
+  const partCommand = narrowed.find(({ letters }) => letters.includes(letter));
+  const namedLetters = candidate.isNode && claim?.workload === goal.workload ? claim.letters : "";
   const handles = candidate.workloads.includes(goal.workload);
   const isTemplate = isTemplateProgram(candidate) && handles;
   const evidence = selectEvidence(partCommand, commands, fit, handles);
@@ -186,6 +208,7 @@ function rankProgram(
     fit,
     evidence,
     isForThisPart: partCommand !== undefined || fit === "this part",
+    letters: namedLetters + narrowed.map(({ letters }) => letters).join(""),
     score: {
       isSupportedNode: candidate.isNode && evidence !== null,
       hasPartCommand: partCommand !== undefined,
@@ -195,6 +218,7 @@ function rankProgram(
       // `efficient-2` fits 3e better than `efficient`, which may be 3d.
       namePrecision: fit === "this part" ? -(claim?.letters.length ?? 0) : 0,
       hasCommand: commands.length > 0,
+      isLatest: false,
       handlesWorkload: handles,
       entryHandlesWorkload: candidate.entryWorkloads.includes(goal.workload),
       isTemplate,
