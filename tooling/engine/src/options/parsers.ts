@@ -68,3 +68,10 @@ export function listOf<T>(parseItem: Parse<T>): Parse<readonly T[]> {
 export function splitLines(text: string): readonly string[] {
   return text.split(/\r\n?|\n/);
 }
+
+/** Parses the assignment of an environment variable. */
+export function parseVariable(text: string): readonly [name: string, value: string] {
+  const end = text.indexOf("=");
+  if (end < 1) throw new InvalidValue("Must be a name and a value, such as INTERVAL=500");
+  return [text.slice(0, end), text.slice(end + 1)];
+}

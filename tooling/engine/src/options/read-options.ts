@@ -28,6 +28,8 @@ export interface Subject {
   readonly args: readonly string[];
   /** The shell command that builds it. Only a command that the user has typed runs this, never a stored run. */
   readonly build?: string;
+  /** The nodes' environment variables. A process also inherits ours, and a guest does not. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 type ParsedValues = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptions>, "scriptFile">;
@@ -146,12 +148,12 @@ export function withDefaultLatency(options: TestOptions): TestOptions {
 
 /** Reads `--bin` and `--module`, exactly one of which must be given. */
 export function readSubject(reader: OptionReader, nodeArgs: readonly string[]): Subject {
-  const { bin, module, build } = clusterOptions;
-  return toSubject(readTable({ bin, module, build }, reader, {}), nodeArgs);
+  const { bin, module, build, env } = clusterOptions;
+  return toSubject(readTable({ bin, module, build, env }, reader, {}), nodeArgs);
 }
 
 function toSubject(
-  { bin, module, build }: Pick<ValuesOf<typeof clusterOptions>, "bin" | "module" | "build">,
+  { bin, module, build, env }: Pick<ValuesOf<typeof clusterOptions>, "bin" | "module" | "build" | "env">,
   args: readonly string[],
 ): Subject {
   if (bin !== null && module !== null) {
@@ -159,7 +161,11 @@ function toSubject(
       "Expected --bin or --module, not both: a program runs in real time, a module in virtual time",
     );
   }
-  const common = { args, ...(build !== null && { build }) };
+  const common = {
+    args,
+    ...(build !== null && { build }),
+    ...(env.length > 0 && { env: Object.fromEntries(env) }),
+  };
   if (bin !== null) return { kind: "bin", file: bin, ...common };
   if (module === null) {
     throw new OptionError("Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time)");

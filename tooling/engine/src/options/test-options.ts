@@ -19,6 +19,7 @@ import {
   numberThat,
   oneOf,
   type Parse,
+  parseVariable,
   positiveNumber,
   probability,
   splitLines,
@@ -133,6 +134,12 @@ export const clusterOptions = {
     flags: "--build <command>",
     parse: nonEmpty,
     description: 'shell command that builds the program first, such as "make"',
+  }),
+  env: repeated({
+    ...OWN_GROUP,
+    flags: "--env <name=value>",
+    parse: parseVariable,
+    description: "environment variable for the nodes, in virtual time too; repeatable",
   }),
 };
 

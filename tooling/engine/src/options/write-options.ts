@@ -37,8 +37,16 @@ export function toRunArguments(options: TestOptions): readonly string[] {
 }
 
 /** Returns the options that name a subject. Its own arguments are not among them. */
-export function toSubjectArguments({ kind, file, build }: Omit<Subject, "args">): readonly string[] {
-  return build === undefined ? [`--${kind}`, file] : [`--${kind}`, file, "--build", build];
+export function toSubjectArguments({
+  kind,
+  file,
+  build,
+  env = {},
+}: Omit<Subject, "args">): readonly string[] {
+  const words = [`--${kind}`, file];
+  if (build !== undefined) words.push("--build", build);
+  for (const [name, value] of Object.entries(env)) words.push("--env", `${name}=${value}`);
+  return words;
 }
 
 /** Whether a command that omits the option gets its fallback. */

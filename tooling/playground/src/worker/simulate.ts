@@ -89,6 +89,7 @@ export async function simulate(
     options = withDefaultLatency(parseTestArguments([...argv, "--module", SOURCE_FILE]));
     // Options may come from a link, which must not put a shell command into the line that the user copies.
     if (options.subject.build !== undefined) throw new OptionError("--build works only on the command line");
+    if (options.subject.env !== undefined) throw new OptionError("--env works only on the command line");
     outcome = await runAndJudge({
       options,
       seed: request.seed,

@@ -48,7 +48,7 @@ function listRealTimeCommand(
   { directory }: Context,
 ): readonly string[] {
   const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
-    `  ${getCliName()} challenges ${id} ${formatSubject({ ...bin, kind: "bin", args: subject.args })}`;
+    `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
   if (statSync(file).isFile())
     return readHead(file, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(file, directory) })] : [];
   if (!isGo) return [];

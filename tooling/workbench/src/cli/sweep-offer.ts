@@ -1,5 +1,5 @@
 /** Points the author of a Go program to `sweep`, because one passing run says little about races. */
-import { type Subject, shellQuote } from "@gossip-glomers/engine";
+import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 
 export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and random faults";
 
@@ -7,10 +7,10 @@ export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and 
 export function buildSweepCommand(
   workload: string,
   isSingleNode: boolean,
-  { file, args }: Pick<Subject, "file" | "args">,
+  { file, args, env = {} }: Pick<Subject, "file" | "args" | "env">,
   cliName: string,
 ): string {
-  const words = ["sweep", "-w", workload, "--module", file];
+  const words = ["sweep", "-w", workload, ...toSubjectArguments({ kind: "module", file, env })];
   if (isSingleNode) words.push("--node-counts", "1");
   if (args.length > 0) words.push("--", ...args);
   return [cliName, ...words.map(shellQuote)].join(" ");

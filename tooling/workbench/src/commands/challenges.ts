@@ -30,7 +30,7 @@ import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
-import { readProgramFlags } from "../program/program-options.ts";
+import { envOption, readProgramFlags } from "../program/program-options.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 
@@ -64,6 +64,7 @@ export const challenges = defineCommand({
       "the same in virtual time, for a program in Go, JavaScript or TypeScript, or a module that exports `server`",
     ),
     build: textOption(clusterOptions.build.flags, clusterOptions.build.description),
+    env: envOption,
     solutions: flag({
       flags: "--solutions",
       description: "run this project's solutions, whatever is in this folder",
@@ -108,7 +109,7 @@ Exit codes:
     reader,
     operands,
     programArgs,
-    values: { bin: _bin, module: _module, build: _build, ...values },
+    values: { bin: _bin, module: _module, build: _build, env: _env, ...values },
   }): ChallengesOptions {
     const selection = selectChallenges(operands);
     const flags = readProgramFlags(reader, programArgs);

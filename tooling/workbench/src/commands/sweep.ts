@@ -19,7 +19,7 @@ import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-o
 import { buildProgram } from "../program/build-program.ts";
 import type { ChosenProgram } from "../program/choose-program.ts";
 import { announceProgram } from "../program/describe-program.ts";
-import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
+import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { resultOptions } from "../result/options.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";
@@ -70,6 +70,7 @@ export const sweep = defineCommand({
       "program in any language, or its command line; runs in real time, with several runs in parallel",
     ),
     build: textOption(clusterOptions.build.flags, clusterOptions.build.description),
+    env: envOption,
     invariantsFile: option({
       flags: "--invariants <file>",
       parse: (text: string) => text,
@@ -160,7 +161,7 @@ Exit codes:
   255 a run crashed, or a node exited`,
   async read(line): Promise<SweepOptions & { readonly program: ChosenProgram }> {
     const { reader, programArgs } = line;
-    const { module: _module, bin: _bin, build: _build, ...values } = line.values;
+    const { module: _module, bin: _bin, build: _build, env: _env, ...values } = line.values;
     const program = await requireProgram(readProgramFlags(reader, programArgs), values.workload, line);
     const { subject } = program;
     const defaults = DEFAULTS[subject.kind];

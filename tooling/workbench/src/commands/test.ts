@@ -95,6 +95,7 @@ Exit codes:
       ...line.raw,
       [subject.kind]: subject.file,
       ...(subject.build !== undefined && { build: subject.build }),
+      env: Object.entries(subject.env ?? {}).map((variable) => variable.join("=")),
     };
     const options = {
       ...readTestOptions(

@@ -103,8 +103,13 @@ export const DRIVERS: { readonly [name in DebuggerName]: DebuggerDriver } = {
  * @param home - the root of this package
  * @param folder - the folder to which the hooks write
  */
-export function environmentWithHooks(home: string, folder: string, terminal: string): NodeJS.ProcessEnv {
-  const { env } = process;
+export function environmentWithHooks(
+  home: string,
+  folder: string,
+  terminal: string,
+  ownEnv: NodeJS.ProcessEnv = {},
+): NodeJS.ProcessEnv {
+  const env = { ...process.env, ...ownEnv };
   const hooks = join(home, "templates", "debug");
   return {
     ...env,

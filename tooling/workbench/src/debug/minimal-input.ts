@@ -5,6 +5,7 @@
  * An unchanged reply can become correct when requests are removed: `[]` is wrong after a broadcast, and right
  * without one. So each subset of the requests is run and checked in full, on a cluster of this one node.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Finding, hasSameDiagnosis } from "@gossip-glomers/diagnostics";
@@ -16,6 +17,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
+import type { Executable } from "../program/executable.ts";
 import type { Test } from "../run/test.ts";
 import { withLatency, withReliableNetwork, withScript } from "../shrink/changes.ts";
 import { extractScript } from "../shrink/extract-script.ts";
@@ -23,7 +25,7 @@ import { removeOperations } from "../shrink/simplify.ts";
 import { Trials } from "../shrink/trials.ts";
 import { repeatsMistake } from "./recheck.ts";
 import { formatOutput } from "./render.ts";
-import { type Program, replay } from "./replay.ts";
+import { replay } from "./replay.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 import { recordedArguments, requireWorkload } from "./stored-run.ts";
 import type { Input } from "./transcript.ts";
@@ -37,7 +39,7 @@ const REQUEST_INTERVAL_NS = milliseconds(5);
 export async function writeMinimalInput(
   node: string,
   checked: CheckedRun,
-  program: Program,
+  program: Executable,
   { output, directory, interruption }: Context,
 ): Promise<ExitCode> {
   // The search looks for the first finding, and has no invariants to find it with.
@@ -80,7 +82,9 @@ export async function writeMinimalInput(
   const file = join(checked.directory, "wrong.jsonl");
   const text = requests.map(toWireFormat).join("\n");
   writeFileSync(file, `${text}\n`);
-  const command = [program.file, ...program.args].map(shellQuote).join(" ");
+  const variables = Object.entries(program.env ?? {}).map((variable) => variable.join("="));
+  const prefix = variables.length === 0 ? [] : ["env", ...variables];
+  const command = [...prefix, program.file, ...program.args].map(shellQuote).join(" ");
   output.print(
     `${node} still fails with these ${requests.length} lines:\n\n${text}\n\n` +
       `It prints\n  ${formatOutput(node, minimal.wrongOutput)}\n` +

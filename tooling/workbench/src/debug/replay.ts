@@ -6,10 +6,6 @@ import { type Executable, toHostOptions } from "../program/executable.ts";
 import { MockPeers } from "./mock-peers.ts";
 import { type Input, type TranscriptLine, toOutput } from "./transcript.ts";
 
-export interface Program extends Executable {
-  readonly env?: NodeJS.ProcessEnv;
-}
-
 export interface ReplayOptions {
   /** Ends the replay early. */
   readonly signal: AbortSignal;
@@ -38,7 +34,7 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 export async function replay(
   name: string,
   transcript: readonly TranscriptLine[],
-  { env, ...executable }: Program,
+  executable: Executable,
   {
     signal,
     isPaced = false,
@@ -88,7 +84,6 @@ export async function replay(
     clock,
     ...toHostOptions(executable),
     folders,
-    ...(env !== undefined && { env }),
   });
   const node = await host.start(name, network, {
     log: (_, line) => log(line),

@@ -2,13 +2,15 @@
  * Replays a node without a debugger, to check that it makes its mistake again. Timing, randomness or thread
  * scheduling may prevent that, and a debugger would then show a node that behaves correctly.
  */
+
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import type { CheckedRun } from "@gossip-glomers/engine/stored";
 import type { Context } from "../cli/context.ts";
+import type { Executable } from "../program/executable.ts";
 import type { MockPeers } from "./mock-peers.ts";
 import { type Reproduction, recheckReplay } from "./recheck.ts";
-import { type Program, replay } from "./replay.ts";
+import { replay } from "./replay.ts";
 import { fullTranscript, type ReplayTarget } from "./replay-target.ts";
 
 /** A race between threads usually recurs within this many tries. */
@@ -29,7 +31,7 @@ export interface ReproductionAttempt {
 export async function reproduceMistake(
   target: ReplayTarget,
   checked: CheckedRun,
-  program: Program,
+  program: Executable,
   { output, interruption: { signal } }: Context,
 ): Promise<ReproductionAttempt> {
   const transcript = fullTranscript(target, checked.run.events);

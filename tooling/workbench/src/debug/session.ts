@@ -3,12 +3,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { quoteLine } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
+import type { Executable } from "../program/executable.ts";
 import { type DebuggerDriver, type DebugTarget, environmentWithHooks } from "./debuggers.ts";
-import { type Program, replay } from "./replay.ts";
+import { replay } from "./replay.ts";
 import type { ReplayTarget } from "./replay-target.ts";
 
 interface SessionOptions {
-  readonly program: Program;
+  readonly program: Executable;
   readonly driver: DebuggerDriver;
   /** The device of the user's terminal. */
   readonly terminal: string;
@@ -39,7 +40,10 @@ export async function runDebugSession(
     else endSession();
   };
 
-  const hookedProgram = { ...program, env: environmentWithHooks(installDirectory, folder, terminal) };
+  const hookedProgram = {
+    ...program,
+    env: environmentWithHooks(installDirectory, folder, terminal, program.env),
+  };
   try {
     await replay(node, transcript, hookedProgram, {
       signal,

@@ -1,4 +1,5 @@
 /** Reads from a stored run which node to debug, and how its program was started. */
+
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
@@ -6,6 +7,7 @@ import {
   createUnnamedFileError,
   OptionError,
   parseTestArguments,
+  parseVariable,
   shellQuote,
   type Workload,
 } from "@gossip-glomers/engine";
@@ -14,10 +16,10 @@ import { isGoProgram } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
+import type { Executable } from "../program/executable.ts";
 import { resolveExecutable } from "../program/resolve-subject.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findBlamedNode } from "../store/blame.ts";
-import type { Program } from "./replay.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
 
 /**
@@ -47,11 +49,13 @@ export async function resolveProgram(
   checked: CheckedRun,
   bin: string | null,
   context: Context,
-): Promise<Program> {
+): Promise<Executable> {
   const { directory, entryPoint: glomersPath } = context;
   const [testArguments, programArguments] = recordedArguments(checked);
   const file = bin ?? parseStoredFlag(testArguments, ["--bin"], (text) => text);
-  if (file !== null) return resolveExecutable({ file, args: programArguments }, directory);
+  const assignments = testArguments.filter((_, index) => testArguments[index - 1] === "--env");
+  const env = Object.fromEntries(assignments.map(parseVariable));
+  if (file !== null) return resolveExecutable({ file, args: programArguments, env }, directory);
   const { recorded } = checked;
   if (recorded === null)
     throw new OptionError("The run does not contain the path of its program: set it with --bin FILE");

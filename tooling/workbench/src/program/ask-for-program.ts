@@ -62,12 +62,18 @@ export function listProgramCommands(choice: NoChoice, command: Command): readonl
   return lines;
 }
 
-/** The user's own `--build` and arguments win over the program's. */
-export function formatCommand({ kind, file, build, args }: Subject, { argv, programArgs }: Command): string {
+/** The user's own `--build`, `--env` and arguments win over the program's. */
+export function formatCommand(
+  { kind, file, build, args, env = {} }: Subject,
+  { argv, programArgs }: Command,
+): string {
   const hasBuild = argv.some((word) => /^--build(=|$)/.test(word));
+  const isGiven = (name: string): boolean =>
+    argv.some((word) => word.replace(/^--env=/, "").startsWith(`${name}=`));
+  const ownEnv = Object.fromEntries(Object.entries(env).filter(([name]) => !isGiven(name)));
   const words = [
     ...argv,
-    ...toSubjectArguments({ kind, file, ...(build !== undefined && !hasBuild && { build }) }),
+    ...toSubjectArguments({ kind, file, env: ownEnv, ...(build !== undefined && !hasBuild && { build }) }),
   ];
   const finalArgs = programArgs.length > 0 ? programArgs : args;
   if (finalArgs.length > 0) words.push("--", ...finalArgs);

@@ -38,6 +38,7 @@ export interface ProgramFlags {
   /** The value of `--bin` or `--module`. */
   readonly named: Pick<Subject, "kind" | "file"> | null;
   readonly build: string | null;
+  readonly env?: Subject["env"];
   /** The arguments after `--`. */
   readonly args: readonly string[];
 }
@@ -153,10 +154,10 @@ function chooseByOptions(
   flags: ProgramFlags,
   folder: Folder,
 ): ChosenProgram {
-  const { args, ...program } = options;
+  const { args, env, ...program } = options;
   const own = { options: program, start: { kind: program.kind, file: program.file }, build: null };
   const launch = findLaunch(program, folder) ?? own;
-  return { ...applyFlags(launch, args, flags), origin, guess: null };
+  return { ...applyFlags(withEnv(launch, env), args, flags), origin, guess: null };
 }
 
 /** `--bin src/bin/echo.rs` names a program by its source, which needs the folder's plan to build and start it. */
@@ -169,20 +170,26 @@ function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined
   return launches.find((launch) => isDeepStrictEqual(launch.options, wanted));
 }
 
-/** `--build` and the arguments after `--` also apply to a program that no flag names. */
+/** `--build`, `--env` and the arguments after `--` also apply to a program that no flag names. */
 export function applyFlags(
   launch: Launch,
   ownArgs: readonly string[],
   flags: ProgramFlags,
 ): Pick<ChosenProgram, "subject" | "options" | "build"> {
   const args = flags.args.length > 0 ? flags.args : ownArgs;
+  const env = { ...launch.options.env, ...flags.env };
+  const settings = { args, ...(Object.keys(env).length > 0 && { env }) };
   if (flags.build !== null) {
-    const subject = { ...launch.start, args, build: flags.build };
+    const subject = { ...launch.start, ...settings, build: flags.build };
     return { subject, options: subject, build: null };
   }
   const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
-  const subject = { ...launch.start, args, ...(build !== undefined && { build }) };
-  return { subject, options: { ...launch.options, args }, build: launch.build };
+  const subject = { ...launch.start, ...settings, ...(build !== undefined && { build }) };
+  return { subject, options: { ...launch.options, ...settings }, build: launch.build };
+}
+
+export function withEnv(launch: Launch, env: Subject["env"]): Launch {
+  return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
 }
 
 /** Returns the build as a user would type it. */

@@ -7,10 +7,16 @@ export interface Executable {
   readonly args: readonly string[];
   /** The folder in which a command line was typed. It runs there, because its words may be relative paths. */
   readonly cwd?: string;
+  /** Variables besides those that it inherits. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
-type HostOptions = Pick<ConstructorParameters<typeof ProcessHost>[0], "bin" | "args" | "cwd" | "keepsName">;
+type HostOptions = Pick<
+  ConstructorParameters<typeof ProcessHost>[0],
+  "bin" | "args" | "cwd" | "keepsName" | "env"
+>;
 
-export function toHostOptions({ file, args, cwd }: Executable): HostOptions {
-  return cwd === undefined ? { bin: file, args } : { bin: file, args, cwd, keepsName: true };
+export function toHostOptions({ file, args, cwd, env }: Executable): HostOptions {
+  const options = { bin: file, args, env: { ...process.env, ...env } };
+  return cwd === undefined ? options : { ...options, cwd, keepsName: true };
 }

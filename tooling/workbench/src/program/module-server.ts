@@ -8,7 +8,7 @@
  *     glomers test --bin dist/bin.js -- --profile frugal
  *     glomers test --module . -- --profile frugal
  */
-import { InvalidValue, type Server } from "@gossip-glomers/engine";
+import { InvalidValue, type Server, type Subject } from "@gossip-glomers/engine";
 import type { Options } from "@gossip-glomers/protocol";
 import { readArguments, readOptions, UsageError } from "@gossip-glomers/protocol/stdio";
 
@@ -18,9 +18,15 @@ const OPTION_TYPES: ReadonlySet<unknown> = new Set(["string", "number", "boolean
  * @param args - the arguments after `--`
  * @throws {InvalidValue} if an export is missing or an argument is invalid
  */
-export async function createModuleServer(exports: unknown, args: readonly string[]): Promise<Server> {
+export async function createModuleServer(
+  exports: unknown,
+  args: readonly string[],
+  env: Subject["env"] = {},
+): Promise<Server> {
   const { server, options, createServer }: Readonly<Record<string, unknown>> = Object(exports);
-  if (args.length === 0) {
+  const takesVariables =
+    Object.keys(env).length > 0 && isOptionTable(options) && isServerFactory(createServer);
+  if (args.length === 0 && !takesVariables) {
     if (isServer(server)) return server;
     throw new InvalidValue(
       "Must export a function `server` that takes a Node: export function server(node) { … }",
@@ -38,8 +44,8 @@ export async function createModuleServer(exports: unknown, args: readonly string
         `--${parsed.kind} is an option of the program; a module only has those of its server`,
       );
     }
-    // Environment variables are ignored, so that a command gives the same run on every machine.
-    const configured = createServer(readOptions(options, parsed.flags, {}));
+    // Inherited variables are ignored, so that a command gives the same run on every machine.
+    const configured = createServer(readOptions(options, parsed.flags, env));
     if (isServer(configured)) return configured;
   } catch (error) {
     if (error instanceof UsageError) throw new InvalidValue(`Must have valid options: ${error.message}`);

@@ -12,6 +12,11 @@ import { createNoChoiceError, pickProgram } from "./ask-for-program.ts";
 import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
 import { Folder } from "./folder.ts";
 
+const { group: _group, ...ungroupedEnv } = clusterOptions.env;
+
+/** `--env`, for a command whose help has no section for the options that Maelstrom lacks. */
+export const envOption: typeof clusterOptions.env = ungroupedEnv;
+
 /** @throws {OptionError} if both `--bin` and `--module` are given */
 export function readProgramFlags(reader: OptionReader, args: readonly string[]): ProgramFlags {
   const isNamed = [clusterOptions.bin, clusterOptions.module].some(
@@ -21,6 +26,7 @@ export function readProgramFlags(reader: OptionReader, args: readonly string[]):
   return {
     named: kind === null ? null : { kind, file },
     build: clusterOptions.build.read(reader, {}),
+    env: Object.fromEntries(clusterOptions.env.read(reader, {})),
     args,
   };
 }
@@ -45,6 +51,9 @@ export async function requireProgram(
 /** Adds the program to the command line, so that a command which repeats a run does not choose again. */
 export function nameProgram({ options }: ChosenProgram, context: Context): Context {
   if (context.argv.some((word) => /^--(bin|module)(=|$)/.test(word))) return context;
-  const argv = [...withoutOptions(context.argv, [clusterOptions.build]), ...toSubjectArguments(options)];
+  const argv = [
+    ...withoutOptions(context.argv, [clusterOptions.build, clusterOptions.env]),
+    ...toSubjectArguments(options),
+  ];
   return { ...context, argv, programArgs: options.args };
 }

@@ -50,7 +50,9 @@ function locateRecord({ directory, env }: Place): string {
 
 function isRememberedProgram(value: unknown): value is RememberedProgram {
   const { row, workload, subject }: Readonly<Record<string, unknown>> = Object(value);
-  const { kind, file, args, build = "" }: Readonly<Record<string, unknown>> = Object(subject);
+  const { kind, file, args, build = "", env }: Readonly<Record<string, unknown>> = Object(subject);
   if ((kind !== "bin" && kind !== "module") || !Array.isArray(args)) return false;
-  return [row, workload, file, build, ...args].every((text) => typeof text === "string");
+  return [row, workload, file, build, ...args, ...Object.values(Object(env))].every(
+    (text) => typeof text === "string",
+  );
 }

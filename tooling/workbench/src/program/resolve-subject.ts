@@ -61,7 +61,7 @@ export async function resolveSubject(
   directory: string,
   watch?: WatchSession,
 ): Promise<ResolvedSubject> {
-  const { kind, file, args } = subject;
+  const { kind, file, args, env = {} } = subject;
   if (kind === "bin") return { kind, ...(await resolveExecutable(subject, directory)) };
   const path = await resolveModule(file, directory);
   const workerOptions = { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
@@ -83,8 +83,8 @@ export async function resolveSubject(
       notify: printNotice,
       onStart: startWorker,
     });
-    if (program === null) return await importModule(path, args, directory);
-    const pool = new GuestPool({ ...workerOptions, program, spareWorker });
+    if (program === null) return await importModule(path, subject, directory);
+    const pool = new GuestPool({ ...workerOptions, program: { ...program, env }, spareWorker });
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
   } catch (error) {
@@ -115,15 +115,15 @@ export async function resolveSubjectPath({ kind, file }: Subject, directory: str
 
 /** @throws {OptionError} with a remedy, if the file or the command line cannot be started */
 export async function resolveExecutable(
-  { file, args }: Pick<Subject, "file" | "args">,
+  { file, args, env }: Pick<Subject, "file" | "args" | "env">,
   directory: string,
 ): Promise<Executable> {
   if (!isCommandLine({ kind: "bin", file }, directory))
-    return { file: await resolveBin(file, directory), args };
+    return { file: await resolveBin(file, directory), args, ...(env && { env }) };
   try {
     const command = parseCommandLine(file, directory);
     await resolveProgram(command.file);
-    return { file: command.file, args: [...command.args, ...args], cwd: directory };
+    return { file: command.file, args: [...command.args, ...args], cwd: directory, ...(env && { env }) };
   } catch (error) {
     throw invalidOptionError("--bin", file, error instanceof Error ? error.message : String(error));
   }
@@ -169,10 +169,12 @@ function enableTypeScript(): void {
 
 async function importModule(
   path: string,
-  args: readonly string[],
+  { args, env = {} }: Subject,
   directory: string,
 ): Promise<ModuleSubject> {
-  const subject = { kind: "module", server: await importServer(path, args) } as const;
+  // A module's nodes run in this process, so a command with several programs gives this one a child.
+  Object.assign(process.env, env);
+  const subject = { kind: "module", server: await importServer(path, args, env) } as const;
   // Stacks name files by their real paths.
   const file = realpathSync(path);
   const folder = findProgramFolder(file);
@@ -180,7 +182,7 @@ async function importModule(
 }
 
 /** @param args - the arguments after `--`, which configure the server */
-async function importServer(path: string, args: readonly string[]): Promise<Server> {
+async function importServer(path: string, args: readonly string[], env: Subject["env"]): Promise<Server> {
   if (/\.m?ts$/.test(path)) enableTypeScript();
   let exports: unknown;
   try {
@@ -193,7 +195,7 @@ async function importServer(path: string, args: readonly string[]): Promise<Serv
         `Must be a module that can be imported, but importing ${path} threw\n${stack}`,
     );
   }
-  return createModuleServer(exports, args);
+  return createModuleServer(exports, args, env);
 }
 
 /**

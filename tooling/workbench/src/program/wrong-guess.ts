@@ -2,7 +2,7 @@
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
-import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import { applyFlags, type ChosenProgram, NO_FLAGS, withEnv } from "./choose-program.ts";
 import type { Goal } from "./discovery/name-fit.ts";
 import { rankPrograms } from "./discovery/rank-programs.ts";
 import { Folder } from "./folder.ts";
@@ -28,7 +28,7 @@ export function findOtherWay(program: ChosenProgram): ChosenProgram | null {
   const fallback = guess?.candidate.fallback ?? null;
   const hasOwnBuild = subject.build !== undefined && build === null;
   if (fallback === null || fallback.start.kind === subject.kind || hasOwnBuild) return null;
-  return { ...program, ...applyFlags(fallback, subject.args, NO_FLAGS) };
+  return { ...program, ...applyFlags(withEnv(fallback, subject.env), subject.args, NO_FLAGS) };
 }
 
 /**

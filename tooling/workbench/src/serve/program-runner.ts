@@ -95,6 +95,7 @@ export class ProgramRunner {
       options = parseTestArguments(testArguments, args);
       if (options.subject.build !== undefined)
         throw new OptionError("--build works only on the command line");
+      if (options.subject.env !== undefined) throw new OptionError("--env works only on the command line");
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
       return createStoppedRun("These options cannot be run.", error.message);

@@ -46,6 +46,7 @@ export interface GoProgram {
   readonly module: WasmModule;
   /** The arguments after the program's name. */
   readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
   /** The author's files: from the name that the compiler recorded, to the path within the program's folder. */
   readonly ownFiles: ReadonlyMap<string, string>;
   /** From the path within the program's folder to the file, which is named by its path from the user's directory. */
@@ -142,7 +143,8 @@ class GoGuest implements Guest, GoProcess {
 
   start(): void {
     const args = ["node", ...this.#shared.program.args];
-    const argv = writeCommandLine(this.#memory, args, ENVIRONMENT);
+    const environment = { ...ENVIRONMENT, ...this.#shared.program.env, GLOMERS_DATA_DIR: DATA_DIRECTORY };
+    const argv = writeCommandLine(this.#memory, args, environment);
     if (argv === null) this.system.abortRun("has more arguments than Go allows in WebAssembly, about 8 KB.");
     this.#runUntilIdle(() => this.#exports.run(args.length, argv));
   }

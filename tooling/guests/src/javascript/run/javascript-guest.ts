@@ -69,13 +69,14 @@ class JavaScriptGuest implements Guest {
     const loop = new EventLoop(system, () => streams.isReading);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
     const unsupported = new Unsupported(system, () => locator.describeCaller());
-    const { packageFolders } = program;
+    const { packageFolders, env } = program;
     const parts: ProcessParts = {
       system,
       loop,
       streams,
       unsupported,
       packageFolders,
+      env,
       startedAt: system.now(),
     };
     const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));

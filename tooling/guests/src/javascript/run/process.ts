@@ -17,6 +17,7 @@ export interface ProcessParts {
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
   readonly packageFolders: JavaScriptProgram["packageFolders"];
+  readonly env: JavaScriptProgram["env"];
   /** The time at which the process started, on the run's clock. */
   readonly startedAt: number;
 }
@@ -49,7 +50,7 @@ export function createProcess(
     argv0: "node",
     execArgv: [],
     execPath: EXECUTABLE,
-    env: { GLOMERS_DATA_DIR: DATA_DIRECTORY },
+    env: { ...parts.env, GLOMERS_DATA_DIR: DATA_DIRECTORY },
     pid: MIN_PID + system.random.split("pid").integer(MAX_PID - MIN_PID),
     ppid: 1,
     title: "node",

@@ -10,6 +10,7 @@ export interface JavaScriptProgram {
   /** The first module is the entry point. */
   readonly modules: readonly CompiledModule[];
   readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
   /** The author's files, by their modules' paths. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   /** The folders of the modules' packages: from the path that the program sees, to the real one. */
