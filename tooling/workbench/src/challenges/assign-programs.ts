@@ -85,7 +85,8 @@ export function chooseForRows(
       table.set(row, { ranked: [], contenders: [], isUnattempted: true });
       continue;
     }
-    const isUnfounded = !hasRows && "subject" in choice && choice.guess?.evidence === null;
+    const evidence = "subject" in choice ? choice.guess?.evidence : undefined;
+    const isUnfounded = !hasRows && (evidence === null || evidence?.kind === "name alone");
     table.set(
       row,
       isUnfounded ? { ranked: rankPrograms(folder.contents, getGoal(row)), contenders: [] } : choice,

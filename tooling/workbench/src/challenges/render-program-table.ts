@@ -2,6 +2,7 @@
 import type { Challenge } from "@gossip-glomers/engine";
 import type { ChosenProgram, NoChoice } from "../program/choose-program.ts";
 import { explainChoice, formatSubject } from "../program/describe-program.ts";
+import { isNamedForGoal } from "../program/discovery/rank-programs.ts";
 import type { ProgramTable } from "./assign-programs.ts";
 
 interface TableLine {
@@ -21,7 +22,7 @@ export function renderProgramTable(table: ProgramTable): string {
   for (const [row, choice] of table) {
     const line = describeRow(row, choice);
     const previous = lines.at(-1);
-    if (previous?.program === line.program)
+    if (previous?.program === line.program && ("subject" in choice || previous.reason === line.reason))
       lines[lines.length - 1] = { ...previous, ids: [...previous.ids, row.id] };
     else lines.push(line);
   }
@@ -44,12 +45,19 @@ function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Table
     return { ids: [id], program: formatSubject(choice.options), reason: explainChoice(choice) };
   const { contenders } = choice;
   if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
-  if (contenders.length === 0) return { ids: [id], program: "none", reason: "" };
+  if (contenders.length === 0) return { ids: [id], program: "none", reason: offerNamesake(choice) };
   const names = contenders.map(({ candidate, args }) => [candidate.entry, ...args].join(" "));
   const shown =
     names.length > MAX_NAMED_CONTENDERS ? [...names.slice(0, MAX_NAMED_CONTENDERS - 1), "…"] : names;
   const reason = contenders.length > 1 ? "level" : "not certain";
   return { ids: [id], program: `${shown.join(" or ")}?`, reason };
+}
+
+/** Its code may handle the part's messages in a way that we do not recognise. */
+function offerNamesake({ ranked }: NoChoice): string {
+  const namesake = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
+  if (namesake === undefined) return "";
+  return `${formatSubject({ ...namesake.candidate.launch.options, args: [] })} shows no handler, so it runs only if you name it`;
 }
 
 function formatRange(ids: readonly string[]): string {

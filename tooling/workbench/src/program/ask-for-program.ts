@@ -5,7 +5,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { applyFlags, type ChosenProgram, type NoChoice, type ProgramFlags } from "./choose-program.ts";
 import { describeEvidence, formatSubject } from "./describe-program.ts";
-import type { RankedProgram } from "./discovery/rank-programs.ts";
+import { isNamedForGoal, type RankedProgram } from "./discovery/rank-programs.ts";
 
 const MAX_LISTED_PROGRAMS = 20;
 
@@ -36,7 +36,10 @@ export async function pickProgram(
 function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] {
   if (contenders.length > 0) return contenders;
   const hasNodes = ranked.some(({ candidate }) => candidate.isNode);
-  return ranked.filter(({ candidate, evidence }) => candidate.isNode || !hasNodes || evidence !== null);
+  return ranked.filter(
+    (program) =>
+      program.candidate.isNode || !hasNodes || program.evidence !== null || isNamedForGoal(program),
+  );
 }
 
 /** @param problem - the first sentence of the message */

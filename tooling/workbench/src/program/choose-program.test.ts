@@ -31,7 +31,7 @@ function choose(
     : choice.contenders.map(({ candidate }) => candidate.entry);
 }
 
-const NODE = '"init_ok"';
+const NODE = '"init_ok dest in_reply_to"';
 const BROADCAST = '"broadcast_ok"';
 const GO_NODE = `package main\nfunc main() { reply(${BROADCAST}) }`;
 const RUN_3C = "maelstrom test -w broadcast --node-count 5 --nemesis partition --bin";

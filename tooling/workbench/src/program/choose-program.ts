@@ -25,6 +25,7 @@ import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
 import {
   compareScores,
   type Evidence,
+  isNamedForGoal,
   isTemplateProgram,
   type RankedProgram,
   rankPrograms,
@@ -89,10 +90,15 @@ export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): C
   const isClear = contenders.length === 1 && best?.candidate.isNode === true && !best.isDoubtful;
   const { templates } = folder.contents;
   const winner = isClear ? best : findDefaultProgram(ranked, contenders, templates);
-  if (winner === undefined) return { ranked, contenders };
+  if (winner === undefined || isStranger(winner.candidate, folder.contents)) return { ranked, contenders };
   const { candidate, args, evidence } = winner;
   const guess = { candidate, evidence, isTemplate: templates.has(candidate.entry) };
   return { ...applyFlags(candidate.launch, args, flags), origin: "guessed", guess };
+}
+
+/** The folders in a home hold downloads and other people's projects. */
+function isStranger({ entry }: Candidate, { isProject, templates }: FolderContents): boolean {
+  return !isProject && entry.includes("/") && templates.get(entry)?.folder !== ".";
 }
 
 function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgram[] {
@@ -112,11 +118,13 @@ function findDefaultProgram(
   if (contenders.length > 0) return undefined;
   const own = ranked.find(({ candidate }) => templates.get(candidate.entry)?.folder === ".");
   if (own !== undefined) return own;
-  const nodes = ranked.filter(({ candidate }) => candidate.isNode);
+  const nodes = ranked.filter(
+    ({ candidate }) => candidate.isNode && (candidate.canReply || candidate.workloads.length > 0),
+  );
   // In the middle of an edit, a template may show no sign of being a node.
   const programs = nodes.length > 0 ? nodes : ranked.filter(({ candidate }) => isTemplateProgram(candidate));
   const [only] = programs;
-  const isOutranked = ranked.some(({ evidence }) => evidence?.kind === "name");
+  const isOutranked = ranked.some(isNamedForGoal);
   return programs.length === 1 && only?.fit === "unknown" && !isOutranked ? only : undefined;
 }
 

@@ -14,8 +14,8 @@ const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
  * `.gitignore` tells sources from a build's output. But some owners keep their answers out of a public
  * repository, so it does not count if it hides a template's files, or all code that speaks the protocol.
  */
-export function listCodeFiles(root: string): readonly string[] {
-  const files = listProjectFiles(root);
+export function listCodeFiles(root: string, onSkipped?: () => void): readonly string[] {
+  const files = listProjectFiles(root, { withTracked: true, onSkipped });
   const templateFiles = listTemplateFiles(root);
   const hasTemplateFiles = templateFiles.every((path) => files.includes(path));
   if (hasTemplateFiles && speaksProtocol(root, files)) return files;

@@ -19,6 +19,7 @@ export function describeEvidence(evidence: Evidence | null): string {
       if (evidence.rival === null) return "this project's node";
       return `this project's node; ${evidence.rival} runs only if you name it`;
     case "name":
+    case "name alone":
       return "by its name";
     case "messages":
       return "by the messages that it handles";

@@ -2,6 +2,7 @@ import { relative, resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import { readHead } from "../files.ts";
 import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
+import { MAX_FOLDERS } from "./project-files.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
 import { hasExecuteBit } from "./source-tree.ts";
 
@@ -17,6 +18,20 @@ export class Folder {
   get contents(): FolderContents {
     this.#contents ??= findPrograms(this.#place.directory, this.#place.env);
     return this.#contents;
+  }
+
+  /** Says where the search fell short, if there was one. */
+  listSearchNotes(): readonly string[] {
+    const notes: string[] = [];
+    if (this.#contents?.isComplete === false)
+      notes.push(
+        `note: the search for programs stopped after ${MAX_FOLDERS.toLocaleString("en-US")} folders. Run this in your program's own folder.`,
+      );
+    if (this.#contents?.isProject === false && this.#contents.hasNodeCode)
+      notes.push(
+        "note: this folder is no project, so a program in the folders below runs only if you name it.",
+      );
+    return notes;
   }
 
   get remembered(): readonly RememberedProgram[] {

@@ -4,6 +4,7 @@ import { dirname, join, relative } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import ignore, { type Ignore } from "ignore";
 import { listAncestors } from "../files.ts";
+import { listTrackedPaths } from "./tracked-files.ts";
 
 /** Installed packages and caches, which a project without a `.gitignore` has too. */
 const TOOL_FOLDERS: ReadonlySet<string> = new Set(["node_modules", "__pycache__"]);
@@ -23,11 +24,22 @@ interface IgnoreFile {
   readonly patterns: Ignore;
 }
 
+interface ScanOptions {
+  readonly withIgnored?: boolean;
+  /** Whether to list the files that Git tracks although a pattern ignores them. */
+  readonly withTracked?: boolean;
+  /** Is called for each folder beyond `MAX_FOLDERS`. */
+  readonly onSkipped?: (() => void) | undefined;
+}
+
 /** Returns paths that are relative to `root`, the nearest first. Hidden files are left out. */
 export function listProjectFiles(
   root: string,
-  { withIgnored = false }: { readonly withIgnored?: boolean } = {},
+  { withIgnored = false, withTracked = false, onSkipped }: ScanOptions = {},
 ): readonly string[] {
+  const repository = withTracked ? findRepository(root) : null;
+  const isTracked = (path: string): boolean =>
+    repository !== null && listTrackedPaths(root, repository).has(path);
   const files: string[] = [];
   const folders = [{ path: root, inherited: readInheritedIgnoreFiles(root) }];
   // The iterator also visits the folders that the loop appends.
@@ -39,9 +51,11 @@ export function listProjectFiles(
     for (const entry of entries) {
       const path = join(folder, entry.name);
       const kind = entry.name.startsWith(".") ? "other" : classifyEntry(entry, path, root);
-      if (kind === "other" || (!withIgnored && isIgnored(path, kind, ignoreFiles))) continue;
+      if (kind === "other" || (!withIgnored && isIgnored(path, kind, ignoreFiles) && !isTracked(path)))
+        continue;
       if (kind === "file") files.push(relative(root, path));
       else if (folders.length < MAX_FOLDERS) folders.push({ path, inherited: ignoreFiles });
+      else onSkipped?.();
     }
   }
   return files;

@@ -8,9 +8,14 @@ import { parse } from "smol-toml";
 import { isWithin } from "../project-files.ts";
 import { readSource, type SourceTree } from "../source-tree.ts";
 import { type Candidate, createSourceLaunch, type Launch, listProjectFolders } from "./candidate.ts";
-import { mentionsProtocol, readCodeSigns } from "./code-signs.ts";
+import { canReply, mentionsProtocol, readCodeSigns } from "./code-signs.ts";
 
 const MANIFEST = "Cargo.toml";
+
+const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
+
+/** A path that may lead into the crate's library or a dependency, as opposed to `std::io` or `String::new`. */
+const OUTWARD_PATH = /(?<![\w:])(::)?(?!std::)[a-z_]\w*::|\buse\s+(?!std\b)|\bextern crate\b/;
 
 type Table = Readonly<Record<string, unknown>>;
 
@@ -36,19 +41,24 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
   const crate = { name, folder, workspace };
 
   const binaries = listBinaries(tree, crate, manifest);
-  const rustFiles = tree.sources.filter((path) => path.endsWith(".rs"));
-  const modules = rustFiles
-    .filter((path) => isWithin(path, folder) && !binaries.has(path))
+  const workspaceFiles = tree.sources
+    .filter((path) => path.endsWith(".rs") && isWithin(path, workspace))
     .map((path) => ({ path, text: readSource(tree, path) }));
-  const workspaceHasProtocol = rustFiles.some(
-    (path) => isWithin(path, workspace) && mentionsProtocol(readSource(tree, path)),
-  );
+  const modules = workspaceFiles.filter(({ path }) => isWithin(path, folder) && !binaries.has(path));
+  const workspaceHasProtocol = workspaceFiles.some(({ text }) => mentionsProtocol(text));
   return [...binaries].map(([entry, binary]) => {
-    const signs = readCodeSigns({ path: entry, text: readSource(tree, entry) }, modules);
+    const text = readSource(tree, entry);
+    const hasModules = MODULE_DECLARATION.test(text);
+    const usesOtherCode = hasModules || OUTWARD_PATH.test(text);
+    const signs = readCodeSigns({ path: entry, text }, usesOtherCode ? modules : []);
+    // A library that several binaries share declares the messages of them all.
+    const isShownByEntry = binaries.size > 1 && !hasModules && signs.entryWorkloads.length > 0;
     return {
       ...signs,
+      workloads: isShownByEntry ? signs.entryWorkloads : signs.workloads,
       // Serde derives `init_ok` from `InitOk`, and the envelope may be in another crate.
       isNode: signs.isNode || workspaceHasProtocol,
+      canReply: signs.canReply || (usesOtherCode && canReply(workspaceFiles)),
       entry,
       launch: planBuild(tree, crate, entry, binary),
       fallback: null,

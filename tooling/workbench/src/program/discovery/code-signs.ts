@@ -1,19 +1,25 @@
 /** Reads from source code, in any language, whether it is a node and which messages it handles. */
 
 export interface CodeSigns {
-  /** Whether the code shows that it is a node. Others, such as a script that deploys, never run unasked. */
+  /** Whether the code shows any sign of a node. Others, such as a script that deploys, never run unasked. */
   readonly isNode: boolean;
+  /** Whether it has all that a reply to `init` takes. A script that reads logs knows only a word or two. */
+  readonly canReply: boolean;
   /** The workloads whose messages the program names, in its own files or in those that it imports. */
   readonly workloads: readonly string[];
   /** Those of them that its entry names. A library that several programs share may declare all messages. */
   readonly entryWorkloads: readonly string[];
+  /** The workloads whose request occurs in any form, as in `PollRequest`. That can only confirm a name. */
+  readonly mentionedWorkloads: readonly string[];
   readonly readsArguments: boolean;
 }
 
 export const NO_SIGNS: CodeSigns = {
   isNode: false,
+  canReply: false,
   workloads: [],
   entryWorkloads: [],
+  mentionedWorkloads: [],
   readsArguments: false,
 };
 
@@ -23,6 +29,8 @@ export interface SourceText {
 }
 
 const REPLY_FIELDS = /\b(init|echo|generate|broadcast|topology|read|add|send|poll|txn)_ok\b|in_reply_to/;
+
+const INIT_REPLY_WORDS = [/init/i, /dest/i, /in.?reply.?to/i];
 
 const LIBRARY_IMPORT =
   /\b(?:import|from|use|require\w*)[\s("']+[\w@./-]*(?:maelstrom|glomers)|"[\w./-]*\/maelstrom[\w./-]*"$/im;
@@ -42,14 +50,14 @@ function matchRequest(type: string): RegExp {
   return new RegExp(forms.join("|"), "i");
 }
 
-/** A request that only this workload has, and its definition in our own library. */
-const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: RegExp, definition: RegExp])[] = [
-  ["echo", matchRequest("echo"), /\becho\.echo\b|\.serve\(echo,/],
-  ["unique-ids", matchRequest("generate"), /\buniqueIds\.generate\b|\.serve\(uniqueIds,/],
-  ["broadcast", matchRequest("broadcast"), /\bbroadcast\.(topology|broadcast)\b|\.serve\(broadcast,/],
-  ["g-counter", matchRequest("add"), /\bgCounter\.add\b|\.serve\(gCounter,/],
-  ["kafka", matchRequest("poll"), /\bkafka\.poll\b|\.serve\(kafka,/],
-  ["txn-rw-register", matchRequest("txn"), /\btxn\w*\.txn\b|\.serve\(txnRwRegister,/],
+/** A request that no other challenge has, and its definition in our own library. */
+const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: string, definition: RegExp])[] = [
+  ["echo", "echo", /\becho\.echo\b|\.serve\(echo,/],
+  ["unique-ids", "generate", /\buniqueIds\.generate\b|\.serve\(uniqueIds,/],
+  ["broadcast", "broadcast", /\bbroadcast\.(topology|broadcast)\b|\.serve\(broadcast,/],
+  ["g-counter", "add", /\bgCounter\.add\b|\.serve\(gCounter,/],
+  ["kafka", "poll", /\bkafka\.poll\b|\.serve\(kafka,/],
+  ["txn-rw-register", "txn", /\btxn\w*\.txn\b|\.serve\(txnRwRegister,/],
 ];
 
 /** Whether code can show that it serves a workload. `add`, for one, does not tell a set from a counter. */
@@ -62,33 +70,48 @@ export function mentionsProtocol(text: string): boolean {
   return REPLY_FIELDS.test(text) || LIBRARY_IMPORT.test(text);
 }
 
+export function canReply(files: readonly SourceText[]): boolean {
+  return contains(files, LIBRARY_IMPORT) || INIT_REPLY_WORDS.every((word) => contains(files, word));
+}
+
+function contains(files: readonly SourceText[], pattern: RegExp): boolean {
+  return files.some(({ text }) => pattern.test(text));
+}
+
 /** @param others - the other files that the program is made of */
 export function readCodeSigns(entry: SourceText, others: readonly SourceText[]): CodeSigns {
   const signs = [entry, ...others].map(readFileSigns);
   const ownFiles = [entry, ...others.filter(({ path }) => !LIBRARY_FILE.test(path))];
+  const workloads = new Set(ownFiles.flatMap((file) => readFileSigns(file).workloads));
+  // A set has `add` too, with another field.
+  if (contains(ownFiles, /["'.:]element\b/) && !contains(ownFiles, /delta/i)) workloads.delete("g-counter");
   return {
+    canReply: canReply([entry, ...others]),
     isNode: signs.some(({ isNode }) => isNode),
-    workloads: [...new Set(ownFiles.flatMap((file) => readFileSigns(file).workloads))],
+    workloads: [...workloads],
+    mentionedWorkloads: ownFiles.flatMap((file) => readFileSigns(file).mentionedWorkloads),
     entryWorkloads: readFileSigns(entry).workloads,
     readsArguments: signs.some(({ readsArguments }) => readsArguments),
   };
 }
 
-/** Many programs may share one file, which is searched only once. */
-const signsByFile = new WeakMap<SourceText, CodeSigns>();
+type FileSigns = Omit<CodeSigns, "canReply" | "entryWorkloads">;
 
-function readFileSigns(file: SourceText): CodeSigns {
+/** Many programs may share one file, which is searched only once. */
+const signsByFile = new WeakMap<SourceText, FileSigns>();
+
+function readFileSigns(file: SourceText): FileSigns {
   const known = signsByFile.get(file);
   if (known !== undefined) return known;
   const code = file.text.replace(COMMENT_LINE, "");
   const named = WORKLOAD_SIGNS.filter(
-    ([, request, definition]) => request.test(code) || definition.test(code),
+    ([, request, definition]) => matchRequest(request).test(code) || definition.test(code),
   );
-  const workloads = named.map(([workload]) => workload);
+  const mentioned = WORKLOAD_SIGNS.filter(([, request]) => code.toLowerCase().includes(request));
   const signs = {
     isNode: mentionsProtocol(file.text),
-    workloads,
-    entryWorkloads: workloads,
+    workloads: named.map(([workload]) => workload),
+    mentionedWorkloads: mentioned.map(([workload]) => workload),
     readsArguments: ARGUMENT_READ.test(code),
   };
   signsByFile.set(file, signs);

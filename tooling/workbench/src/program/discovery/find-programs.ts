@@ -1,18 +1,18 @@
 /** Finds the programs in a folder and below it, and what their owner says about them. It only reads files. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
-import { isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join } from "node:path";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../code-files.ts";
 import { isWithin, listProjectFiles } from "../project-files.ts";
-import { createSourceTree, readSource, type SourceTree } from "../source-tree.ts";
+import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../source-tree.ts";
 import type { Candidate } from "./candidate.ts";
 import { findCargoPrograms } from "./cargo.ts";
 import { mentionsProtocol } from "./code-signs.ts";
 import { type CommandTarget, findCommandTargets } from "./command-targets.ts";
 import { findGoPrograms } from "./go.ts";
 import { findJavaPrograms } from "./java.ts";
-import { findOwnerCommands } from "./owner-commands.ts";
-import { findExecutables, findScripts } from "./scripts.ts";
+import { findOwnerCommands, type OwnerCommand } from "./owner-commands.ts";
+import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
 export interface FolderContents {
@@ -20,6 +20,10 @@ export interface FolderContents {
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
+  /** False in a home folder, and in the folders above it. */
+  readonly isProject: boolean;
+  /** Whether the search has reached every folder. */
+  readonly isComplete: boolean;
   readonly candidates: readonly Candidate[];
   /** The projects from `glomers new`, by the entries of their nodes. */
   readonly templates: ReadonlyMap<string, Template>;
@@ -28,13 +32,19 @@ export interface FolderContents {
 }
 
 export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.env): FolderContents {
-  const files = omitMaelstrom(listCodeFiles(folder));
+  let isComplete = true;
+  const files = omitMaelstrom(
+    listCodeFiles(folder, () => {
+      isComplete = false;
+    }),
+  );
   const tree = createSourceTree(folder, selectLiveFiles(files));
-  const found = findCandidates(tree, env);
+  const listed = findCandidates(tree, env);
 
   // The scripts in `tests` are no nodes, but they do name them.
   const commandFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
   const commands = findOwnerCommands({ ...tree, files: commandFiles }, listWorkflows(folder));
+  const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
   const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
   // A target of the Makefile takes the place of the old executable at its path.
   const byEntry = new Map(
@@ -50,6 +60,8 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
         tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
       );
     },
+    isProject: !containsHome(folder, env),
+    isComplete,
     candidates: [...byEntry.values()],
     templates: indexTemplates(folder, found),
     targets,
@@ -64,6 +76,31 @@ export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = proces
     ...findJavaPrograms(tree),
     ...findExecutables(tree),
   ].filter(({ entry }) => isInside(tree, entry));
+}
+
+/** Most owners ignore what they build. If a command names such a file, it can still be offered. */
+function findIgnoredExecutables(
+  commands: readonly OwnerCommand[],
+  listed: readonly Candidate[],
+  tree: SourceTree,
+): readonly Candidate[] {
+  const paths = new Set(
+    commands.flatMap(({ file, bin }) => {
+      // The variable in `$PWD/bin/echo` most likely stands for the project.
+      const path = bin.replace(/^\$[^/]*\//, "");
+      return [join(dirname(file), path), join(".", path)];
+    }),
+  );
+  const known = new Set([...tree.sources, ...listed.map(({ entry }) => entry)]);
+  const executables = [...paths].filter(
+    (path) => !known.has(path) && hasExecuteBit(join(tree.root, path)) && isInside(tree, path),
+  );
+  return executables.map(createExecutableCandidate);
+}
+
+function containsHome(folder: string, env: NodeJS.ProcessEnv): boolean {
+  const resolveLinks = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
+  return isWithin(resolveLinks(env.HOME || homedir()), resolveLinks(folder));
 }
 
 /** Code that is ignored or retired is still the user's. */

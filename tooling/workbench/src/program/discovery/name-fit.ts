@@ -75,6 +75,9 @@ const TOPICS: readonly Topic[] = [
   ...CHALLENGE_TOPICS,
 ];
 
+/** `3c-e` and `3c-3e` include 3d. */
+const PART_RANGE = /(?<!\d[a-e]-)([356])([a-e])(?:-|–|[-_]to[-_])\1?([a-e])(?![a-z]|-\d?[a-e]\b)/gi;
+
 /** `3c` and `3bc`, also after a word: `ch3c`. */
 const PART_ID = /\b0?([1-6]) ?([a-e]+)\b/;
 
@@ -88,12 +91,22 @@ export function readClaim(path: string, assumedWorkload?: string): Claim | null 
     .replace(/\.\w+$/, "")
     .split("/")
     .reverse()
+    .map(expandRanges)
     .map(toWords);
   const named = findFirst(names, readTopic) ?? findFirst(names, readNumberedTopic);
   const topic = named ?? TOPICS.find(({ workload }) => workload === assumedWorkload);
   if (topic === undefined) return null;
   const letters = findFirst(names, (name) => readLetters(name, topic, named !== undefined)) ?? "";
   return named === undefined && letters === "" ? null : { workload: topic.workload, letters };
+}
+
+function expandRanges(name: string): string {
+  return name.replace(PART_RANGE, (range, number: string, first: string, last: string) => {
+    const letters = [..."abcde"].filter(
+      (letter) => letter >= first.toLowerCase() && letter <= last.toLowerCase(),
+    );
+    return letters.length === 0 ? range : number + letters.join("");
+  });
 }
 
 function toWords(name: string): string {
@@ -134,9 +147,12 @@ function readLetters(
   isTopicNamed: boolean,
 ): string | undefined {
   if (letters === undefined) return undefined;
-  const titled = titles.find(([, words]) => words.test(name))?.[0];
-  const lone = isTopicNamed ? /\b[a-e]\b/.exec(name)?.[0] : undefined;
-  return PART_ID.exec(name)?.[2] ?? titled ?? lone;
+  const ids = [...name.matchAll(new RegExp(`${PART_ID.source}(?: [a-e]\\b)*`, "g"))];
+  const numbered = ids.filter(([, number]) => number === ids[0]?.[1]).map(([id]) => id);
+  const lone = isTopicNamed ? name.match(/(?<=\b|\bpart)[a-e]\b/g) : null;
+  const written = (numbered.length > 0 ? numbered : lone)?.join("");
+  if (written === undefined) return titles.find(([, words]) => words.test(name))?.[0];
+  return [..."abcde"].filter((letter) => written.includes(letter)).join("");
 }
 
 export function rateClaim(claim: Claim | null, { workload, row }: Goal): Fit {

@@ -15,6 +15,8 @@ export interface OwnerCommand extends Claim {
   readonly bin: string;
   /** The program's arguments, after `--`. */
   readonly args: readonly string[];
+  /** Owners comment out the parts that are done, but also the programs that they have given up. */
+  readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
   readonly context: readonly string[];
   /** The words of the file's other lines that name the executable, such as `go build -o bin/a ./cmd/a`. */
@@ -133,7 +135,9 @@ function expandVariables(line: string, variables: ReadonlyMap<string, string>): 
   return expanded.slice(0, MAX_LINE_LENGTH);
 }
 
-function parseCommand(line: string): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args"> | null {
+function parseCommand(
+  line: string,
+): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "isComment"> | null {
   if (!line.includes("--bin")) return null;
   // `$(basename "$PWD")` is one word to a shell, and its value is unknown.
   const words = splitShellWords(line.replace(/\$\([^()]*\)/g, "$$UNKNOWN"));
@@ -145,7 +149,14 @@ function parseCommand(line: string): Pick<OwnerCommand, "workload" | "letters" |
   const workload = flagValue(command, ["-w", "--workload"]);
   const bin = flagValue(command, ["--bin"]);
   if (workload === null || bin === null) return null;
-  return { workload, letters: matchParts(workload, command), bin, args: readProgramArguments(command) };
+  const isComment = words.slice(0, workloadAt).some((word) => /^(@?#|<!--)/.test(word));
+  return {
+    workload,
+    letters: matchParts(workload, command),
+    bin,
+    args: readProgramArguments(command),
+    isComment,
+  };
 }
 
 /** People write Maelstrom's own options after the program's, where it ignores them. */

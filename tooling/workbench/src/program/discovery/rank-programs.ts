@@ -20,7 +20,8 @@ export type Evidence =
   | { readonly kind: "command"; readonly command: OwnerCommand }
   /** `rival` is another program that a name or a command gives to this part. */
   | { readonly kind: "template"; readonly rival: string | null }
-  | { readonly kind: "name" | "messages" };
+  /** With `name alone`, the code shows none of the part's messages. It runs only if the user asks for that part. */
+  | { readonly kind: "name" | "name alone" | "messages" };
 
 export interface RankedProgram {
   readonly candidate: Candidate;
@@ -63,6 +64,12 @@ const FIT_SCORES: { readonly [fit in Fit]: number } = {
   "another part": 1,
   "another challenge": 0,
 };
+
+/** Maelstrom's workloads that use a challenge's types of message, with another meaning. */
+const LOOKALIKES: ReadonlyMap<string, string> = new Map([
+  ["g-counter", "g-set"],
+  ["txn-rw-register", "txn-list-append"],
+]);
 
 /** Returns every program, the best first. One that the owner runs with different arguments has an entry for each. */
 export function rankPrograms(contents: FolderContents, goal: Goal): readonly RankedProgram[] {
@@ -107,14 +114,18 @@ function weighEvidence(
   const hasNamedProgram = candidates.some(
     (candidate) => candidate.isNode && rateCandidate(candidate, goal) === "this part",
   );
+  const liveTargets = omitOutdatedComments(targets, candidates, goal);
   const ranked = candidates.flatMap((candidate) => {
     const fit = rateCandidate(candidate, goal);
     // A script that was copied from the previous part must not hide the program that is named for this one.
     if (fit === "another part" && hasNamedProgram) return [rankProgram(candidate, fit, [], goal)];
-    const commands = targets
+    const ownCommands = liveTargets
       .filter((target) => target.candidate.entry === candidate.entry)
-      .map(({ command }) => command)
-      .filter(({ workload }) => workload === goal.workload);
+      .map(({ command }) => command);
+    const commands = ownCommands.filter(({ workload }) => workload === goal.workload);
+    const servesLookalike = ownCommands.some(({ workload }) => workload === LOOKALIKES.get(goal.workload));
+    if (servesLookalike && fit === "unknown" && commands.length === 0)
+      return [rankProgram(candidate, "another challenge", [], goal)];
     return groupByArguments(commands).map((group) => rankProgram(candidate, fit, group, goal));
   });
   const followsNamedPart = candidates.some(
@@ -132,6 +143,28 @@ function weighEvidence(
       isDoubtful: followsNamedPart && !program.isForThisPart && !isTemplateProgram(program.candidate),
     }))
     .sort((a, b) => compareScores(b, a));
+}
+
+/** A command in a comment yields to a live one for its parts, and to another node whose name fits as well. */
+function omitOutdatedComments(
+  targets: FolderContents["targets"],
+  candidates: readonly Candidate[],
+  goal: Goal,
+): FolderContents["targets"] {
+  const scoreName = (candidate: Candidate): number => FIT_SCORES[rateCandidate(candidate, goal)];
+  const named = candidates.filter(
+    (candidate) => candidate.isNode && scoreName(candidate) > FIT_SCORES.unknown,
+  );
+  const live = targets.map(({ command }) => command).filter(({ isComment }) => !isComment);
+  return targets.filter(({ command, candidate }) => {
+    if (!command.isComment) return true;
+    const isReplaced = live.some(
+      ({ workload, letters }) => workload === command.workload && letters === command.letters,
+    );
+    return (
+      !isReplaced && !named.some((other) => other !== candidate && scoreName(other) >= scoreName(candidate))
+    );
+  });
 }
 
 /** Returns the letter at which the owner's commands and names stop. Null unless that precedes the goal's. */
@@ -158,6 +191,10 @@ function claimsEarlierPart(candidate: Candidate, goal: Goal): boolean {
 export function compareScores({ score }: RankedProgram, { score: other }: RankedProgram): number {
   const differences = CRITERIA.map((criterion) => Number(score[criterion]) - Number(other[criterion]));
   return differences.find((difference) => difference !== 0) ?? 0;
+}
+
+export function isNamedForGoal({ fit }: Pick<RankedProgram, "fit">): boolean {
+  return fit === "this part" || fit === "this challenge";
 }
 
 /** Whether the program starts in a file that `glomers new` writes, such as `main.go` or `node.py`. */
@@ -201,7 +238,7 @@ function rankProgram(
   const namedLetters = candidate.isNode && claim?.workload === goal.workload ? claim.letters : "";
   const handles = candidate.workloads.includes(goal.workload);
   const isTemplate = isTemplateProgram(candidate) && handles;
-  const evidence = selectEvidence(partCommand, commands, fit, handles);
+  const evidence = selectEvidence(partCommand, commands, fit, candidate, goal);
   return {
     candidate,
     args: commands[0]?.args ?? [],
@@ -233,10 +270,16 @@ function selectEvidence(
   partCommand: OwnerCommand | undefined,
   [command]: readonly OwnerCommand[],
   fit: Fit,
-  handles: boolean,
+  candidate: Candidate,
+  { workload }: Goal,
 ): Evidence | null {
+  const handles = candidate.workloads.includes(workload);
   if (partCommand !== undefined) return { kind: "command", command: partCommand };
-  if (fit === "this part" || fit === "this challenge") return { kind: "name" };
+  if (isNamedForGoal({ fit })) {
+    if (handles || command !== undefined || !hasWorkloadSigns(workload)) return { kind: "name" };
+    if (!candidate.canReply) return null;
+    return { kind: candidate.mentionedWorkloads.includes(workload) ? "name" : "name alone" };
+  }
   if (fit === "another part") return null;
   if (command !== undefined) return { kind: "command", command };
   return fit === "unknown" && handles ? { kind: "messages" } : null;

@@ -59,13 +59,17 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
 /** Nothing shows whether these are nodes, or were built from the current sources. */
 export function findExecutables(tree: SourceTree): readonly Candidate[] {
   const binaries = tree.executables.filter((path) => !readSource(tree, path).startsWith("#!"));
-  return binaries.map((path) => ({
+  return binaries.map(createExecutableCandidate);
+}
+
+export function createExecutableCandidate(path: string): Candidate {
+  return {
     ...NO_SIGNS,
     entry: path,
     launch: createLaunch("bin", path.endsWith(".jar") ? joinWords(["java", "-jar", toOperand(path)]) : path),
     fallback: null,
     binaryNames: [],
-  }));
+  };
 }
 
 function listScripts(tree: SourceTree): readonly SourceText[] {
@@ -84,24 +88,34 @@ function listScripts(tree: SourceTree): readonly SourceText[] {
 
 /** Returns the scripts that each one imports. A name is looked up beside the importer, and then above it. */
 function resolveImports(scripts: readonly SourceText[]): ReadonlyMap<SourceText, readonly SourceText[]> {
-  const toKey = (importer: string, name: string): string =>
-    `${JAVASCRIPT.test(importer) ? ".js" : extname(importer) || ".js"} ${name}`;
+  const toKey = (script: SourceText, name: string): string => `${detectLanguage(script)} ${name}`;
   const byName = new Map<string, SourceText>();
   for (const script of scripts.filter((candidate) => !isProgramWithTypes(candidate))) {
     const name = removeExtension(script.path);
-    byName.set(toKey(script.path, name), script);
-    if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script.path, dirname(name)), script);
+    byName.set(toKey(script, name), script);
+    if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script, dirname(name)), script);
   }
   function lookUp(importer: SourceText, name: string): readonly SourceText[] {
+    // A launcher in `bin` usually adds `lib` to its load path.
+    const loadPath = extname(importer.path) === "" ? [".", "lib"] : ["."];
     for (let folder = dirname(importer.path); ; folder = dirname(folder)) {
-      const target = byName.get(toKey(importer.path, join(folder, name)));
-      if (target !== undefined && target !== importer) return [target];
+      const targets = loadPath.map((base) => byName.get(toKey(importer, join(folder, base, name))));
+      const target = targets.find((script) => script !== undefined && script !== importer);
+      if (target !== undefined) return [target];
       if (folder === ".") return [];
     }
   }
   return new Map(
     scripts.map((script) => [script, listImportedNames(script).flatMap((name) => lookUp(script, name))]),
   );
+}
+
+/** Returns the language's usual extension. A file without one names its interpreter in its first line. */
+function detectLanguage({ path, text }: SourceText): string {
+  if (JAVASCRIPT.test(path)) return ".js";
+  if (extname(path) !== "") return extname(path);
+  if (/^#!.*\bruby/.test(text)) return ".rb";
+  return /^#!.*\b(python|uv\b)/.test(text) ? ".py" : ".js";
 }
 
 /** An import of a file that exports only types is erased, so it does not make that file a library. */
@@ -113,8 +127,9 @@ function isProgramWithTypes({ text }: SourceText): boolean {
 
 /** Returns paths without an extension. */
 function listImportedNames({ path, text }: SourceText): readonly string[] {
-  if (path.endsWith(".py")) return listPythonImports(text);
-  if (path.endsWith(".rb")) return listMatches(text, RUBY_REQUIRE).map(removeExtension);
+  const language = detectLanguage({ path, text });
+  if (language === ".py") return listPythonImports(text);
+  if (language === ".rb") return listMatches(text, RUBY_REQUIRE).map(removeExtension);
   const specifiers = [...listEsImports(text), ...listMatches(text, COMMONJS_REQUIRE)];
   return specifiers.filter((name) => name.startsWith(".")).map(removeExtension);
 }
