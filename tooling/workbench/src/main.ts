@@ -14,6 +14,7 @@ import { selectInTerminal } from "./cli/select.ts";
 import { runAndReport } from "./commands/run-and-report.ts";
 import { readInputFile } from "./files.ts";
 import { RUNNER_FLAG } from "./process/protocol.ts";
+import { releaseSignalsDuringStalls } from "./process/watchdog.ts";
 import type { ResultReporter } from "./result/reporter.ts";
 import { setEndlessLoopHandler } from "./workload/resolve-workload.ts";
 
@@ -53,6 +54,7 @@ process.stdout.once("error", (error) => {
 // exception, which is reported on stderr, which fails again, forever.
 process.stderr.on("error", () => {});
 interruption.listen(process, (text) => output.printError(text));
+releaseSignalsDuringStalls(interruption);
 // The listeners for `exit` kill the nodes, flush the trace and remove the temporary folders.
 setEndlessLoopHandler((message) => {
   printFatalError(message);

@@ -39,7 +39,7 @@ export function explainStop(cause: StopCause, node = "a node"): readonly [proble
     case "blocked":
       return [
         `no progress for ${cause.seconds} s, with seed ${cause.seed}.`,
-        `Ctrl-C does not work in this state. To stop the process, run: kill -9 ${cause.pid}`,
+        `To stop the process, press Ctrl-C now, or run: kill -9 ${cause.pid}`,
       ];
     case "loop": {
       const times = cause.iterations.toLocaleString("en", { notation: "compact", compactDisplay: "long" });

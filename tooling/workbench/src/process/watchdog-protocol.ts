@@ -19,7 +19,8 @@ export const SLOT = {
   workloadCall: 2,
 } as const;
 
-/** The inspector can only evaluate text, so it calls a global function. */
+/** The inspector can only evaluate text, so it calls global functions. */
 export const INTERRUPT_FUNCTION = "glomersStopWorkload";
+export const STALL_FUNCTION = "glomersHandleStall";
 
 export const STDERR_FD = 2;

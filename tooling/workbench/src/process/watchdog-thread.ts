@@ -4,7 +4,13 @@ import { createRequire } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import { explainStop, Watchdog, type WatchdogLimits } from "@gossip-glomers/engine/watchdog";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "@gossip-glomers/guests/thread-timer";
-import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
+import {
+  INTERRUPT_FUNCTION,
+  SLOT,
+  STALL_FUNCTION,
+  STDERR_FD,
+  type WatchdogData,
+} from "./watchdog-protocol.ts";
 
 const { status, seed, threadId, parentPid }: WatchdogData = workerData;
 const threadTimer = new ThreadTimer();
@@ -23,10 +29,12 @@ function sample(): void {
   });
   const isNew = !wasStuck;
   wasStuck = cause !== null;
-  if (cause?.kind === "workload" && isNew) interruptWorkload();
+  if (cause?.kind === "workload" && isNew) callInMainThread(INTERRUPT_FUNCTION);
   if (cause?.kind !== "step") return;
   if (parentPid !== null && process.ppid !== parentPid) process.kill(process.pid, "SIGKILL");
-  if (isNew) reportBlockedThread(cause.seconds);
+  if (!isNew) return;
+  reportBlockedThread(cause.seconds);
+  callInMainThread(STALL_FUNCTION);
 }
 
 /** Writes straight to the descriptor, because `console.error` goes through the blocked main thread. */
@@ -35,12 +43,13 @@ function reportBlockedThread(seconds: number): void {
   writeSync(STDERR_FD, `glomers: ${problem} ${advice}\n`);
 }
 
-function interruptWorkload(): void {
+function callInMainThread(name: string): void {
   // Node can be built without an inspector, and the event loop must be watched all the same.
+  if (!process.features.inspector) return;
   const { Session }: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
   const session = new Session();
   session.connectToMainThread();
-  session.post("Runtime.evaluate", { expression: `${INTERRUPT_FUNCTION}()` });
+  session.post("Runtime.evaluate", { expression: `globalThis.${name}?.()` });
   session.disconnect();
 }
 

@@ -6,7 +6,7 @@ import { isAlive } from "../../test/glomers.ts";
 const module = JSON.stringify(new URL("./watchdog.ts", import.meta.url).href);
 
 function start(code: string) {
-  const text = `import { watchRun } from ${module}; ${code}`;
+  const text = `import { releaseSignalsDuringStalls, watchRun } from ${module}; ${code}`;
   const child = spawn(process.execPath, ["--input-type=module", "-e", text], {
     stdio: ["ignore", "ignore", "pipe"],
   });
@@ -21,6 +21,18 @@ test("a blocked event loop is reported with the seed and a kill command", async 
   const [message] = await once(child.stderr, "data");
   expect(String(message)).toMatch(/^glomers: no progress for 0\.1 s, with seed 7\. /);
   expect(String(message)).toContain(`kill -9 ${child.pid}\n`);
+});
+
+test("Ctrl-C ends a process whose event loop is blocked", async () => {
+  const child = start(`
+    process.on("SIGINT", () => {});
+    releaseSignalsDuringStalls({ releaseSignals: () => process.removeAllListeners("SIGINT") });
+    watchRun(7, 100);
+    setImmediate(() => { for (;;); });`);
+  await once(child.stderr, "data");
+  const presses = setInterval(() => child.kill("SIGINT"), 50);
+  onTestFinished(() => clearInterval(presses));
+  expect(await once(child, "exit")).toEqual([null, "SIGINT"]);
 });
 
 test("the watchdog does not keep a finished process alive", async () => {

@@ -5,7 +5,7 @@
  * even Ctrl-C, because signal handlers run on the event loop. The watchdog's thread samples two numbers in shared
  * memory, and acts when one of them stays the same for too long:
  *
- * - A heartbeat, which a timer advances during a run. The watchdog prints the seed, and how to kill the process.
+ * - A heartbeat, which a timer advances during a run. The watchdog prints the seed, and has Ctrl-C end the process.
  * - The id of the running call to a workload's function. The watchdog interrupts the main thread through V8's
  *   inspector, without opening a port. That runs on top of the stuck function, so its stack has the loop's line.
  *
@@ -13,11 +13,18 @@
  */
 import { closeSync } from "node:fs";
 import { createRequire } from "node:module";
+import { setImmediate } from "node:timers";
 import { Worker } from "node:worker_threads";
 import { explainStuckWorkload, publishRunningCall, runUnguarded } from "@gossip-glomers/engine/data";
 import type { WatchdogLimits } from "@gossip-glomers/engine/watchdog";
 import { getThreadId } from "@gossip-glomers/guests/thread-timer";
-import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
+import {
+  INTERRUPT_FUNCTION,
+  SLOT,
+  STALL_FUNCTION,
+  STDERR_FD,
+  type WatchdogData,
+} from "./watchdog-protocol.ts";
 
 /** Prints the message and exits. The stuck function resumes if this returns. */
 export type EndlessLoopHandler = (message: string) => void;
@@ -51,6 +58,17 @@ export function watchRun(seed: number, timeoutMs = STALL_TIMEOUT_MS): () => void
     clearInterval(timer);
     Atomics.store(status, SLOT.run, 0);
   };
+}
+
+/** While a run blocks the event loop, no listener would hear a signal, so signals get their default action. */
+export function releaseSignalsDuringStalls(signals: {
+  releaseSignals(): void;
+  reclaimSignals(): void;
+}): void {
+  Reflect.set(globalThis, STALL_FUNCTION, () => {
+    signals.releaseSignals();
+    setImmediate(() => signals.reclaimSignals());
+  });
 }
 
 /** Watches all workloads of this thread from now on. */
