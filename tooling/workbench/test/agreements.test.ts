@@ -1,5 +1,5 @@
 /** A verdict depends on the program, the row and the seed. How the row is run changes nothing. */
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { CommandResult } from "@gossip-glomers/report/terminal";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -9,6 +9,7 @@ const createDirectory = useTempDirectories();
 
 const PASSED = 0;
 const FAILED = 1;
+const NOT_JUDGED = 2;
 
 function createProject(): string {
   const { path } = createDirectory();
@@ -83,6 +84,15 @@ it("a backup, notes and a script in the folder change nothing", async () => {
   expect(await run()).toEqual(before);
 });
 
+it.each(["1", "3"])("only the failure that is shown is shrunk: --jobs %s", async (jobs) => {
+  const path = createProject();
+  const options = ["--module", "node.mjs", "--seed", "1", "--jobs", jobs];
+  const { code } = await glomersInChild({}, path, "challenges", "6", ...options, "--", "invents-value");
+  expect(code).toBe(FAILED);
+  const files = readdirSync(join(path, "store"), { recursive: true, encoding: "utf8" });
+  expect(files.filter((file) => /^txn-rw-register.\d[^/]*.shrunk$/.test(file))).toHaveLength(1);
+});
+
 describe.concurrent("in real time", () => {
   const run = (path: string, mode: string, ...options: string[]) =>
     glomersInChild(
@@ -115,5 +125,22 @@ describe.concurrent("in real time", () => {
     expect(out).toMatch(/without\s+journal/);
     expect(code).toBe(PASSED);
     expect(readFileSync(join(path, "journal"), "utf8")).toMatch(/^777\n/);
+  });
+
+  async function runWithTemporaryFile(mode: string) {
+    const { path } = createDirectory();
+    const env = { TMPDIR: path, JOURNAL: join(path, "n0.journal") };
+    const options = ["--bin", "node node.mjs", "--seed", "1", "--jobs", "1"];
+    return glomersInChild(env, createProject(), "challenges", "3a", ...options, "--", mode);
+  }
+
+  it("a journal at an absolute path is named, and its node is not judged", async () => {
+    const { code, out } = await runWithTemporaryFile("keeps-journal");
+    expect(out).toContain("n0.journal");
+    expect(code).toBe(NOT_JUDGED);
+  });
+
+  it("a log that no node reads excuses nothing", async () => {
+    expect((await runWithTemporaryFile("only-logs")).code).toBe(FAILED);
   });
 });

@@ -113,7 +113,6 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
     company: "none",
     store: "store",
     storesPasses: false,
-    shrinksFailure: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
   };
   const context = { directory: directory.path, interruption: new Interruption(() => {}), version: "0" };

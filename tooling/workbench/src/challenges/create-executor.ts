@@ -1,5 +1,6 @@
 /** Connects the runs of a plan to a program, the store and the line of progress. */
-import { resolve } from "node:path";
+import { tmpdir } from "node:os";
+import { dirname, resolve } from "node:path";
 import {
   buildRepeatCommand,
   type PlannedRun,
@@ -9,12 +10,14 @@ import {
 } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import { listCandidateFiles } from "../run/carried-files.ts";
 import { listWrittenFiles, withHiddenFiles } from "../run/folder-view.ts";
 import { hasIdleCore } from "../run/machine-load.ts";
 import { renderEarlyHeadline } from "../run/progress.ts";
 import { runInMemory, runIntoStore } from "../run/run-and-store.ts";
 import type { RunControls } from "../run/run-test.ts";
 import { createBuiltInTest } from "../run/test.ts";
+import { listNodes } from "./challenge-options.ts";
 import type { Conditions, ExecutedRun, Executor } from "./execute-plan.ts";
 import { observeRun, type ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
@@ -24,7 +27,7 @@ const SHORT_RECOVERY = ["--recovery", "1"];
 export function createExecutor(
   task: ChallengeTask,
   subject: ResolvedSubject,
-  { directory, interruption: { signal }, version, watch }: RowContext,
+  { directory, interruption: { signal }, version, watch }: Omit<RowContext, "getsScreen">,
   onProgress: ProgressListener,
 ): Executor {
   const { seed } = task;
@@ -81,6 +84,13 @@ export function createExecutor(
     onTurn,
     hasRoom: hasIdleCore,
     listWrittenFiles: () => listWrittenFiles(subject, startedAtMs, storeConfig.root),
+    listCandidateFiles: () =>
+      listCandidateFiles({
+        folders: subject.kind === "bin" ? [subject.cwd ?? dirname(subject.file), tmpdir(), "/tmp"] : [],
+        nodes: listNodes(task.row),
+        sinceMs: startedAtMs,
+        store: storeConfig.root,
+      }),
   };
 }
 

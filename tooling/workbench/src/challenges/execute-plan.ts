@@ -17,6 +17,7 @@ import {
   type PlannedRun,
 } from "@gossip-glomers/engine";
 import { mayBeOverloaded } from "@gossip-glomers/report/terminal";
+import { findCarriedFile } from "../run/carried-files.ts";
 import type { UnsavedRun } from "../run/run-and-store.ts";
 import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
 
@@ -41,6 +42,8 @@ export interface Executor {
   /** Whether the machine has room for another cluster. */
   hasRoom(): Promise<boolean>;
   listWrittenFiles(): readonly string[];
+  /** The files that may hold the nodes' state, wherever the nodes run. */
+  listCandidateFiles(): readonly string[];
 }
 
 export interface ExecutedRun extends UnsavedRun {
@@ -131,13 +134,26 @@ export async function executePlan(
     return { ...repeat, disturbed: { attempt, files } };
   }
 
+  /** The probe is the plan's first run, which is the shortest and the easiest. */
+  async function addCarriedFile(run: ExecutedRun): Promise<ExecutedRun> {
+    const [first] = plan;
+    const { problem, hasOverlapped } = run.evidence;
+    if (problem === null || hasOverlapped || first?.kind !== "hard" || signal.aborted) return run;
+    const sharedFile = await findCarriedFile(executor.listCandidateFiles(), async () => {
+      const probe = await attemptRun(first);
+      probe.close();
+      return probe.evidence.problem !== null && !signal.aborted;
+    });
+    return sharedFile === null ? run : { ...run, evidence: { ...run.evidence, sharedFile } };
+  }
+
   try {
     let next = findNextRun(plan, []);
     while (next !== null) {
       executor.onTurn(next, executed);
       // Most failures show in the first run, which stays alone so that they need no repeat.
       if (executed.length > 0) for (const later of plan.slice(plan.indexOf(next) + 1)) startAhead(later);
-      executed.push(await confirmRun(next));
+      executed.push(await addCarriedFile(await confirmRun(next)));
       next = signal.aborted ? null : findNextRun(plan, listEvidence(executed));
     }
     return executed;

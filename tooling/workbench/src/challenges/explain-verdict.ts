@@ -33,7 +33,7 @@ export async function explainVerdict(
   verdict: Verdict,
   runs: readonly ExecutedRun[],
   task: ChallengeTask,
-  { directory, interruption: { signal }, version }: RowContext,
+  { directory, interruption: { signal }, version, getsScreen }: RowContext,
   onProgress: ProgressListener,
 ): Promise<Report> {
   const shown = getShownRun(verdict, runs);
@@ -55,7 +55,7 @@ export async function explainVerdict(
   const folder = shown.save(run);
   await saveCode(run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
-  const shrunk = task.shrinksFailure
+  const shrunk = (await getsScreen())
     ? await shrinkForReport(run, folder, { signal, version, directory, onStart })
     : null;
 

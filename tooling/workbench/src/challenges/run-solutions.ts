@@ -2,18 +2,20 @@
 
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
-import { CHALLENGE_IDS, OptionError } from "@gossip-glomers/engine";
+import { OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { isCommandLine } from "../program/command-line.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "./challenge-result.ts";
 import { runChallengeInChild } from "./child-process.ts";
 import type { ChallengesOptions } from "./command-options.ts";
+import type { Company } from "./execute-plan.ts";
+import { FailureOrder } from "./failure-order.ts";
 import type { OwnProgram } from "./own-program.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
 import { scheduleRows } from "./schedule-rows.ts";
 import type { Solution } from "./solutions.ts";
-import type { ChallengeTask } from "./task.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
 
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
@@ -47,13 +49,12 @@ export async function runSolutions(
   const jobs = options.jobs ?? defaultJobs;
   const isParallel = jobs > 1 && solutions.length > 1;
   const defersFailures = isOwn && !options.verbose;
-  const failedIds = new Set(options.failedIds);
+  const failureOrder = new FailureOrder(options.failedIds ?? []);
 
-  /** Of the user's failures, only the first is shown. */
-  function wouldGetScreen(id: string): boolean {
-    if (options.verbose || context.results?.isJson === true) return false;
-    const earlierIds = CHALLENGE_IDS.slice(0, CHALLENGE_IDS.indexOf(id));
-    return !isOwn || !earlierIds.some((earlier) => failedIds.has(earlier));
+  /** Only the user's first failure is shown. Nothing is shrunk in real time, so no row waits there. */
+  async function getsScreen(id: string): Promise<boolean> {
+    if (isRealTime || options.verbose || context.results?.isJson === true) return false;
+    return !isOwn || failureOrder.isFirst(id);
   }
 
   const scheduling = {
@@ -64,28 +65,28 @@ export async function runSolutions(
     hasOtherRows: options.hasOtherRows === true,
   };
   const postponed = new Map<string, Explain>();
-  const results = await scheduleRows(
-    solutions,
-    scheduling,
-    context,
-    async (solution, onProgress, company) => {
-      const { id } = solution.row;
-      const task = {
-        ...describeTask(solution, options, context),
-        company,
-        storesPasses,
-        shrinksFailure: wouldGetScreen(id),
-      };
+
+  async function runRow(solution: RowProgram, onProgress: ProgressListener, company: Company) {
+    const { id } = solution.row;
+    const task = { ...describeTask(solution, options, context), company, storesPasses };
+    const rowContext = { ...context, getsScreen: () => getsScreen(id) };
+    const recordOutcome = failureOrder.start(id);
+    const listener: ProgressListener = (progress) => {
+      if (progress.decision !== undefined) recordOutcome(progress.decision.verdict.outcome === "failed");
+      onProgress(progress);
+    };
+    try {
+      if (isParallel) return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
-      const mayPostpone = defersFailures && task.shrinksFailure && !isRealTime;
+      const mayPostpone = defersFailures && (await getsScreen(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
-      const result = await (isParallel
-        ? runChallengeInChild(task, context, onProgress)
-        : runHere(task, context, onProgress, { built: solution.own?.built, postpone }));
-      if (result.kind === "decided" && result.verdict.outcome === "failed") failedIds.add(id);
-      return result;
-    },
-  );
+      return await runHere(task, rowContext, listener, { built: solution.own?.built, postpone });
+    } finally {
+      recordOutcome(false);
+    }
+  }
+
+  const results = await scheduleRows(solutions, scheduling, context, runRow);
   return addReports(results, postponed, context);
 }
 
@@ -108,7 +109,7 @@ async function addReports(
 
 async function runHere(
   task: ChallengeTask,
-  context: Context,
+  context: RowContext,
   onProgress: ProgressListener,
   local: LocalOptions,
 ): Promise<ChallengeResult> {

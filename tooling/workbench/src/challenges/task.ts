@@ -17,9 +17,10 @@ export interface ChallengeTask {
   readonly store: string;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
   readonly storesPasses: boolean;
-  /** Whether a failure without a proven cause is shrunk for its screen. */
-  readonly shrinksFailure: boolean;
   readonly presentation: Presentation;
 }
 
-export type RowContext = Pick<Context, "directory" | "interruption" | "version" | "watch">;
+export interface RowContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
+  /** Whether the row's failure gets a screen, and is worth shrinking. That may depend on rows that still run. */
+  getsScreen(): Promise<boolean>;
+}

@@ -31,9 +31,13 @@ export function requestTask<Task, Note, Result>(
       finish({ kind: "died", code, signal });
     }
     child.on("message", onMessage).on("close", onClose).on("error", reject);
-    // If the task cannot be sent, the child has died, and `close` follows.
-    child.send({ task } satisfies TaskMessage<Task>, () => {});
+    sendTask(child, task);
   });
+}
+
+export function sendTask<Task>(child: ChildProcess, task: Task): void {
+  // If the task cannot be sent, the child has died, and `close` follows.
+  child.send({ task } satisfies TaskMessage<Task>, () => {});
 }
 
 /** For a child that exits after one task. Passes an interruption on to it, and waits for its exit. */

@@ -17,7 +17,7 @@ import { join, resolve, sep } from "node:path";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 
 /** Tools write to these, and nodes do not. */
-const TOOL_FOLDERS = [".git", ".gradle", ".idea", ".venv", "__pycache__", "node_modules", "target"];
+export const TOOL_FOLDERS = [".git", ".gradle", ".idea", ".venv", "__pycache__", "node_modules", "target"];
 
 /** Reaches `data/n0/wal/1.log`, and bounds the search in a folder such as the user's home. */
 const MAX_DEPTH = 4;
