@@ -13,7 +13,7 @@ import {
   statSync,
   writeFileSync,
 } from "node:fs";
-import { dirname, relative, resolve, sep } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { InvalidValue, OptionError } from "@gossip-glomers/engine/data";
 import { decodeText } from "@gossip-glomers/history";
 import { makeFolder } from "@gossip-glomers/history/store";
@@ -53,14 +53,26 @@ export function prepareOutputFile(flag: string, value: string | null, directory:
   return { flag, path };
 }
 
+/** Names what we write, because `*` would also hide a package `store` that the user adds later. */
+const STORE_GITIGNORE = `# Written by glomers, to keep its runs out of Git.
+/.gitignore
+/passed.json
+[0-9]*T[0-9]*.[0-9]*/
+current
+latest
+output*.log
+`;
+
 /**
- * Creates the store's folder.
+ * Creates the store's folder, which Git then ignores. An existing folder is left as it is.
  *
  * @param displayName - the value of `--store`, for the error message
  * @throws {OptionError} if the folder is not writable
  */
 export function prepareStore(path: string, displayName: string): void {
+  const isNew = !existsSync(path);
   ensureWritableFolder(path, `--store ${displayName}`, "folder");
+  if (isNew) writeOutputFile({ flag: "--store", path: join(path, ".gitignore") }, STORE_GITIGNORE);
 }
 
 /**

@@ -42,7 +42,7 @@ it("leads from an empty node through a failure and a pass to the next challenge"
   expect(existsSync(join(cwd, "store/latest/page.html"))).toBe(true);
 
   const { out: table } = await glomers(cwd, "challenges", "--list");
-  expect(table.match(/^.*: passed$/gm)).toEqual(["1     echo: passed"]);
+  expect(table.match(/^.*\S(?= +passed )/gm)).toEqual(["1"]);
 
   expect((await follow(passed.next)).next).toBe("cd ../unique-ids && glomers challenges 2");
   const again = await glomers(join(directory.path, "echo"), "challenges", "1");

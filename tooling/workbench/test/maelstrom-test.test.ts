@@ -53,7 +53,12 @@ describe.concurrent("a finished run", () => {
     expect(readFileSync(join(latest, "output.log"), "utf8")).toMatch(
       /WARNING: abs[\s\S]*Everything looks good!/,
     );
-    expect(readdirSync(join(directory.path, "store")).sort()).toEqual(["current", "echo", "latest"]);
+    expect(readdirSync(join(directory.path, "store")).sort()).toEqual([
+      ".gitignore",
+      "current",
+      "echo",
+      "latest",
+    ]);
   });
 
   it("shows our findings if it is invalid", async () => {
@@ -215,7 +220,7 @@ describe.concurrent("a run without a verdict", () => {
     const { code, out, directory } = await run(replayEnv(valid, { STAND_IN_DIES: "134" }), ...echo);
     expect(code).toBe(255);
     expect(out).toMatch(/FAILED {3}Maelstrom exited with code 134 [\s\S]*OutOfMemoryError: Java heap space/);
-    const [file = ""] = readdirSync(join(directory.path, "store"));
+    const [file = ""] = readdirSync(join(directory.path, "store")).filter((name) => name !== ".gitignore");
     expect(out).toContain(`Output   store/${file}`);
     expect(readFileSync(join(directory.path, "store", file), "utf8")).toContain("Java heap space");
   });

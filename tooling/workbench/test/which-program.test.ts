@@ -142,7 +142,7 @@ describe("challenges without rows", () => {
   const repository = {
     "node.mjs": LIBRARY,
     "echo.mjs": writeEcho("echo"),
-    "unique-ids.mjs": 'import { serve } from "./node.mjs"; serve(() => ({ id: 1 }));',
+    "unique-ids.mjs": 'import { serve } from "./node.mjs"; serve(function generate() { return { id: 1 }; });',
     "3a.mjs": `import { serve } from "./node.mjs"; const messages = [];
       serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
   };
@@ -169,8 +169,8 @@ describe("challenges without rows", () => {
     const path = createProject({
       "node.mjs": LIBRARY,
       "echo.mjs": writeEcho("echo"),
-      "counter-a.py": '"init_ok"',
-      "counter-b.py": '"init_ok"',
+      "counter-a.py": '"add_ok"',
+      "counter-b.py": '"add_ok"',
     });
     const { code, out } = await glomers(path, "challenges");
     expect(out).toMatch(
@@ -182,7 +182,7 @@ describe("challenges without rows", () => {
   it("goes on after a program that does not compile", async () => {
     const path = createProject({
       ...repository,
-      "unique-ids.mjs": 'import "./node.mjs"; import "./missing.mjs";',
+      "unique-ids.mjs": 'import "./node.mjs"; import { generate } from "./missing.mjs"; generate();',
     });
     const { code, out } = await glomers(path, "challenges");
     expect(out).toMatch(/missing\.mjs.*^Passed +1 3a\nNot started +2$/ms);
@@ -243,6 +243,12 @@ describe("the solutions that come with glomers", () => {
       expect(tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
     },
   );
+
+  it("end with the command for the node that --virtual has left out", async () => {
+    const path = createProject({ "echo.py": '"echo_ok"' });
+    const { out } = await runInstalled(path, "challenges", "1", "--virtual");
+    expect(out).toMatch(/echo\.py was not tested.*glomers challenges 1 --bin 'python3 echo\.py'\n$/);
+  });
 
   it("do not run on Maelstrom beside code, unless they are asked for", async () => {
     const { code, err } = await runInstalled(

@@ -47,9 +47,10 @@ export async function createProgramTable(
   const { flags, hasRows, list } = request;
   const folder = new Folder(context);
   const rows = CHALLENGES.filter(({ id }) => request.ownIds.includes(id));
-  if (flags.named === null && meansSolutions(request, rows, folder, context.directory)) return null;
-  const table = chooseForRows(rows, request, folder);
-  if (list) return table;
+  const isForSolutions = flags.named === null && meansSolutions(request, rows, folder, context.directory);
+  const table = isForSolutions ? null : chooseForRows(rows, request, folder);
+  for (const note of folder.listSearchNotes()) context.output.printError(note);
+  if (table === null || list) return table;
 
   const answers = new Map<string, ChosenProgram | null>();
   for (const [row, choice] of table) {

@@ -9,6 +9,7 @@ interface TableLine {
   readonly ids: readonly string[];
   readonly program: string;
   readonly reason: string;
+  readonly mark: string;
 }
 
 /** A longer program pushes only its own reason to the right. */
@@ -16,37 +17,50 @@ const MAX_PROGRAM_WIDTH = 50;
 
 const MAX_NAMED_CONTENDERS = 3;
 
-/** Consecutive rows with the same program share a line, which gives the reason for the first of them. */
-export function renderProgramTable(table: ProgramTable): string {
+/**
+ * Consecutive rows with the same program and mark share a line, which gives the reason for the first of them.
+ *
+ * @param marks - by the rows' ids. Without any, their column is left out.
+ */
+export function renderProgramTable(
+  table: ProgramTable,
+  marks: ReadonlyMap<string, string> = new Map(),
+): string {
   const lines: TableLine[] = [];
   for (const [row, choice] of table) {
-    const line = describeRow(row, choice);
+    const line = { ...describeRow(row, choice), mark: marks.get(row.id) ?? "" };
     const previous = lines.at(-1);
-    if (previous?.program === line.program && ("subject" in choice || previous.reason === line.reason))
+    const isAlike = previous?.program === line.program && previous.mark === line.mark;
+    if (isAlike && ("subject" in choice || previous.reason === line.reason))
       lines[lines.length - 1] = { ...previous, ids: [...previous.ids, row.id] };
     else lines.push(line);
   }
   const cells = [
-    { parts: "Part", program: "Program", reason: "Why" },
+    { parts: "Part", program: "Program", reason: "Why", mark: "Status" },
     ...lines.map((line) => ({ ...line, parts: formatRange(line.ids) })),
   ];
   const partsWidth = Math.max(...cells.map(({ parts }) => parts.length));
   const widths = cells.map(({ program }) => program.length).filter((width) => width <= MAX_PROGRAM_WIDTH);
   const programWidth = Math.max(...widths);
+  const markWidth = Math.max(...cells.map(({ mark }) => mark.length));
+  const formatMark = (mark: string): string => (marks.size === 0 ? "" : `${mark.padEnd(markWidth)}   `);
   return cells
-    .map(({ parts, program, reason }) =>
-      `${parts.padEnd(partsWidth)}   ${program.padEnd(programWidth)}   ${reason}`.trimEnd(),
+    .map(({ parts, program, reason, mark }) =>
+      `${parts.padEnd(partsWidth)}   ${formatMark(mark)}${program.padEnd(programWidth)}   ${reason}`.trimEnd(),
     )
     .join("\n");
 }
 
-function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): TableLine {
+function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<TableLine, "mark"> {
   if ("subject" in choice)
     return { ids: [id], program: formatSubject(choice.options), reason: explainChoice(choice) };
   const { contenders } = choice;
   if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
   if (contenders.length === 0) return { ids: [id], program: "none", reason: offerNamesake(choice) };
-  const names = contenders.map(({ candidate, args }) => [candidate.entry, ...args].join(" "));
+  const names = contenders.map(({ candidate, args }) => {
+    const variables = Object.entries(candidate.launch.options.env ?? {}).map((pair) => pair.join("="));
+    return [...variables, candidate.entry, ...args].join(" ");
+  });
   const shown =
     names.length > MAX_NAMED_CONTENDERS ? [...names.slice(0, MAX_NAMED_CONTENDERS - 1), "…"] : names;
   const reason = contenders.length > 1 ? "level" : "not certain";

@@ -1,13 +1,15 @@
 /** Prints the results of the user's programs, with the first failure, and derives the exit code. */
 import { resolve } from "node:path";
-import { CHALLENGE_IDS, needsRealTime, OptionError } from "@gossip-glomers/engine";
+import { CHALLENGE_IDS, needsRealTime, OptionError, shellQuote } from "@gossip-glomers/engine";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import type { ExitCode } from "../cli/exit-code.ts";
 import { listProgramCommands } from "../program/ask-for-program.ts";
 import { toResultProgram } from "../program/describe-program.ts";
 import { adviseOnFalseStart } from "../program/wrong-guess.ts";
 import { createLocationResolver } from "../result/locate.ts";
+import { buildCheckCommand } from "../run/print-run.ts";
 import { warnOfLargeStore } from "../store/size.ts";
 import {
   identifyQuestion,
@@ -23,6 +25,7 @@ import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
 import { findNextRow } from "./next-step.ts";
 import { notePartialPass, printResults } from "./print-results.ts";
+import { type Headline, renderHeadlines } from "./render-headlines.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
 import type { ProgramOutcome, TestedProgram } from "./run-own-programs.ts";
 import { exitCodeForResults } from "./tabulate.ts";
@@ -63,9 +66,12 @@ export async function reportOwnPrograms(
     judged.find(({ result }) => result.outcome === "failed") ??
     unstarted[0] ??
     judged.find(({ result }) => result.outcome !== "passed");
-  // One screen has room for one failure. Fixing it often fixes the later rows, too.
+  // One screen has room for one story. The other failures get a headline each.
   const explanation = shown === undefined ? null : explainRow(shown, rows.length, options);
   if (explanation !== null) output.print(rows.length > 1 ? `\n${explanation}` : explanation);
+
+  const headlines = renderHeadlines(listOtherFailures(rows, shown, context), output);
+  if (headlines !== "") output.print(`\n${headlines}`);
 
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
   if (!options.hasRows || (outcomes.length > 1 && isBrief) || (unstarted.length > 0 && results.length > 0)) {
@@ -134,6 +140,31 @@ function describeRow(row: RowOutcome, { directory }: Context): TestResult {
   const resolveLocation = createLocationResolver(outcome.program.subject.file, directory);
   const test = describeChallenge(result, findAttempt(row), resolveLocation);
   return hasStarted(outcome) ? test : { ...test, verdict: "error" };
+}
+
+function listOtherFailures(
+  rows: readonly RowOutcome[],
+  shown: RowOutcome | undefined,
+  context: Context,
+): readonly Headline[] {
+  const failed = rows.filter((row) => row.result.outcome === "failed");
+  // A program that does not start does so for all of its rows.
+  const distinct = failed.filter(
+    (row) => hasStarted(row.outcome) || row === failed.find(({ outcome }) => outcome === row.outcome),
+  );
+  return distinct
+    .filter((row) => row !== shown)
+    .map((row) => {
+      const { name, findings, store } = describeRow(row, context);
+      const { argv, programArgs } = narrowCommand(row.result.row, context);
+      const words = programArgs.length === 0 ? argv : [...argv, "--", ...programArgs];
+      const rerun = [getCliName(), ...words.map(shellQuote)].join(" ");
+      return {
+        id: name,
+        text: findings[0]?.headline ?? "failed",
+        command: store !== null && hasStarted(row.outcome) ? buildCheckCommand(store) : rerun,
+      };
+    });
 }
 
 function addTestResult(row: RowOutcome, context: Context): void {

@@ -4,8 +4,9 @@ import { CHALLENGES, withoutVirtualTargets } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath, findNearestExisting, prepareStore } from "../files.ts";
-import { toResultProgram } from "../program/describe-program.ts";
+import { printChoice, toResultProgram } from "../program/describe-program.ts";
 import { createLocationResolver } from "../result/locate.ts";
+import { describeBypassedProgram } from "./bypassed-program.ts";
 import type { ChallengesOptions } from "./command-options.ts";
 import { renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
@@ -44,5 +45,7 @@ export async function runWorkspace(options: ChallengesOptions, context: Context)
   if (code === exitCode.valid) notePartialPass(options, context);
   // Passing runs in virtual time are not stored, so this line is the only record of the seed.
   if (options.virtual) output.print(renderAgain(seed, context));
+  const bypassed = options.virtual && !options.solutions ? describeBypassedProgram(rows, context) : null;
+  if (bypassed !== null) printChoice(bypassed, context);
   return code;
 }

@@ -11,13 +11,13 @@ import {
   parseRunOptions,
   type Subject,
   textOption,
-  withoutTargets,
 } from "@gossip-glomers/engine";
 import { renderRows } from "@gossip-glomers/report/terminal";
 import { createProgramTable, listAssignments, type ProgramTable } from "../challenges/assign-programs.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { rememberProgram } from "../challenges/own-program.ts";
 import { listPassedRows, readProgramVersion } from "../challenges/passed-rows.ts";
+import { renderList } from "../challenges/render-list.ts";
 import { renderProgramTable } from "../challenges/render-program-table.ts";
 import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
 import { runOwnPrograms } from "../challenges/run-own-programs.ts";
@@ -213,7 +213,6 @@ async function printTable(
     passed.push(...current.filter((id) => ids.includes(id)));
     changed.push(...outdated.filter((id) => ids.includes(id)));
   }
-  output.print(renderRows([...table.keys()].map(withoutTargets), output, passed, changed));
-  if (options.flags.named === null) output.print(`\n${renderProgramTable(table)}`);
+  output.print(renderList(table, { passed, changed }, options, output));
   return exitCode.valid;
 }

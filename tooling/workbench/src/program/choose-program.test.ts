@@ -76,6 +76,35 @@ describe("the owner's command", () => {
     expect(choose("3c", files)).toBe("--module b.mjs");
   });
 
+  it("in a comment counts, unless a name or a live command points elsewhere", () => {
+    const files = { "draft.mjs": BROADCAST, "mine.mjs": BROADCAST, "old.sh": `# ${RUN_3C} draft.mjs` };
+    expect(choose("3c", files)).toBe("--module draft.mjs");
+    expect(choose("3c", { ...files, "broadcast.mjs": BROADCAST })).toBe("--module broadcast.mjs");
+    expect(choose("3c", { ...files, "new.sh": `${RUN_3C} mine.mjs` })).toBe("--module mine.mjs");
+  });
+
+  it.each([
+    ["g-set", "4", '"add_ok"'],
+    ["txn-list-append", "6a", '"txn_ok"'],
+  ])("for %s keeps its program from challenge %s", (workload, row, code) => {
+    expect(
+      choose(row, { "mine.mjs": code, "run.sh": `maelstrom test -w ${workload} --bin mine.mjs` }),
+    ).toEqual([]);
+  });
+
+  it.each([
+    ["ruby", 'require_relative "../lib/mine"', "rb"],
+    ["ruby", 'require "mine"', "rb"],
+    ["python3", "from lib import mine", "py"],
+  ])("names a launcher in %s with %s, and not its library", (interpreter, line, extension) => {
+    const files = {
+      "bin/mine": `#!/usr/bin/env ${interpreter}\n${line}`,
+      [`lib/mine.${extension}`]: BROADCAST,
+      "run.sh": `${RUN_3C} bin/mine`,
+    };
+    expect(choose("3c", files)).toBe("--bin bin/mine");
+  });
+
   it("only offers a target of the Makefile, and a script that shows no sign of a node", () => {
     expect(choose("3c", { "a.c": BROADCAST, Makefile: `t:\n\t${RUN_3C} out/a` })).toEqual(["out/a"]);
     expect(choose("3c", { "go.sh": "#!/bin/sh", "README.md": `${RUN_3C} ./go.sh` })).toEqual(["go.sh"]);
@@ -110,6 +139,23 @@ describe("without a command", () => {
     ["a template outlasts its copies", { "node.mjs": BROADCAST, "3b.mjs": BROADCAST }, "--module node.mjs"],
   ])("%s", (_, files, choice) => {
     expect(choose("3c", files)).toEqual(choice);
+  });
+
+  it("a set is not taken for a counter", () => {
+    expect(choose("4", { "a.mjs": '"add_ok"; body.element', "b.mjs": '"add_ok"; body.delta' })).toBe(
+      "--module b.mjs",
+    );
+  });
+
+  it("a crate's library lends its messages neither to a stub, nor to a binary that handles others", () => {
+    const files = {
+      "Cargo.toml": '[package]\nname = "answers"',
+      "src/lib.rs": '"echo_ok" "generate_ok"',
+      "src/main.rs": 'fn main() { println!("Hello, world!"); }',
+      "src/bin/first.rs": "use answers::EchoOk;",
+      "src/bin/second.rs": "use answers::AddOk;",
+    };
+    expect([choose("1", files), choose("2", files)]).toEqual(["--bin src/bin/first.rs", []]);
   });
 
   it("a file with a template's name does not hide the node beside it", () => {

@@ -19,6 +19,7 @@ import {
   type Launch,
   type ProgramOptions,
   toOperand,
+  withEnv,
 } from "./discovery/candidate.ts";
 import type { FolderContents } from "./discovery/find-programs.ts";
 import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
@@ -194,10 +195,6 @@ export function applyFlags(
   const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
   const subject = { ...launch.start, ...settings, ...(build !== undefined && { build }) };
   return { subject, options: { ...launch.options, ...settings }, build: launch.build };
-}
-
-export function withEnv(launch: Launch, env: Subject["env"]): Launch {
-  return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
 }
 
 /** Returns the build as a user would type it. */

@@ -13,8 +13,11 @@ export function formatSubject(subject: Subject): string {
 
 export function describeEvidence(evidence: Evidence | null): string {
   switch (evidence?.kind) {
-    case "command":
-      return `as in ${evidence.command.file}:${evidence.command.line}`;
+    case "command": {
+      const { file, line, variables } = evidence.command;
+      const omission = variables.omitted.length === 0 ? "" : `, but without ${variables.omitted.join(", ")}`;
+      return `as in ${file}:${line}${omission}`;
+    }
     case "template":
       if (evidence.rival === null) return "this project's node";
       return `this project's node; ${evidence.rival} runs only if you name it`;

@@ -37,12 +37,16 @@ export async function requireProgram(
   workload: string,
   line: CommandLine,
 ): Promise<ChosenProgram> {
-  const choice = chooseProgram(flags, { workload, row: null }, new Folder(line));
+  const folder = new Folder(line);
+  const choice = chooseProgram(flags, { workload, row: null }, folder);
   if ("subject" in choice) return choice;
   const picked = await pickProgram(`Which program is tested with ${workload}?`, choice, flags, line);
   if (picked !== null) return picked;
   throw createNoChoiceError(
-    "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
+    [
+      "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
+      ...folder.listSearchNotes(),
+    ].join("\n"),
     choice,
     line,
   );

@@ -2,7 +2,8 @@
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
-import { applyFlags, type ChosenProgram, NO_FLAGS, withEnv } from "./choose-program.ts";
+import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import { withEnv } from "./discovery/candidate.ts";
 import type { Goal } from "./discovery/name-fit.ts";
 import { rankPrograms } from "./discovery/rank-programs.ts";
 import { Folder } from "./folder.ts";

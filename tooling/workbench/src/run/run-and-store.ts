@@ -1,8 +1,10 @@
 /** Writes a run to its own folder in the store. All functions throw a `StoreError` if that fails. */
+
 import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-glomers/engine";
 import { toFindingsFile, toRecordedOptions } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
+import { prepareStore } from "../files.ts";
 import { withExperiments } from "./experiments.ts";
 import { type CompletedRun, type RunControls, runTrial, withSourceLines } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
@@ -121,6 +123,7 @@ function listFiles({ files, options, outcome }: CompletedRun): readonly SavedFil
 
 function openStore({ options, seed }: TestCase, command: string, config: StoreConfig): RunStore {
   const { root, version, isRepeatableByTest = true } = config;
+  prepareStore(root, root);
   const store = createRunStore(root, {
     header: buildTraceHeader(options, seed),
     startedAt: new Date(),

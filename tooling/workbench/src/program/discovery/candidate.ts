@@ -44,6 +44,10 @@ export function createSourceLaunch(entry: string, executable: string, build: Bui
   return { options: { kind: "bin", file: entry }, start: { kind: "bin", file: executable }, build };
 }
 
+export function withEnv(launch: Launch, env: Subject["env"]): Launch {
+  return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
+}
+
 /** Lists the folders at and above a file, from the nearest to the root. */
 export function listParentFolders(file: string): readonly string[] {
   const folders: string[] = [];

@@ -39,6 +39,17 @@ it.each([
   ]);
 });
 
+it.each([
+  ["A=1 B='x y'", { A: "1", B: "x y" }, []],
+  ["export A=1\nexport B := 2\nC=3\nenv A=4", { A: "4", B: "2" }, []],
+  ["CGO_ENABLED=0 go build &&", {}, []],
+  ["CGO_ENABLED=0 go build;", {}, []],
+  ["A=$1 NODE_OPTIONS=--require=x PATH=bin", {}, ["A", "NODE_OPTIONS", "PATH"]],
+])("%j before a command gives its program the variables %j", (before, env, omitted) => {
+  const [command] = parseOwnerCommands("run.sh", `${before} maelstrom test -w echo --bin node`);
+  expect(command?.variables).toEqual({ env, omitted });
+});
+
 it("variables that double each other do not exhaust the memory", () => {
   const definitions = Array.from({ length: 200 }, (_, index) => `V${index + 1}=$V${index}$V${index}`);
   const script = ["V0=x", ...definitions, "maelstrom test -w echo --bin $V200"].join("\n");

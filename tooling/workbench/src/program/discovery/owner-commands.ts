@@ -7,6 +7,7 @@ import { CHALLENGES, getOfficialOptions, splitShellWords } from "@gossip-glomers
 import { flagValue, getOrAdd } from "@gossip-glomers/history";
 import { readSource, type SourceTree } from "../source-tree.ts";
 import { type Claim, getPartLetter, readClaim } from "./name-fit.ts";
+import { type OwnerVariables, readOwnerVariables } from "./owner-variables.ts";
 
 export interface OwnerCommand extends Claim {
   readonly file: string;
@@ -15,6 +16,7 @@ export interface OwnerCommand extends Claim {
   readonly bin: string;
   /** The program's arguments, after `--`. */
   readonly args: readonly string[];
+  readonly variables: OwnerVariables;
   /** Owners comment out the parts that are done, but also the programs that they have given up. */
   readonly isComment: boolean;
   /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
@@ -63,12 +65,16 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
   const commands: Omit<OwnerCommand, "builders">[] = [];
   const buildersByOutput = new Map<string, string[]>();
   const variables = new Map<string, string>();
+  const exported: string[] = [];
   let label = "";
   let recent: string[] = [];
   for (const { number, text: written } of listLogicalLines(file, text)) {
     const line = expandVariables(written, variables);
     const [, name, value = ""] = ASSIGNMENT.exec(line) ?? [];
     if (name !== undefined) variables.set(name, value.replace(/^(["'])(.*)\1\s*$/, "$2").trim());
+    // An indented line may be in a branch or in another recipe.
+    if (name !== undefined && line.startsWith("export "))
+      exported.push(`${name}=${splitShellWords(value)[0] ?? ""}`);
     const [, target, prerequisite = ""] = RULE.exec(line) ?? [];
     if (target !== undefined && target !== "cmds") {
       label = target;
@@ -76,7 +82,7 @@ export function parseOwnerCommands(file: string, text: string): readonly OwnerCo
       variables.set("<", prerequisite);
     }
     recent = [...recent, line].slice(-MAX_CONTEXT_LINES);
-    const command = parseCommand(line);
+    const command = parseCommand(line, exported);
     if (command === null && line.includes(" -o ")) {
       const words = splitShellWords(line);
       getOrAdd(buildersByOutput, normalize(words[words.indexOf("-o") + 1] ?? ""), () => []).push(...words);
@@ -137,7 +143,8 @@ function expandVariables(line: string, variables: ReadonlyMap<string, string>): 
 
 function parseCommand(
   line: string,
-): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "isComment"> | null {
+  exported: readonly string[],
+): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "variables" | "isComment"> | null {
   if (!line.includes("--bin")) return null;
   // `$(basename "$PWD")` is one word to a shell, and its value is unknown.
   const words = splitShellWords(line.replace(/\$\([^()]*\)/g, "$$UNKNOWN"));
@@ -155,8 +162,15 @@ function parseCommand(
     letters: matchParts(workload, command),
     bin,
     args: readProgramArguments(command),
+    variables: readOwnerVariables([...exported, ...listLeadingWords(command)]),
     isComment,
   };
+}
+
+/** Returns the words before `maelstrom test`, as far back as the end of the previous command. */
+function listLeadingWords(command: readonly string[]): readonly string[] {
+  const words = command.slice(0, Math.max(command.lastIndexOf("test") - 1, 0));
+  return words.slice(words.findLastIndex((word) => word.endsWith(";")) + 1);
 }
 
 /** People write Maelstrom's own options after the program's, where it ignores them. */

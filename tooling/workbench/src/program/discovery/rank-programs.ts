@@ -10,7 +10,7 @@
  */
 import { LANGUAGES, languageNames } from "../../new/project.ts";
 import { isWithin } from "../project-files.ts";
-import type { Candidate } from "./candidate.ts";
+import { type Candidate, withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";
 import type { FolderContents } from "./find-programs.ts";
 import { type Fit, type Goal, getPartLetter, namesWorkload, rateClaim, readClaim } from "./name-fit.ts";
@@ -82,7 +82,7 @@ export function rankPrograms(contents: FolderContents, goal: Goal): readonly Ran
   const eligible = own === undefined ? candidates : [own.node];
   const ranked = weighEvidence(eligible, contents.targets, goal);
   const [best, ...others] = ranked;
-  if (best === undefined || !projects.some(({ node }) => node === best.candidate)) return ranked;
+  if (best === undefined || !projects.some(({ node }) => node.entry === best.candidate.entry)) return ranked;
   // The owner may mean a program that is named for the part, and must not take the node's pass for its pass.
   const displaced = contents.candidates.filter(
     (candidate) => candidate.isNode && !eligible.includes(candidate),
@@ -126,7 +126,7 @@ function weighEvidence(
     const servesLookalike = ownCommands.some(({ workload }) => workload === LOOKALIKES.get(goal.workload));
     if (servesLookalike && fit === "unknown" && commands.length === 0)
       return [rankProgram(candidate, "another challenge", [], goal)];
-    return groupByArguments(commands).map((group) => rankProgram(candidate, fit, group, goal));
+    return groupBySettings(commands, goal).map((group) => rankProgram(candidate, fit, group, goal));
   });
   const followsNamedPart = candidates.some(
     (candidate) => candidate.isNode && claimsEarlierPart(candidate, goal),
@@ -217,10 +217,19 @@ function rateCandidate(candidate: Candidate, goal: Goal): Fit {
 }
 
 /** Always returns at least one group, which may be empty. */
-function groupByArguments(commands: readonly OwnerCommand[]): readonly (readonly OwnerCommand[])[] {
-  const keys = new Set(commands.map(({ args }) => args.join(" ")));
+function groupBySettings(
+  commands: readonly OwnerCommand[],
+  goal: Goal,
+): readonly (readonly OwnerCommand[])[] {
+  const letter = getPartLetter(goal.row);
+  // The commands for 3d and 3e may differ only in a variable. Elsewhere, one such as DEBUG is no reason to ask.
+  function toKey({ args, letters, variables }: OwnerCommand): string {
+    const isShared = letter !== null && letters.length > 1 && letters.includes(letter);
+    return JSON.stringify([args, isShared ? variables.env : {}]);
+  }
+  const keys = new Set(commands.map(toKey));
   if (keys.size === 0) return [[]];
-  return [...keys].map((key) => commands.filter(({ args }) => args.join(" ") === key));
+  return [...keys].map((key) => commands.filter((command) => toKey(command) === key));
 }
 
 function rankProgram(
@@ -238,9 +247,9 @@ function rankProgram(
   const namedLetters = candidate.isNode && claim?.workload === goal.workload ? claim.letters : "";
   const handles = candidate.workloads.includes(goal.workload);
   const isTemplate = isTemplateProgram(candidate) && handles;
-  const evidence = selectEvidence(partCommand, commands, fit, candidate, goal);
+  const evidence = selectEvidence(partCommand, commands.at(-1), fit, candidate, goal);
   return {
-    candidate,
+    candidate: applyVariables(candidate, partCommand ?? commands.at(-1)),
     args: commands[0]?.args ?? [],
     fit,
     evidence,
@@ -266,9 +275,16 @@ function rankProgram(
   };
 }
 
+function applyVariables(candidate: Candidate, command: OwnerCommand | undefined): Candidate {
+  const env = command?.variables.env ?? {};
+  if (Object.keys(env).length === 0) return candidate;
+  const { launch, fallback } = candidate;
+  return { ...candidate, launch: withEnv(launch, env), fallback: fallback && withEnv(fallback, env) };
+}
+
 function selectEvidence(
   partCommand: OwnerCommand | undefined,
-  [command]: readonly OwnerCommand[],
+  command: OwnerCommand | undefined,
   fit: Fit,
   candidate: Candidate,
   { workload }: Goal,
