@@ -8,18 +8,24 @@ export {
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";
+export { describeExitCause } from "./crashes/crash.ts";
+export { findLoggedError, type LoggedError, omitBacktraces } from "./crashes/stack-trace.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
-export type { FaultName } from "./experiments/wording.ts";
-export { isFaultName } from "./experiments/wording.ts";
+export { type Finding, type PlainContent, plainFinding } from "./finding/finding.ts";
 export type { FindingKind } from "./finding/kinds.ts";
+export type { FaultRow, Linearization, OperationRow, Symptom } from "./finding/model-evidence.ts";
 export { renderFinding, renderStory } from "./finding/render-finding.ts";
+export {
+  plainStory,
+  type StepRole,
+  type Story,
+  type StoryCase,
+  type StoryStep,
+} from "./finding/story.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
-export { type Finding, type PlainContent, plainFinding } from "./finding.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
-export type { FaultRow, Linearization, OperationRow } from "./model/linearization.ts";
-export type { Symptom } from "./model/symptom.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
 export {
@@ -35,24 +41,15 @@ export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
-export { describeRestart, listFailedSetupSteps } from "./steps/setup-steps.ts";
+export { describeRestart, listFailedSetupSteps } from "./results/setup-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
-export {
-  plainStory,
-  type StepRole,
-  type Story,
-  type StoryCase,
-  type StoryStep,
-} from "./story.ts";
-export { describeExitCause } from "./triage/crash.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { describeLoggedErrors } from "./triage/logged-errors.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
-export { findLoggedError, type LoggedError, omitBacktraces } from "./triage/stack-trace.ts";
 export { triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
@@ -67,5 +64,7 @@ export {
   phrase,
   type Renderer,
 } from "./wording/phrase.ts";
+export type { FaultName } from "./wording/phrases/experiments.ts";
+export { isFaultName } from "./wording/phrases/experiments.ts";
 export { type Overrides, type RenderOptions, render } from "./wording/render.ts";
 export { formatDuration, formatTime } from "./wording/time.ts";

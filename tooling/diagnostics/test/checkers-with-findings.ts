@@ -1,7 +1,7 @@
 /** The checkers with their findings attached, so that a test gets verdict and explanation in one call. */
 import * as checkers from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import type { Finding } from "../src/finding.ts";
+import type { Finding } from "../src/finding/finding.ts";
 import { diagnose, type Results } from "../src/results/diagnose.ts";
 import { explainVerdict } from "../src/results/explain.ts";
 

@@ -1,5 +1,5 @@
 /** Prints a story for comparison in tests: the headline, the cause, and one line for each step. */
-import type { Finding } from "../src/finding.ts";
+import type { Finding } from "../src/finding/finding.ts";
 
 export function formatStory({ story: { headline, because, steps } }: Finding): string {
   const lines = steps.map(({ at, role, sentence, isWrong, isGuilty }) => {

@@ -9,7 +9,7 @@ import {
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { expect } from "vitest";
-import type { Finding } from "../src/finding.ts";
+import type { Finding } from "../src/finding/finding.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";
 import { verifyFactsOf } from "./proofs/verify-findings.ts";
 import { findOverlongStories } from "./story-limits.ts";

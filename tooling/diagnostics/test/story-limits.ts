@@ -1,5 +1,5 @@
 /** The limits that keep a story readable at a glance. */
-import type { Finding } from "../src/finding.ts";
+import type { Finding } from "../src/finding/finding.ts";
 
 const MAX_WORDS = { headline: 15, because: 40 };
 const MAX_STEPS = 12;

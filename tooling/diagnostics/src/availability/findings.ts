@@ -2,9 +2,9 @@
 
 import type { AvailabilityAnalysis } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { explainFirstFailure } from "../replies/failed-operation.ts";
 import { listFailures } from "../stats/expected-failures.ts";
 import { phrase } from "../wording/phrase.ts";

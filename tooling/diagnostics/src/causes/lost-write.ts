@@ -19,7 +19,7 @@ import {
 } from "../evidence/write-fate.ts";
 import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { WriteName } from "./wording.ts";
+import type { WriteName } from "../wording/phrases/causes.ts";
 
 interface NamedWrite extends TrackedWrite {
   readonly name: WriteName;

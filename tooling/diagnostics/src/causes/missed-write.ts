@@ -9,10 +9,10 @@ import { findHandling, type Handling } from "../evidence/handling.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
-import type { Cause } from "../finding/cause.ts";
+import type { Cause, CauseWithFaults } from "../finding/cause.ts";
 import { explainIsolatedNodes } from "./isolated-nodes.ts";
 import { explainLoss, locateLoss } from "./lost-write.ts";
-import { type CauseWithFaults, explainRestart } from "./restart.ts";
+import { explainRestart } from "./restart.ts";
 import { explainReadWithoutServiceCall, explainStaleServiceRead } from "./service-reads.ts";
 
 export interface MissedWrite {

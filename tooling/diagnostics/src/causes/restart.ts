@@ -5,18 +5,13 @@
  *     (n0 is killed, and restarts)
  *     n0 → c2   read_ok   with the older value
  */
+
 import { findNodes, isInForce, listCrashes, type Nanoseconds, type Run } from "@gossip-glomers/history";
-import type { Cause } from "../finding/cause.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
-import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 
 type Crash = ReturnType<typeof listCrashes>[number];
-
-/** A cause that also rests on steps which are not messages. */
-export interface CauseWithFaults extends Cause {
-  readonly faultSteps?: readonly Step[];
-}
 
 /** Returns undefined unless `node` was killed between a confirmed write and a reply that lacks it. */
 export function explainRestart(

@@ -17,14 +17,14 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
+import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { WaitParams } from "../wording/phrases/concurrency.ts";
 import { createGoroutineStep, describeLockCall } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
-import type { WaitParams } from "./wording.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
 const RECOVERY_NS: Nanoseconds = 5e9;

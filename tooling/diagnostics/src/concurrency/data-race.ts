@@ -6,14 +6,14 @@
  */
 
 import type { DataRace, MemoryAccess, Nanoseconds, Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { AccessParams } from "../wording/phrases/concurrency.ts";
 import { createGoroutineStep, listHandledMessages } from "./handler-steps.ts";
 import { listPreemptions, type NodePreemption } from "./interleaving.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
-import type { AccessParams } from "./wording.ts";
 
 /** At least one of a race's accesses is a write. */
 export function findWrite({ first, second }: DataRace): MemoryAccess {

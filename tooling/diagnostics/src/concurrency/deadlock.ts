@@ -10,14 +10,14 @@ import {
   type Nanoseconds,
   type Run,
 } from "@gossip-glomers/history";
-import { buildCase, type CaseDraft } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
+import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
+import type { LockWaitParams } from "../wording/phrases/concurrency.ts";
 import { createGoroutineStep, describeLockCall, listHandledMessages } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
-import type { LockWaitParams } from "./wording.ts";
 
 const MAX_LISTED_REQUESTS = 5;
 

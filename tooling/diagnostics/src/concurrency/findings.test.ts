@@ -12,7 +12,7 @@ import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
 import { findOverlongStories } from "../../test/story-limits.ts";
 import { applyExperiments, type Trial } from "../experiments/experiments.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 
 const NS_PER_MS = 1e6;
 

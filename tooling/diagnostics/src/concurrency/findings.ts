@@ -8,8 +8,8 @@ import {
   type NodeFaultEvent,
   type Run,
 } from "@gossip-glomers/history";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { explainBlockedHandler } from "./blocked-handler.ts";
 import { explainDataRace, findWrite } from "./data-race.ts";
 import { explainDeadlock } from "./deadlock.ts";

@@ -1,10 +1,10 @@
 /** The steps of a story that take place inside a node, and the messages that led to them. */
 
 import type { LockCall, Nanoseconds, Run, SendEvent, SourceLocation } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import type { Phrase } from "../wording/phrase.ts";
+import type { LockParams } from "../wording/phrases/concurrency.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
-import type { LockParams } from "./wording.ts";
 
 /** Where a goroutine stands. A `LockCall`, a `MemoryAccess` and a `GoroutineWait` all have this shape. */
 interface Position {

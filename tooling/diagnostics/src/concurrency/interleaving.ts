@@ -14,7 +14,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import type { Story } from "../story.ts";
+import type { Story } from "../finding/story.ts";
 
 export interface NodePreemption extends Preemption {
   readonly node: string;

@@ -7,10 +7,10 @@
 
 import { type LockGap, type Run, type SourceLine, typeOf } from "@gossip-glomers/history";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { Story, StoryStep } from "../finding/story.ts";
 import { getTraits } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
-import type { Story, StoryStep } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";

@@ -6,13 +6,13 @@
  */
 
 import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
-import { FRAME_FORMATS, findOwner } from "../triage/frames.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { FRAME_FORMATS, findOwner } from "../crashes/frames.ts";
+import type { Finding } from "../finding/finding.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { LoggedAccess } from "./wording.ts";
+import type { LoggedAccess } from "../wording/phrases/concurrency.ts";
 
 const REPORT_START = "WARNING: DATA RACE";
 

@@ -1,8 +1,8 @@
 /** Formats the lines and expressions of a Go program that the hooks have reported. */
 
 import type { SourceLine, SourceLocation } from "@gossip-glomers/history";
-import type { FindingCase } from "../finding/build-findings.ts";
-import type { Quote } from "../story.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
+import type { Quote } from "../finding/story.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 

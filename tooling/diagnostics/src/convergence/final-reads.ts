@@ -1,8 +1,8 @@
 /** Warns of the nodes whose final state was not checked, in the workloads that end with a read on each node. */
 import { type Call, groupBy, type Operation, type Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 

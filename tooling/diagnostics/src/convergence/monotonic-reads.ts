@@ -3,10 +3,10 @@
  * Eventual consistency allows that, but a replica that merges correctly never does it, unless it was killed.
  */
 import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type LazyCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type LazyCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { nameReader } from "./final-reads.ts";

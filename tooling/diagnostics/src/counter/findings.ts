@@ -15,13 +15,13 @@ import {
   totalOf,
 } from "@gossip-glomers/checkers";
 import { groupBy, isService, type Operation, type Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { hasFailed, listHandlerExchanges } from "../evidence/handler-exchanges.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
 import { type Cause, stateCause } from "../finding/cause.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import {

@@ -13,8 +13,9 @@ import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts
 import type { Carriers } from "../evidence/write-fate.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
+import type { PeerField } from "../wording/phrases/counter.ts";
 import { type Add, isAcknowledged, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
-import { listPeerFields, listPeerMessages, type PeerField, readPeerField } from "./peer-fields.ts";
+import { listPeerFields, listPeerMessages, readPeerField } from "./peer-fields.ts";
 import { measureShortfall, type WrongRead } from "./wrong-read.ts";
 
 interface SentDelta {

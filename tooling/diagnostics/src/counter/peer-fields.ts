@@ -1,4 +1,5 @@
 /** The fields in which nodes may send each other counts. Their names do not matter: each one is tried. */
+
 import {
   bodyField,
   type ExactJson,
@@ -11,12 +12,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
-
-/** One field of one type of message, such as the `delta` of a `gossip`. */
-export interface PeerField {
-  readonly type: string;
-  readonly field: string;
-}
+import type { PeerField } from "../wording/phrases/counter.ts";
 
 /** Limits the work if a node puts ids into its field names. */
 const MAX_FIELDS = 16;

@@ -1,10 +1,10 @@
 /** Warnings about a counter whose reads are not wrong. */
 import { type CounterAnalysis, isInteger, totalOf } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
+import { buildFindings } from "../cases/build-findings.ts";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { replyStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { boundPartialSums } from "./adds.ts";

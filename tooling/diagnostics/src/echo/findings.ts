@@ -1,10 +1,10 @@
 /** Explains echoes with the wrong text, and echo requests that a node refused. */
 import { type CompletedCall, type EchoAnalysis, echoOf } from "@gossip-glomers/checkers";
 import { bodyField, exchangeOf, printExactJson, type Run } from "@gossip-glomers/history";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { buildCase, type CaseDraft } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, type Operand, phrase } from "../wording/phrase.ts";

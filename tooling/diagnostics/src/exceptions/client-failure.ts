@@ -15,9 +15,10 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
-import { findSchemaViolation } from "../triage/schema-violation.ts";
 import { abbreviateError } from "../wording/excerpts.ts";
+import type { ErrorReply } from "../wording/phrases/replies.ts";
 import { classifyMaelstromException } from "./maelstrom-text.ts";
+import { findSchemaViolation } from "./schema-violation.ts";
 
 export type Failure = "timeout" | "error-reply" | "malformed-reply" | "other";
 
@@ -42,16 +43,6 @@ export function isTimeout(run: Run, op: Operation): boolean {
 export function findReplier(run: Run, op: Operation): string {
   const asked = run.operationEvents.get(op.index)?.node;
   return findLastExchange(run, op).reply?.src ?? asked ?? `process ${op.process}`;
-}
-
-export interface ErrorReply {
-  readonly code: string;
-  /** The protocol's name for the code, such as `crash`. */
-  readonly name: string | null;
-  /** The node's own text. */
-  readonly text: string | null;
-  /** Whether the node's text was longer than `text`. */
-  readonly isAbridged: boolean;
 }
 
 /** The error's text shares a headline with its code and name. */

@@ -5,17 +5,13 @@
  * it failed. It is part of Maelstrom's file format, and this is the only file that parses it. Our own clients
  * begin their messages with the same words, but the facts about their runs come from the trace.
  */
+import type { MaelstromViolation } from "../wording/phrases/triage.ts";
 
 export type MaelstromException = "timeout" | "malformed-reply" | "other";
 
 export function classifyMaelstromException(message: string): MaelstromException {
   if (message.startsWith("Client read timeout")) return "timeout";
   return message.startsWith("Malformed RPC response") ? "malformed-reply" : "other";
-}
-
-export interface MaelstromViolation {
-  readonly problem: "missing-field" | "extra-field" | "wrong-value";
-  readonly field: string;
 }
 
 /** The reason is printed by Clojure's schema library: `{:id missing-required-key}`, `{:value (not …)}`. */

@@ -9,11 +9,11 @@
 import type { Run } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { FaultName } from "../wording/phrases/experiments.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
-import type { FaultName } from "./wording.ts";
 
 /** How a run ended that differed from the failed one in one respect. One that `raced` had no other error. */
 export type Trial = "passed" | "failed" | "raced" | "undecided";

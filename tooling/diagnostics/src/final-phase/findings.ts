@@ -8,16 +8,16 @@ import {
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
 import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { Step } from "../finding/story.ts";
 import { listAcknowledged } from "../kafka/exchanges.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
-import type { Step } from "../story.ts";
-import { toReadResult } from "../transactions/read-result.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { toReadResult } from "../wording/read-result.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;

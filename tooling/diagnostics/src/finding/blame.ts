@@ -1,9 +1,9 @@
 /** Inspects and withdraws what a finding blames, for those who learn more after it was built. */
 import { findFate, listOutages, type Run } from "@gossip-glomers/history";
-import type { Finding } from "../finding.ts";
-import type { Story, StoryStep } from "../story.ts";
 import { isAdvice, type Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
+import type { Finding } from "./finding.ts";
+import type { Story, StoryStep } from "./story.ts";
 
 /** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
 export function blamesFault(run: Run, { steps }: Story): boolean {

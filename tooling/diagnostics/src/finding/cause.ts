@@ -7,6 +7,7 @@
  */
 import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Advice, Phrase } from "../wording/phrase.ts";
+import type { Step } from "./story.ts";
 
 /** The part of a cause that a case takes over. Its other fields only choose steps. */
 interface StatedCause {
@@ -51,4 +52,9 @@ export function joinCauses(first: Cause, second: Cause): Cause {
 export function stateCause(found: Cause | undefined): StatedCause {
   const { facts = [], advice, signature, lines } = found ?? {};
   return { facts, advice, signature, lines };
+}
+
+/** A cause that also rests on steps which are not messages. */
+export interface CauseWithFaults extends Cause {
+  readonly faultSteps?: readonly Step[];
 }

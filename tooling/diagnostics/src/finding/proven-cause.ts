@@ -1,4 +1,4 @@
-import type { Finding } from "../finding.ts";
+import type { Finding } from "./finding.ts";
 import type { FindingKind } from "./kinds.ts";
 import { getTraits } from "./traits.ts";
 

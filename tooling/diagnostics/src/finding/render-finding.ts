@@ -1,8 +1,9 @@
 /** Renders the text of a finding again, with other wording or another notation. */
-import type { Finding } from "../finding.ts";
-import type { Story, StoryCase, StoryStep } from "../story.ts";
+
 import type { Phrase } from "../wording/phrase.ts";
 import { type RenderOptions, render } from "../wording/render.ts";
+import type { Finding } from "./finding.ts";
+import type { Story, StoryCase, StoryStep } from "./story.ts";
 
 /**
  * Returns a finding with all its text rendered again from its phrases. This can be slow: a finding explains

@@ -5,8 +5,8 @@
  *     c2 -> n1   poll of key 7 from offset 4, answered with nothing until the run ends
  */
 import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { nameReplier } from "./log-steps.ts";
 import { explainOmission } from "./missing-records.ts";

@@ -13,9 +13,9 @@
  */
 import type { Identity, KafkaAnalysis, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
-import type { Finding } from "../finding.ts";
 import { explainUnseenAtEnd } from "./final-polls.ts";
 import { explainInventedCommits } from "./invented-commits.ts";
 import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";

@@ -1,8 +1,8 @@
 /** Explains a listed offset that no client has committed. */
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { groupExchangesByKey } from "./exchanges.ts";

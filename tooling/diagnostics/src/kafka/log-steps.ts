@@ -13,13 +13,13 @@ import {
   messagesOf,
 } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, type Operation } from "@gossip-glomers/history";
+import { describeLogRequest } from "../steps/describe-log-request.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import type { WitnessOperation } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { describeLogRequest } from "./describe-request.ts";
+import type { OffsetRange, SentOffset } from "../wording/phrases/kafka.ts";
 import { findPoll } from "./exchanges.ts";
 import { findSentRecord, keyParam, type LogRecord, valueParam } from "./records.ts";
-import type { OffsetRange, SentOffset } from "./wording.ts";
 
 /** The record that a step is about. */
 export interface Focus extends LogRecord {

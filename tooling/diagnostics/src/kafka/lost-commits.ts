@@ -9,9 +9,9 @@
  * so another node's is expected only in the final phase, and only if it is old.
  */
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {

@@ -18,8 +18,8 @@ import {
   type MaelstromFailure,
   type MaelstromFailureKind,
 } from "@gossip-glomers/checkers";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";

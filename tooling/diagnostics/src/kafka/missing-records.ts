@@ -17,10 +17,10 @@ import {
   type Unseen,
 } from "@gossip-glomers/checkers";
 import { getOrAdd, isExactList, type Nanoseconds, type Operation, type Run } from "@gossip-glomers/history";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
-import type { CauseWithFaults } from "../causes/restart.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findPoll, listAcknowledged, listPolls, readOffset } from "./exchanges.ts";
 import { nameClient, nameReplier } from "./log-steps.ts";

@@ -7,10 +7,10 @@
  */
 import { type Identity, type LogAnalysis, type LogCase, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { explainLostUpdate } from "../causes/service-updates.ts";
 import { findHandling } from "../evidence/handling.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
 import { nameReplier } from "./log-steps.ts";

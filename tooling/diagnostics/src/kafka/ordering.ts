@@ -4,9 +4,9 @@
  */
 import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findPoll, readOffset } from "./exchanges.ts";
 import { nameClient, nameReplier } from "./log-steps.ts";

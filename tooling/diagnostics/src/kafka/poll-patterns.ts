@@ -12,8 +12,8 @@
  * that returns its case, and call it in `findPollPattern`.
  */
 import { bodyField, groupBy, isExactList, type Run } from "@gossip-glomers/history";
-import { buildCase, type CaseDraft } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { messageStep } from "../steps/steps.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import {

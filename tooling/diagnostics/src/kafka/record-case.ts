@@ -1,9 +1,9 @@
 /** Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause. */
 import type { LogAnalysis } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
-import type { CauseWithFaults } from "../causes/restart.ts";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -1,6 +1,6 @@
 /** Warns of what the check of a log had to leave open, or to assume. */
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
-import { type Finding, plainFinding } from "../finding.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 
 export function explainBlindSpot({ blindSpot, unseen }: KafkaAnalysis): readonly Finding[] {

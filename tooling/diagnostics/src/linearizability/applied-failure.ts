@@ -26,10 +26,10 @@ import {
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { containsError, fingerprintMessage } from "../evidence/message-body.ts";
 import { namesKey } from "../evidence/service-calls.ts";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {

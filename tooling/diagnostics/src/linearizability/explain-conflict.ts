@@ -14,12 +14,13 @@ import {
   type RegisterResult,
 } from "@gossip-glomers/checkers";
 import { lazily, type Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { explainReadOfService } from "../causes/missed-write.ts";
 import { explainOldMessage } from "../causes/old-message.ts";
-import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
+import { explainRestart } from "../causes/restart.ts";
 import { nameHandler } from "../evidence/handling.ts";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
 import { describeStates } from "../model/findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";

@@ -13,9 +13,10 @@ import {
   type RegisterResult,
 } from "@gossip-glomers/checkers";
 import { lazily, type Run } from "@gossip-glomers/history";
-import { buildFindings, type FindingCase, type LazyCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
-import { buildLinearization, type Linearization } from "../model/linearization.ts";
+import { buildFindings, type FindingCase, type LazyCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { Linearization } from "../finding/model-evidence.ts";
+import { buildLinearization } from "../model/linearization.ts";
 import { phrase } from "../wording/phrase.ts";
 import { type ExplainedConflict, explainConflict } from "./explain-conflict.ts";
 import { isSequentiallyConsistent } from "./sequential-consistency.ts";

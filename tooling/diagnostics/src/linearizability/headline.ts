@@ -19,8 +19,8 @@ import { type DescribedOutcome, formatValue, isSameDatum, readErrorName } from "
 import type { Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { RegisterResult } from "../wording/phrases/linearizability.ts";
 import { type Conflict, type RegisterCall, summarizeCall } from "./operations.ts";
-import type { RegisterResult } from "./wording.ts";
 
 export function chooseHeadline(run: Run, conflict: Conflict): Phrase {
   const { partners, unlinearizable } = conflict;

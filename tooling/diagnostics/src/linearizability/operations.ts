@@ -29,7 +29,7 @@ import { findHandling, type Handling, nameHandler } from "../evidence/handling.t
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { StepOverrides } from "../steps/steps.ts";
 import type { WitnessOperation } from "../steps/witness-steps.ts";
-import type { OperationSummary } from "./wording.ts";
+import type { OperationSummary } from "../wording/phrases/linearizability.ts";
 
 /**
  * `invokedAt` and `completedAt` are positions in the trace, or indices in the history if there is no trace.

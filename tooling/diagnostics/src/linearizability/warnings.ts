@@ -12,12 +12,12 @@
  */
 import { formatValue, type Identity, identityOf, readErrorName } from "@gossip-glomers/checkers";
 import { bodyField, isKvService, isVector, type Run, type SendEvent } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findAppliedFailure, reportsState } from "./applied-failure.ts";

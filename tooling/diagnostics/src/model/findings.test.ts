@@ -2,7 +2,7 @@ import { checkSpecification, type Model, type Specification } from "@gossip-glom
 import { type Datum, keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { describeRequest } from "../steps/describe-operation.ts";
 import { render } from "../wording/render.ts";
 import { explainSpecification } from "./findings.ts";

@@ -13,12 +13,13 @@ import type {
   ViolatedInvariant,
 } from "@gossip-glomers/checkers";
 import { exchangeOf, type Run, typeOf } from "@gossip-glomers/history";
-import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { explainRestart } from "../causes/restart.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
-import type { Finding } from "../finding.ts";
+import type { Quote } from "../finding/story.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
-import type { Quote } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";

@@ -2,10 +2,11 @@
  * The longest order that a model accepts, as rows for a picture. It is plain JSON with all values printed, so
  * a stored run can show it without the model.
  */
+
 import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
+import type { FaultRow, Linearization, OperationRow } from "../finding/model-evidence.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
-import type { StepRole } from "../story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { abbreviateMiddle } from "./abbreviate.ts";
@@ -33,54 +34,6 @@ const MAX_STATES = 6;
  */
 const BETWEEN_EVENTS = 0.5;
 const EXIT_OFFSET = 0.75;
-
-export type Linearization = {
-  /** The printed key, or null if the model has no keys. */
-  readonly key: string | null;
-  /** False if the search gave up, so that a longer order may exist. */
-  readonly isLongest: boolean;
-  /** How many linearized operations precede the rows, and the state after them. */
-  readonly omittedCount: number;
-  readonly startState: string;
-  /** In the order of their positions. */
-  readonly rows: readonly (OperationRow | FaultRow)[];
-  /** The result of the blocked operation, with more room than its row has. */
-  readonly blockedResult: string;
-  /** The states that the blocked operation could have met, and the results that the model allows there. */
-  readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];
-  readonly hasMoreStates: boolean;
-};
-
-export type OperationRow = {
-  /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
-  readonly kind: "linearized" | "blocked" | "unplaced";
-  /**
-   * The row's place among the indices of the history. For a linearized operation, its linearization point.
-   */
-  readonly position: number;
-  /** The time of the invocation. */
-  readonly at: Nanoseconds;
-  /** Indices in the history. The completion is null if the outcome is unknown. */
-  readonly invocation: number;
-  readonly completion: number | null;
-  readonly process: number;
-  readonly node: string | null;
-  readonly call: string;
-  readonly result: string;
-  /** The state after a linearized operation, and otherwise null. */
-  readonly state: string | null;
-  readonly hasChangedState: boolean;
-  /** Whether it is one of the few operations that contradict each other. */
-  readonly isWitness: boolean;
-};
-
-export type FaultRow = {
-  readonly kind: "fault";
-  readonly position: number;
-  readonly at: Nanoseconds;
-  readonly role: StepRole;
-  readonly sentence: string;
-};
 
 /** Where the search for a linearization of one key ended. */
 interface SearchEnd {

@@ -2,21 +2,10 @@
  * Tells the bugs of one model or invariant apart, although their findings have the same kind. A symptom
  * leaves out what varies between two runs of one bug: nodes, arguments, results and states.
  */
-import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";
-import { endIndex } from "./carriers.ts";
 
-export type Symptom =
-  /** The invariant named the property that is broken. */
-  | { readonly type: "property"; readonly name: string }
-  /**
-   * An operation with the function `f` had this outcome. `error` is null unless it failed with a known one.
-   */
-  | {
-      readonly type: "operation";
-      readonly f: string;
-      readonly outcome: "ok" | "fail" | "info";
-      readonly error: string | null;
-    };
+import type { DescribedCall, ViolatedInvariant } from "@gossip-glomers/checkers";
+import type { Symptom } from "../finding/model-evidence.ts";
+import { endIndex } from "./carriers.ts";
 
 export function identifyWrongCall({ invocation, outcome }: DescribedCall): Symptom {
   const error = outcome.type === "fail" ? outcome.error : null;

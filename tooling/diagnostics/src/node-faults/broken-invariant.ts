@@ -1,6 +1,6 @@
 /** Explains the violation of a user's invariant with the messages that the invariant cited. */
 import type { NodeFault, Run } from "@gossip-glomers/history";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 

@@ -14,9 +14,9 @@ import {
   type NodeFaultEvent,
   type Run,
 } from "@gossip-glomers/history";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
+import { explainExit } from "../crashes/crash.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { explainExit } from "../triage/crash.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
 import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";

@@ -2,11 +2,11 @@
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
 import { getOrAdd, type NodeFault, type NodeFaultEvent, type Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
-import type { Finding } from "../finding.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainFault } from "./explain-fault.ts";

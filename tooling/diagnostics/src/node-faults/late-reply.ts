@@ -17,11 +17,11 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
+import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 type LateReply = Extract<NodeFault, { fault: "late-reply" }>;

@@ -11,9 +11,9 @@ import {
   type NodeFaultEvent,
   type Run,
 } from "@gossip-glomers/history";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
+import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 

@@ -1,12 +1,7 @@
 /** Counts messages by link, which is a pair of a sender and a receiver. */
-import type { SendEvent } from "@gossip-glomers/history";
 
-/** How many messages went from one node to another. */
-export interface LinkCount {
-  readonly from: string;
-  readonly to: string;
-  readonly count: number;
-}
+import type { SendEvent } from "@gossip-glomers/history";
+import type { LinkCount } from "../wording/phrases/performance.ts";
 
 export function countByLink(messages: readonly SendEvent[]): readonly LinkCount[] {
   const links = new Map<string, LinkCount>();

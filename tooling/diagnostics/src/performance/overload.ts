@@ -7,8 +7,8 @@
 
 import { latencies, type Validity } from "@gossip-glomers/checkers";
 import { involvesClient, type MachineLoad, type Run, type TraceHeader } from "@gossip-glomers/history";
+import type { Finding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export interface LoadFacts {

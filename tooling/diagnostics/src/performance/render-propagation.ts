@@ -3,8 +3,8 @@
  * would make a small report half as large again.
  */
 import type { Phrase, Renderer } from "../wording/phrase.ts";
+import { PERFORMANCE_WORDING } from "../wording/phrases/performance.ts";
 import { describePropagation, type Propagation } from "./propagation.ts";
-import { PERFORMANCE_WORDING } from "./wording.ts";
 
 const renderer: Renderer = { phrase: renderPhrase, value: ({ edn }) => edn };
 

@@ -10,9 +10,9 @@ import {
   type UnexpectedElement,
 } from "@gossip-glomers/checkers";
 import { type Call, type Datum, groupBy, printEdn, type Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { describeCall } from "../model/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -12,9 +12,9 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -10,9 +10,9 @@ import {
   typeOf,
   type UnmatchedReply,
 } from "@gossip-glomers/history";
-import { buildCase, type CaseDraft } from "../finding/build-case.ts";
-import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";

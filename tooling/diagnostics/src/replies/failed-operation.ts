@@ -32,16 +32,16 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import type { CauseWithFaults } from "../causes/restart.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
+import { locateErrorReply } from "../crashes/crash.ts";
 import { listReactions } from "../evidence/handler-activity.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import type { Step } from "../finding/story.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import { drawStart } from "../steps/fault-steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
-import { locateErrorReply } from "../triage/crash.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 

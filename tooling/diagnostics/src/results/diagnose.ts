@@ -15,10 +15,9 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, type DatumRecord, keyword, lazily, printEdn, type Run } from "@gossip-glomers/history";
 import { explainLoggedRaces } from "../concurrency/race-detector.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
-import { type Finding, plainFinding } from "../finding.ts";
 import { explainLostCommits } from "../kafka/lost-commits.ts";
-import { explainReplies } from "../replies/findings.ts";
 import { explainRejectedTypes } from "../stats/rejected-type.ts";
 import { describeUncheckable } from "../transactions/uncheckable.ts";
 import { explainStorm } from "../triage/explain-storm.ts";
@@ -30,6 +29,7 @@ import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { explainDisagreement } from "./disagreement.ts";
 import { explainMalformedOperation, explainVerdict } from "./explain.ts";
+import { explainReplies } from "./explain-replies.ts";
 
 export interface Results {
   readonly valid: Validity;

@@ -1,10 +1,10 @@
 /** Reports that the verdict by the definition differs from Maelstrom's, and why where ours is the stricter. */
 import { findAlteredStep, type PartVerdict, type RunVerdict } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { Oversight } from "./wording.ts";
+import type { Oversight } from "../wording/phrases/results.ts";
 
 export function explainDisagreement(
   run: Run,

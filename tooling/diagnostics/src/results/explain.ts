@@ -2,13 +2,12 @@
 import type { MalformedOperationError, PartVerdict } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
 import { explainAvailability } from "../availability/findings.ts";
+import { buildFindings } from "../cases/build-findings.ts";
 import { explainConcurrencyFaults } from "../concurrency/findings.ts";
 import { explainCounter } from "../counter/findings.ts";
 import { explainEcho } from "../echo/findings.ts";
-import { explainExceptions } from "../exceptions/findings.ts";
 import { explainFinalPhase } from "../final-phase/findings.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { explainKafka } from "../kafka/findings.ts";
 import { explainLinearizability } from "../linearizability/findings.ts";
 import { explainModelError, explainSpecification } from "../model/findings.ts";
@@ -21,6 +20,7 @@ import { explainUncheckable } from "../transactions/uncheckable.ts";
 import { explainUniqueIds } from "../unique-ids/findings.ts";
 import { capitalize } from "../wording/english.ts";
 import { phrase } from "../wording/phrase.ts";
+import { explainExceptions } from "./explain-exceptions.ts";
 
 /** The findings of one checker's verdict on a run. */
 export function explainVerdict(run: Run, { valid, analysis }: PartVerdict): readonly Finding[] {

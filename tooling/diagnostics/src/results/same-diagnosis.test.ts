@@ -2,7 +2,7 @@ import { checkUniqueIds } from "@gossip-glomers/checkers";
 import { expect, test } from "vitest";
 import { LogRun } from "../../test/kafka/log-run.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { hasSameDiagnosis } from "./same-diagnosis.ts";
 
 function diagnose(build: (run: RunBuilder) => void): Finding {

@@ -4,8 +4,9 @@
  * Nodes, values and counts differ between two runs of one bug. Its cause does not, and neither does the sentence that
  * states its symptom.
  */
+
+import type { Finding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 
 /** If the original names no cause, the candidate must have its symptom, and may well reveal a cause for that. */
 export function hasSameDiagnosis(original: Finding, candidate: Finding): boolean {

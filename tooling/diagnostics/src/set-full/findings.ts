@@ -6,11 +6,11 @@
  */
 import { type ElementOutcome, identityOf, type SetAnalysis, type SetRead } from "@gossip-glomers/checkers";
 import type { Datum, Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";

@@ -1,20 +1,20 @@
 /** Builds the case of a value that some nodes lack in the end: headline, cause and steps. */
 import { abbreviate, type ElementTimeline, type SetRead } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
 import { stateCause } from "../finding/cause.ts";
+import type { Step } from "../finding/story.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { type Absence, MAX_ELEMENT_CHARS } from "../wording/phrases/set-full.ts";
 import { findCause } from "./causes/find-cause.ts";
 import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
 import { buildMissingValueWitness, listSetOperations } from "./missing-value-witness.ts";
 import { listEmbeddedNumbers, type NodeReads } from "./node-reads.ts";
-import { type Absence, MAX_ELEMENT_CHARS } from "./wording.ts";
 
 /** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
 export function createMissingValueExplainer(

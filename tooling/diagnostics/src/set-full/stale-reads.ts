@@ -1,13 +1,13 @@
 /** Explains the stale reads of a set that must be linearizable. */
 import { abbreviate, type ElementTimeline, type SetAnalysis, type SetRead } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
+import { MAX_ELEMENT_CHARS } from "../wording/phrases/set-full.ts";
 import { listSetOperations } from "./missing-value-witness.ts";
-import { MAX_ELEMENT_CHARS } from "./wording.ts";
 
 export function explainStaleReads(run: Run, { stale, history }: SetAnalysis): readonly Finding[] {
   const cases = stale.map((timeline) => () => explainStaleRead(run, timeline, history.reads));

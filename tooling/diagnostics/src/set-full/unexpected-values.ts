@@ -4,13 +4,13 @@
  */
 import type { Identity, SetAnalysis, UnexpectedValue } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { nodeValue, phrase } from "../wording/phrase.ts";
+import type { UnexpectedValueKind } from "../wording/phrases/set-full.ts";
 import { listEmbeddedNumbers } from "./node-reads.ts";
-import type { UnexpectedValueKind } from "./wording.ts";
 
 /** The order of the findings: the gravest first. */
 const KINDS: readonly UnexpectedValueKind[] = [

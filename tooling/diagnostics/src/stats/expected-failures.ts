@@ -16,7 +16,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 
 /** A missing key, an existing key and a failed precondition are results, which a working store gives, too. */
 const RESULT_CODES: ReadonlySet<unknown> = new Set([20, 21, 22]);

@@ -17,10 +17,10 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
 import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { quoteExcerpt } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";

@@ -1,6 +1,6 @@
 /** Selects and orders the steps of a story. */
 import { findDisturbance, Journal, type Run } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** A diagram with more steps no longer fits a screen together with its explanation. */

@@ -21,7 +21,7 @@ import {
 import { mayCarry } from "../evidence/carriers.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 
 /** A page has a hundred stories, and a node may have received a hundred thousand messages. */

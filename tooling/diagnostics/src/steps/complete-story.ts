@@ -13,7 +13,7 @@
  */
 import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
-import type { Quote, Step } from "../story.ts";
+import type { Quote, Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { walkCausalPast } from "./causal-past.ts";

@@ -9,10 +9,10 @@ import {
   type Run,
   toName,
 } from "@gossip-glomers/history";
-import { describeLogRequest } from "../kafka/describe-request.ts";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
 import { historyValue, nodeValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
-import type { RequestedMicroOp } from "./wording.ts";
+import type { RequestedMicroOp } from "../wording/phrases/steps.ts";
+import { describeLogRequest } from "./describe-log-request.ts";
 
 /** The default of --max-txn-length. The steps of a longer transaction would not fit a line. */
 const MAX_SHOWN_MICRO_OPS = 4;

@@ -8,7 +8,7 @@ import {
   type Run,
   summarizePartition,
 } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** Returns no step for a fault that affects single messages. Their own steps show it. */

@@ -8,7 +8,7 @@
  * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 
 /** A message, a request with its immediate reply, or a fault. */
 export interface Foldable {

@@ -3,7 +3,7 @@ import { checkCounter, checkUniqueIds } from "@gossip-glomers/checkers";
 import type { ExactRecord } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 
 function listSentences([finding]: readonly Finding[]): readonly string[] {
   return finding?.story.steps.map(({ sentence }) => sentence) ?? [];

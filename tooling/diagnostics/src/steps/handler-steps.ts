@@ -23,7 +23,7 @@ import { type HandlerExchange, hasFailed, listHandlerExchanges } from "../eviden
 import { containsError, fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { bodyValue } from "../wording/phrase.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";

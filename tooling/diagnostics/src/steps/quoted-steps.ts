@@ -14,7 +14,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { KEY_DOES_NOT_EXIST, listServiceCalls, parseEmbeddedJson } from "../evidence/service-calls.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { messageStep } from "./steps.ts";

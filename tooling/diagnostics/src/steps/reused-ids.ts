@@ -9,7 +9,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Returns a line about the first request among the steps that shares its id, or none. */

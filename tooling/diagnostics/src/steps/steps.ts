@@ -27,7 +27,7 @@ import {
 } from "@gossip-glomers/history";
 import { findInvocation } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";

@@ -1,7 +1,7 @@
 import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import { buildFindings } from "../finding/build-findings.ts";
+import { buildFindings } from "../cases/build-findings.ts";
 import { phrase } from "../wording/phrase.ts";
 import { messageStep } from "./steps.ts";
 

@@ -19,7 +19,7 @@ import {
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart } from "./fault-steps.ts";

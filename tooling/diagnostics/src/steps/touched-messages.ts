@@ -15,7 +15,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quotedStep } from "./quoted-steps.ts";
 

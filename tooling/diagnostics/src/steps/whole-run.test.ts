@@ -2,7 +2,7 @@ import { checkCounter, checkUniqueIds } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import type { Story } from "../story.ts";
+import type { Story } from "../finding/story.ts";
 import { expandToWholeRun } from "./whole-run.ts";
 
 /** n0 and n1 add 1 and 2, exchange their totals, and then `between` runs. In the end n0 answers 7. */

@@ -23,10 +23,10 @@ import {
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { isReadOnly } from "../evidence/operation-values.ts";
-import { renderStep } from "../finding/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
-import type { Finding } from "../finding.ts";
-import type { Step } from "../story.ts";
+import type { Step } from "../finding/story.ts";
+import { renderStep } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";

@@ -13,9 +13,9 @@ import {
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
-import type { CauseWithFaults } from "../causes/restart.ts";
 import { findHandling } from "../evidence/handling.ts";
-import type { Step } from "../story.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import type { Step } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { isAcknowledgement, messageStep, replyStep, requestStep, type StepOverrides } from "./steps.ts";

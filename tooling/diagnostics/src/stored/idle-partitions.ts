@@ -11,7 +11,7 @@ import {
   type StoredRun,
   wasAttempted,
 } from "@gossip-glomers/history";
-import { type Finding, plainFinding } from "../finding.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run: Run): readonly Finding[] {

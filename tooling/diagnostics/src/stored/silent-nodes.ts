@@ -6,7 +6,7 @@
  * already has a finding, and is skipped here.
  */
 import { isClient, type JournalEvent, type Nanoseconds, type StoredRun } from "@gossip-glomers/history";
-import { type Finding, plainFinding } from "../finding.ts";
+import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** A request only counts as unanswered if the journal continues this long. A healthy node replies sooner. */

@@ -1,7 +1,7 @@
 /** An anomaly as the history shows it, before anything is known about its cause. */
 import type { Cycle, MicroOperation, MissedWrite, Transaction } from "@gossip-glomers/checkers";
+import type { Phenomenon } from "../wording/phenomena.ts";
 import type { Advice, Phrase } from "../wording/phrase.ts";
-import type { Phenomenon } from "./phenomena.ts";
 
 export interface Anomaly {
   /** Null if the literature has no name for it. */

@@ -34,12 +34,12 @@ import {
   WR,
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
+import type { Phenomenon } from "../wording/phenomena.ts";
 import { phrase } from "../wording/phrase.ts";
+import { toReadResult } from "../wording/read-result.ts";
 import type { Anomaly } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
-import type { Phenomenon } from "./phenomena.ts";
 import { describeIntermediateRead, describeInternalAnomaly, describeStaleRead } from "./read-anomalies.ts";
-import { toReadResult } from "./read-result.ts";
 
 /** Converts an edge of Elle's graph to the form that the complete checks use. */
 export function toDependency({ relation, from, to, fromStep, toStep }: CycleEdge): Dependency {

@@ -1,7 +1,7 @@
 /** Turns the witness of an anomaly into a case of a finding: headline, cause, advice and diagram. */
 import type { Transaction, Witness } from "@gossip-glomers/checkers";
-import { buildCase } from "../finding/build-case.ts";
-import type { FindingCase } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import type { FindingCase } from "../cases/build-findings.ts";
 import { stateCause } from "../finding/cause.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";

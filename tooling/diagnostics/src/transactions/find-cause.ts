@@ -4,9 +4,9 @@
  */
 import { isFromPeer, type SendEvent } from "@gossip-glomers/history";
 import { explainMissedWrite } from "../causes/missed-write.ts";
-import type { CauseWithFaults } from "../causes/restart.ts";
 import { explainLostUpdate } from "../causes/service-updates.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Anomaly, Miss } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
 

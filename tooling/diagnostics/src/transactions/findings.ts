@@ -20,8 +20,8 @@ import type {
   WitnessGroup,
 } from "@gossip-glomers/checkers";
 import { lazily, type Run } from "@gossip-glomers/history";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { TransactionContext } from "./context.ts";
 import { type ExplainedAnomaly, explainWitness } from "./explain-anomaly.ts";

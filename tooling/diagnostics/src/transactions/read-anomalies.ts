@@ -33,10 +33,10 @@ import {
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
 import { phrase } from "../wording/phrase.ts";
+import type { QuotedMicroOp } from "../wording/phrases/transactions.ts";
+import { toReadResult } from "../wording/read-result.ts";
 import type { Anomaly, Miss } from "./anomaly.ts";
 import type { TransactionContext } from "./context.ts";
-import { toReadResult } from "./read-result.ts";
-import type { QuotedMicroOp } from "./wording.ts";
 
 /** The params that most headlines share: the node that executed a read, and the key. */
 function nameRead(context: TransactionContext, reader: Transaction, step: MicroOperation) {

@@ -14,15 +14,15 @@ import {
 import { exchangeOf, isBetweenNodes, type Run, type SendEvent } from "@gossip-glomers/history";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
+import type { Step } from "../finding/story.ts";
 import { appendDeliveryOutcome } from "../steps/quoted-steps.ts";
 import type { MessageWording, WitnessOperation } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { hasShortBody } from "../wording/body-excerpt.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { RequestedMicroOp, ReturnedRead } from "../wording/phrases/transactions.ts";
+import { toReadResult } from "../wording/read-result.ts";
 import type { TransactionContext } from "./context.ts";
 import { numberTransaction } from "./dependencies.ts";
-import { toReadResult } from "./read-result.ts";
-import type { RequestedMicroOp, ReturnedRead } from "./wording.ts";
 
 /** @param keys micro-operations on other keys are left out, unless that would leave none */
 export function describeTransaction(

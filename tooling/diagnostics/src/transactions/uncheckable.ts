@@ -6,11 +6,11 @@ import {
   type UndecidedModel,
 } from "@gossip-glomers/checkers";
 import { type Datum, Keyword, type Operation, type Run } from "@gossip-glomers/history";
+import { buildFindings } from "../cases/build-findings.ts";
 import { nameHandler } from "../evidence/handling.ts";
 import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 

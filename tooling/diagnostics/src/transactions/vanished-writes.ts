@@ -27,14 +27,14 @@ import {
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
 import { countBefore, getOrAdd, groupBy, Journal, listCrashes, type Run } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { findHandling } from "../evidence/handling.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { toReadResult } from "../wording/read-result.ts";
 import type { TransactionContext } from "./context.ts";
-import { toReadResult } from "./read-result.ts";
 import { describeTransaction } from "./steps.ts";
 
 /** One key on one node, as the committed transactions of the node's own clients used it. */

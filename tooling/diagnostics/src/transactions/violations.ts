@@ -17,8 +17,8 @@ import {
   type Violation,
 } from "@gossip-glomers/checkers";
 import { isVector } from "@gossip-glomers/history";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { selectSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

@@ -9,10 +9,10 @@
  *     vanished-write        it lost a write that it had confirmed itself (vanished-writes.ts)
  */
 import type { TransactionAnalysis } from "@gossip-glomers/checkers";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
 import { explainAnomaly, explainWitness } from "./explain-anomaly.ts";

@@ -20,10 +20,10 @@ import {
   type Operation,
   type Run,
 } from "@gossip-glomers/history";
+import { buildFindings } from "../cases/build-findings.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
-import { buildFindings } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
 import { findDuplicateReplies } from "./duplicate-reply.ts";
 import { isTypeNeverAnswered } from "./unanswered-types.ts";

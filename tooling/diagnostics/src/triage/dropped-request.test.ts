@@ -1,7 +1,7 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { explainReplies } from "../replies/findings.ts";
+import { explainReplies } from "../results/explain-replies.ts";
 
 /** One of these requests has no answer: `c1`'s at 100 ms. */
 const LEFT_OUT = 100;

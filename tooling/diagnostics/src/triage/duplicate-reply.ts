@@ -25,12 +25,12 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { Step } from "../finding/story.ts";
 import type { OwnTraits } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import type { Step } from "../story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";

@@ -7,7 +7,7 @@
  */
 
 import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } from "@gossip-glomers/history";
-import type { CaseDraft } from "../finding/build-case.ts";
+import type { CaseDraft } from "../cases/build-case.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { hasTimedOut } from "./unanswered-requests.ts";

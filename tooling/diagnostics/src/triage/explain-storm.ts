@@ -19,10 +19,10 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import type { FindingTraits } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MIN_REPEATS } from "./endless-exchange.ts";

@@ -1,10 +1,10 @@
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
+import { findLoggedError } from "../crashes/stack-trace.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { describeLoggedErrors } from "./logged-errors.ts";
-import { findLoggedError } from "./stack-trace.ts";
 
 const MISTAKE = ["ReferenceError: peer is not defined", "    at gossip (/app/node.js:18:5)"];
 const TIMEOUT = ["Error: timed out", "    at call (/app/node.js:7:9)"];

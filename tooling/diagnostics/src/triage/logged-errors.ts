@@ -10,13 +10,13 @@
  * of the service's reply, so that a screen can leave it out.
  */
 import { bodyField, getOrAdd, isService, perRun, type Run, typeOf } from "@gossip-glomers/history";
+import { identifyError, listErrorsByNode, withoutNumbers } from "../crashes/crash.ts";
+import type { LoggedError } from "../crashes/stack-trace.ts";
+import type { Finding } from "../finding/finding.ts";
 import { readStderr } from "../finding/stderr.ts";
-import type { Finding } from "../finding.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { identifyError, listErrorsByNode, withoutNumbers } from "./crash.ts";
 import { isProgrammingError } from "./repeated-error.ts";
-import type { LoggedError } from "./stack-trace.ts";
 
 /** The story needs the rest of the screen. */
 const MAX_SHOWN_ERRORS = 3;

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { checkExceptions } from "../../test/checkers-with-findings.ts";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
-import { REPLY_SHAPES } from "./reply-shapes.ts";
+import { REPLY_SHAPES } from "../exceptions/reply-shapes.ts";
 
 function explain({ events }: RunBuilder): string | undefined {
   const { findings } = checkExceptions(runOfEvents(events));

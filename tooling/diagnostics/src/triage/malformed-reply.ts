@@ -18,16 +18,16 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import { findReplier } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import { sketchReply } from "../exceptions/reply-shapes.ts";
+import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-violation.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
-import { sketchReply } from "./reply-shapes.ts";
-import { findSchemaViolation, type InvalidReply } from "./schema-violation.ts";
 
 /** A node may use any text as a field's name, but it must fit into a headline. */
 const MAX_FIELD_NAME_WORDS = 2;

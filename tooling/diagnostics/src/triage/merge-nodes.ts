@@ -8,8 +8,8 @@
  * numbers.
  */
 
-import type { Finding } from "../finding.ts";
-import type { StoryCase } from "../story.ts";
+import type { Finding } from "../finding/finding.ts";
+import type { StoryCase } from "../finding/story.ts";
 import type { Phrase } from "../wording/phrase.ts";
 
 export function mergeAcrossNodes(findings: readonly Finding[]): readonly Finding[] {

@@ -19,15 +19,15 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import type { CaseDraft } from "../cases/build-case.ts";
+import { abbreviateError, describeThrownError } from "../crashes/crash.ts";
+import { findLoggedError, type LoggedError, listLoggedErrors } from "../crashes/stack-trace.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
-import type { CaseDraft } from "../finding/build-case.ts";
 import { cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { abbreviateError, describeThrownError } from "./crash.ts";
-import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 import type { Silence } from "./unanswered-requests.ts";
 
 export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {

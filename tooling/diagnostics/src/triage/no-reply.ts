@@ -21,11 +21,11 @@ import {
   type Run,
   typeOf,
 } from "@gossip-glomers/history";
-import { buildCase, type CaseDraft } from "../finding/build-case.ts";
-import { buildFindings, buildFindingsByNode, type FindingCase } from "../finding/build-findings.ts";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindings, buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
 import { quoteLastStderrLines } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";

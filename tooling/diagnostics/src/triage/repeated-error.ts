@@ -14,16 +14,16 @@
  */
 
 import { groupBy, type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings } from "../finding/build-findings.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings } from "../cases/build-findings.ts";
+import { describeThrownError, listErrorsByNode, withoutNumbers } from "../crashes/crash.ts";
+import type { LoggedError } from "../crashes/stack-trace.ts";
+import type { Finding } from "../finding/finding.ts";
 import { readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import { describeThrownError, listErrorsByNode, withoutNumbers } from "./crash.ts";
 import type { Evidence } from "./no-reply-evidence.ts";
-import type { LoggedError } from "./stack-trace.ts";
 
 /** An error that occurs once or twice may come from the start or the end of the run. */
 const MIN_OCCURRENCES = 3;

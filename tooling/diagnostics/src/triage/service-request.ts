@@ -19,10 +19,10 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { type RpcReference, serviceReferences } from "@gossip-glomers/protocol/reference";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";

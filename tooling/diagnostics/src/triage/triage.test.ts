@@ -2,7 +2,7 @@ import { checkCounter, checkLinearizableByKey, checkSetFull, checkUniqueIds } fr
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { RunBuilder, summarize } from "../../test/run-builder.ts";
-import type { Finding } from "../finding.ts";
+import type { Finding } from "../finding/finding.ts";
 
 const EXIT = { fault: "exited", code: 1, signal: null, stdout: [], stderr: ["KeyError: 'x'"] } as const;
 

@@ -13,9 +13,9 @@
  */
 
 import { hasFaults, type Run } from "@gossip-glomers/history";
+import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import { getTraits, isStormFinding, QUESTIONS } from "../finding/traits.ts";
-import type { Finding } from "../finding.ts";
 import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-failures.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
 

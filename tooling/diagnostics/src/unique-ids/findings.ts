@@ -1,11 +1,12 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
 import type { Datum, Operation, Run } from "@gossip-glomers/history";
-import { type CauseWithFaults, explainRestart } from "../causes/restart.ts";
+import { buildCase } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { explainRestart } from "../causes/restart.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
-import { buildCase } from "../finding/build-case.ts";
-import { buildFindings, type FindingCase } from "../finding/build-findings.ts";
-import type { Finding } from "../finding.ts";
+import type { CauseWithFaults } from "../finding/cause.ts";
+import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { nodeValue, phrase } from "../wording/phrase.ts";
 

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { plainFinding } from "../finding/finding.ts";
 import { renderFinding } from "../finding/render-finding.ts";
-import { plainFinding } from "../finding.ts";
 import { bodyValue, historyValue, phrase } from "./phrase.ts";
 import { render } from "./render.ts";
 import { WORDING } from "./table.ts";
@@ -14,10 +14,8 @@ const answersNil = phrase("step-replies", {
 });
 
 test("every id is kebab-case, and is defined in exactly one file", async () => {
-  const source = join(import.meta.dirname, "..");
-  const files = readdirSync(source, { recursive: true, encoding: "utf8" }).filter((file) =>
-    file.endsWith("wording.ts"),
-  );
+  const source = join(import.meta.dirname, "phrases");
+  const files = readdirSync(source);
   const ids: string[] = [];
   for (const file of files) {
     const exports: Record<string, object> = await import(join(source, file));

@@ -1,29 +1,29 @@
 /** The one table from ids to English, assembled from the files of each folder. */
 
-import { CAUSE_WORDING } from "../causes/wording.ts";
-import { CONCURRENCY_WORDING } from "../concurrency/wording.ts";
-import { COUNTER_WORDING } from "../counter/wording.ts";
-import { ECHO_WORDING } from "../echo/wording.ts";
-import { EXCEPTION_WORDING } from "../exceptions/wording.ts";
-import { EXPERIMENT_WORDING } from "../experiments/wording.ts";
-import { FINAL_PHASE_WORDING } from "../final-phase/wording.ts";
-import { FINDING_WORDING } from "../finding/wording.ts";
-import { KAFKA_WORDING } from "../kafka/wording.ts";
-import { REGISTER_WORDING } from "../linearizability/wording.ts";
-import { MODEL_WORDING } from "../model/wording.ts";
-import { FAULT_WORDING } from "../node-faults/wording.ts";
-import { PERFORMANCE_WORDING } from "../performance/wording.ts";
-import { QUEUE_WORDING } from "../queue/wording.ts";
-import { REPLY_WORDING } from "../replies/wording.ts";
-import { RESULT_WORDING } from "../results/wording.ts";
-import { SET_WORDING } from "../set-full/wording.ts";
-import { STATS_WORDING } from "../stats/wording.ts";
-import { MACHINE_FAULT_WORDING } from "../steps/machine-fault-wording.ts";
-import { STEP_WORDING } from "../steps/wording.ts";
-import { STORED_RUN_WORDING } from "../stored/wording.ts";
-import { TRANSACTION_WORDING } from "../transactions/wording.ts";
-import { TRIAGE_WORDING } from "../triage/wording.ts";
-import { ID_WORDING } from "../unique-ids/wording.ts";
+import { CAUSE_WORDING } from "./phrases/causes.ts";
+import { CONCURRENCY_WORDING } from "./phrases/concurrency.ts";
+import { COUNTER_WORDING } from "./phrases/counter.ts";
+import { ECHO_WORDING } from "./phrases/echo.ts";
+import { EXCEPTION_WORDING } from "./phrases/exceptions.ts";
+import { EXPERIMENT_WORDING } from "./phrases/experiments.ts";
+import { FINAL_PHASE_WORDING } from "./phrases/final-phase.ts";
+import { FINDING_WORDING } from "./phrases/finding.ts";
+import { KAFKA_WORDING } from "./phrases/kafka.ts";
+import { REGISTER_WORDING } from "./phrases/linearizability.ts";
+import { MACHINE_FAULT_WORDING } from "./phrases/machine-faults.ts";
+import { MODEL_WORDING } from "./phrases/model.ts";
+import { FAULT_WORDING } from "./phrases/node-faults.ts";
+import { PERFORMANCE_WORDING } from "./phrases/performance.ts";
+import { QUEUE_WORDING } from "./phrases/queue.ts";
+import { REPLY_WORDING } from "./phrases/replies.ts";
+import { RESULT_WORDING } from "./phrases/results.ts";
+import { SET_WORDING } from "./phrases/set-full.ts";
+import { STATS_WORDING } from "./phrases/stats.ts";
+import { STEP_WORDING } from "./phrases/steps.ts";
+import { STORED_RUN_WORDING } from "./phrases/stored.ts";
+import { TRANSACTION_WORDING } from "./phrases/transactions.ts";
+import { TRIAGE_WORDING } from "./phrases/triage.ts";
+import { ID_WORDING } from "./phrases/unique-ids.ts";
 
 export type Wording = typeof REPLY_WORDING &
   typeof CAUSE_WORDING &

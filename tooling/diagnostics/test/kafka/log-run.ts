@@ -1,7 +1,7 @@
 /** Builds small runs of Kafka-style logs. All records go to one key, until `useKey` changes it. */
 import { checkKafka } from "@gossip-glomers/checkers";
 import { type ExactRecord, keyword } from "@gossip-glomers/history";
-import type { Finding } from "../../src/finding.ts";
+import type { Finding } from "../../src/finding/finding.ts";
 import { type Call, RunBuilder } from "../run-builder.ts";
 
 export const KEY = "7";

@@ -2,7 +2,7 @@
 import { checkLinearizableByKey } from "@gossip-glomers/checkers";
 import { keyword } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import type { Finding } from "../../src/finding.ts";
+import type { Finding } from "../../src/finding/finding.ts";
 import { type Call, RunBuilder } from "../run-builder.ts";
 
 const ERROR_NAMES = { 11: "temporarily-unavailable", 20: "key-does-not-exist", 22: "precondition-failed" };

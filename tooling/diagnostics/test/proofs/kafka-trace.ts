@@ -1,6 +1,6 @@
 /** The sends and polls of a raw trace, for the proofs about Kafka-style logs. */
 import { readEdn, type TraceEvent } from "@gossip-glomers/history";
-import type { RecordParams } from "../../src/kafka/wording.ts";
+import type { RecordParams } from "../../src/wording/phrases/kafka.ts";
 import {
   type Body,
   cachePerTrace,

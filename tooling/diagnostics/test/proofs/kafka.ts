@@ -1,5 +1,5 @@
 /** Proofs of the facts about Kafka-style logs. kafka-trace.ts has the sends and polls that they search. */
-import type { RecordParams } from "../../src/kafka/wording.ts";
+import type { RecordParams } from "../../src/wording/phrases/kafka.ts";
 import { findSend, listPolls, listSends, type RawPoll, returnsValue } from "./kafka-trace.ts";
 import type { Proofs } from "./proof.ts";
 import { listCompletions, type RawMessage, type RawTrace } from "./raw-trace.ts";

@@ -1,5 +1,5 @@
 /** Proofs that a write never reached the node whose read lacks it. */
-import type { WriteName } from "../../src/causes/wording.ts";
+import type { WriteName } from "../../src/wording/phrases/causes.ts";
 import { exempting, type Proofs } from "./proof.ts";
 import {
   containsNumber,

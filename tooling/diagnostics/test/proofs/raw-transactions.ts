@@ -1,6 +1,6 @@
 /** The transactions of a raw trace, with keys and values as the strings that facts have. */
 import { type Datum, isVector, Keyword, type Operation } from "@gossip-glomers/history";
-import type { ReadResult } from "../../src/transactions/read-result.ts";
+import type { ReadResult } from "../../src/wording/read-result.ts";
 import { listOperations, type RawOperation } from "./raw-operations.ts";
 import { cachePerTrace, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 

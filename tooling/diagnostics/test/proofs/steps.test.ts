@@ -1,7 +1,7 @@
 /** Tests that the verification of steps rejects false ones. */
 import type { ExactRecord } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import type { Step } from "../../src/story.ts";
+import type { Step } from "../../src/finding/story.ts";
 import { phrase } from "../../src/wording/phrase.ts";
 import { render } from "../../src/wording/render.ts";
 import { runFromMessages } from "../message-run.ts";

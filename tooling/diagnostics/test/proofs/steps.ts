@@ -1,8 +1,8 @@
 /** Verifies the steps that state more than that a message was sent. */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { CONCURRENCY_WORDING } from "../../src/concurrency/wording.ts";
-import type { StoryStep } from "../../src/story.ts";
+import type { StoryStep } from "../../src/finding/story.ts";
 import type { Params, Phrase, PhraseId } from "../../src/wording/phrase.ts";
+import { CONCURRENCY_WORDING } from "../../src/wording/phrases/concurrency.ts";
 import {
   carriersTo,
   hadValue,

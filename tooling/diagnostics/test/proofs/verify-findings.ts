@@ -1,7 +1,7 @@
 /** The entry point for tests: verifies everything that findings say against the raw trace. */
 import type { TraceEvent } from "@gossip-glomers/history";
-import type { Finding } from "../../src/finding.ts";
-import type { StoryStep } from "../../src/story.ts";
+import type { Finding } from "../../src/finding/finding.ts";
+import type { StoryStep } from "../../src/finding/story.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
 import { findOverlongStories } from "../story-limits.ts";
 import { hasProof, verifyFact } from "./proofs.ts";

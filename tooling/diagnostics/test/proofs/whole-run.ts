@@ -1,6 +1,6 @@
 /** Verifies that a whole run accounts for each message once, from nothing but its steps and the raw trace. */
 import { type ExactRecord, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
-import type { StoryStep } from "../../src/story.ts";
+import type { StoryStep } from "../../src/finding/story.ts";
 import type { Phrase } from "../../src/wording/phrase.ts";
 import { isClient, toJson } from "./raw-trace.ts";
 import { withoutDeliveryNotes } from "./steps.ts";

@@ -2,7 +2,7 @@
 import { checkSetFull } from "@gossip-glomers/checkers";
 import { runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import type { Finding } from "../../src/finding.ts";
+import type { Finding } from "../../src/finding/finding.ts";
 import type { PhraseId } from "../../src/wording/phrase.ts";
 import { judgeAndDiagnose } from "../checkers-with-findings.ts";
 import { decodeSetValues } from "../proofs/value-decoders.ts";

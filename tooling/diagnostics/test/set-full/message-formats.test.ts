@@ -2,7 +2,7 @@
 import type { SendEvent } from "@gossip-glomers/history";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Story, StoryCase, StoryStep } from "../../src/story.ts";
+import type { Story, StoryCase, StoryStep } from "../../src/finding/story.ts";
 import { checkSetFull } from "../checkers-with-findings.ts";
 import { withoutDeliveryNotes } from "../proofs/steps.ts";
 import { type GossipRun, generateLossyGossip, type MessageFormat } from "./lossy-gossip.ts";

@@ -3,7 +3,7 @@
 import { concurrent, fail, info, ok, serial } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfHistory } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import type { Phenomenon } from "../../src/transactions/phenomena.ts";
+import type { Phenomenon } from "../../src/wording/phenomena.ts";
 import { checkListAppend, checkRwRegister } from "../checkers-with-findings.ts";
 import { TxnRunBuilder } from "./txn-run-builder.ts";
 

@@ -1,7 +1,7 @@
 /** Builds small runs of txn-rw-register. */
 import { checkRwRegister } from "@gossip-glomers/checkers";
 import { type Datum, type ExactRecord, keyword } from "@gossip-glomers/history";
-import type { Finding } from "../../src/finding.ts";
+import type { Finding } from "../../src/finding/finding.ts";
 import { type Call, RunBuilder } from "../run-builder.ts";
 
 /** A read has its result as its value. */

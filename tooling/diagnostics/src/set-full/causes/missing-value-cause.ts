@@ -1,6 +1,6 @@
 /** The result type of the explanations in this folder. */
 import type { SendEvent } from "@gossip-glomers/history";
-import type { CauseWithFaults } from "../../causes/restart.ts";
+import type { CauseWithFaults } from "../../finding/cause.ts";
 import type { TracedRead } from "../missing-value.ts";
 
 /** Why a value is missing. */

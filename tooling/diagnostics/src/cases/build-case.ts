@@ -1,0 +1,30 @@
+/** Builds the case of a finding from its facts, its advice and its steps. */
+
+import type { Step } from "../finding/story.ts";
+import { selectSteps } from "../steps/arrange.ts";
+import type { Advice, Phrase } from "../wording/phrase.ts";
+import { fitWordLimit } from "../wording/word-limit.ts";
+import type { FindingCase } from "./build-findings.ts";
+
+/** The inherited fields are passed on unchanged, and override those that `buildCase` derives. */
+export interface CaseDraft extends Omit<FindingCase, "because" | "steps"> {
+  /** The cause, in reading order. */
+  readonly facts?: readonly Phrase[];
+  /** Only a remedy or rule whose premise the facts prove, and never a question. */
+  readonly advice?: Advice | undefined;
+  /** The most important step first, because a story has room for only a few. */
+  readonly steps: readonly Step[];
+}
+
+export function buildCase(draft: CaseDraft): FindingCase & { readonly steps: readonly Step[] } {
+  const { facts = [], advice, steps, ...overrides } = draft;
+  const selected = selectSteps(steps);
+  return {
+    because: fitWordLimit(...facts, advice),
+    steps: selected,
+    operations: selected.flatMap(({ operation }) => operation ?? []).sort((a, b) => a - b),
+    messages: selected.flatMap(({ message }) => message ?? []).sort((a, b) => a - b),
+    ...overrides,
+    signature: draft.signature ?? facts[0]?.id,
+  };
+}

@@ -1,0 +1,290 @@
+/**
+ * A first question: did the node crash? The host records that a process exited. This file adds three things
+ * from its last output and its messages:
+ *
+ *     n0 crashed: "panic: assignment to entry in nil map".     the error (stack-trace.ts)
+ *     The innermost frame in its own code is main.go:38.       where it was raised
+ *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
+ *
+ * Most libraries exit on a message that has no handler. That gets a headline of its own.
+ */
+
+import {
+  bodyField,
+  isClient,
+  Journal,
+  type Nanoseconds,
+  type NodeFault,
+  perRun,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  type SourceLocation,
+  typeOf,
+} from "@gossip-glomers/history";
+import type { CaseDraft } from "../cases/build-case.ts";
+import { REACTION_NS } from "../evidence/handler-exchanges.ts";
+import { readStderr } from "../finding/stderr.ts";
+import type { Step } from "../finding/story.ts";
+import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
+import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
+
+type Exit = Extract<NodeFault, { fault: "exited" }>;
+
+/** Stdout holds messages, which seldom say why a node exited. */
+const MAX_STDOUT_LINES = 3;
+
+/** If stderr has no error that can be parsed, its last lines are the best evidence. */
+const MAX_QUOTED_STDERR_LINES = 5;
+
+// A headline must fit a line or two. The one with a last line also names the exit status, so it has less
+// room.
+const MAX_ERROR_WORDS = 11;
+const MAX_LAST_LINE_WORDS = 9;
+
+/** A runtime prints its stack trace within this time before the process exits. */
+const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
+
+/** How libraries for Maelstrom, and most dispatchers that people write, reject a message. */
+const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|request)( type)?\b/i;
+
+/** The date and time with which Go's `log` begins each line. */
+const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
+
+/** An exit, with the error and the message that the node's last output names. */
+interface ExitEvidence {
+  readonly exit: Exit;
+  readonly error: LoggedError | null;
+  readonly fatal: FatalMessage | null;
+  /** The fatal message, if the node said that it has no handler for it. */
+  readonly unhandled: FatalMessage | null;
+}
+
+function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
+  const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
+  const error = findLoggedError(readCrashOutput(run, node, exit, at));
+  const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
+  const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
+  return { exit, error, fatal, unhandled };
+}
+
+/** Names the handler that a node lacks, or its error and the place in its own code. Empty if neither is known. */
+export function describeExitCause(run: Run, node: string): readonly Phrase[] {
+  const event = run.nodeFaults.find((each) => each.node === node && each.fault.fault === "exited");
+  if (event?.fault.fault !== "exited") return [];
+  const { exit, error, unhandled } = readExit(run, node, event.fault, event.at);
+  const place = describeFrame(node, error).facts;
+  if (unhandled === null && place.length === 0) return [];
+  const headline =
+    unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message);
+  return [headline, ...place];
+}
+
+export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): CaseDraft {
+  const { exit, error, fatal, unhandled } = readExit(run, node, fault, at);
+  const lacksType = unhandled !== null && isFromPeerWithoutType(unhandled.message);
+  const circumstance = lacksType
+    ? phrase("sent-without-type", { node: unhandled.message.src })
+    : describeFatalMessage(run, node, fatal, at);
+  const frame = error?.frame ?? null;
+  const { facts, lines } = describeFrame(node, error);
+  const exitStep: Step = {
+    role: "killed",
+    phrase: phrase("step-exits", { node }),
+    at,
+    node,
+    ...(frame !== null && { visit: { file: frame.file, line: frame.line, node, by: at } }),
+    isGuilty: true,
+  };
+  return {
+    headline:
+      unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
+    facts: [...facts, circumstance],
+    lines,
+    advice:
+      adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? phrase("advice-exit-means-no-verdict"),
+    steps: listWitnessSteps(run, { events: [exitStep], messages: fatal === null ? [] : [fatal.message] }),
+    details: [
+      ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
+      ...quoteOutput("stderr", exit.stderr),
+    ],
+    quotes: quoteEvidence(exit, error, unhandled),
+    messages: fatal === null ? [] : [fatal.message.id],
+    signature: error === null ? identifyExit(exit, unhandled) : identifyError(error),
+  };
+}
+
+function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
+  if (unhandled !== null) return `unhandled ${typeOf(unhandled.message)}`;
+  return exit.signal ?? withoutNumbers(findLastLine(exit) ?? "");
+}
+
+/** The fault keeps only the tail of stderr. A dump of all threads pushes the error itself out of that. */
+function readCrashOutput(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): readonly string[] {
+  const logs = readStderr(run, node);
+  const recent = logs.filter(({ at }) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
+  const extendsTail = recent.length > exit.stderr.length && recent.at(-1)?.line === exit.stderr.at(-1);
+  return extendsTail ? recent.map(({ line }) => line) : exit.stderr;
+}
+
+function collectLastWords(
+  run: Run,
+  node: string,
+  exit: Exit,
+  exitAt: Nanoseconds,
+  error: LoggedError | null,
+): LastWords {
+  if (error === null) {
+    // Some programs print their error to stdout. The last line of stderr is then an ordinary log line.
+    const printed = exit.stdout.slice(-1).filter((line) => NO_HANDLER.test(line) && !line.startsWith("{"));
+    return { lines: [...printed, findLastLine(exit) ?? ""], frame: "", at: exitAt };
+  }
+  const frameLines =
+    error.frame === null ? [] : error.excerpt.filter((line) => !line.includes(error.message));
+  const logged = readStderr(run, node).findLast(
+    ({ at, line }) => at <= exitAt && line.includes(error.message),
+  );
+  return { lines: [error.message], frame: frameLines.join(" "), at: logged?.at ?? exitAt };
+}
+
+/** Node.js ends its output with its version. */
+function findLastLine({ stderr }: Exit): string | undefined {
+  return stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
+}
+
+function describeExit(node: string, exit: Exit, error: LoggedError | null): Phrase {
+  if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
+  if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
+  const status = exit.code ?? 0;
+  const lastLine = findLastLine(exit)?.replace(LOG_TIMESTAMP, "");
+  if (lastLine === undefined) return phrase("exited-silently", { node, status });
+  return phrase("exited-with-message", { node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) });
+}
+
+/** A peer's message for which no handler exists may have lost its type when it was encoded. */
+function isFromPeerWithoutType(message: SendEvent): boolean {
+  return !isClient(message.src) && typeOf(message) === "";
+}
+
+function describeMissingHandler(node: string, message: SendEvent): Phrase {
+  return phrase("exited-without-handler", { node, type: typeOf(message) });
+}
+
+export function abbreviateError({ message }: LoggedError): string {
+  return firstWords(message, MAX_ERROR_WORDS);
+}
+
+interface StatedFrame {
+  readonly facts: readonly Phrase[];
+  readonly lines: readonly SourceLocation[];
+}
+
+/** Names the author's innermost frame, if the error has one. */
+export function describeFrame(node: string, error: LoggedError | null): StatedFrame {
+  if (error === null || error.frame === null) return { facts: [], lines: [] };
+  return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
+}
+
+/** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
+export function identifyError({ frame, message }: LoggedError): string {
+  return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
+}
+
+/** `KeyError: 3` and `KeyError: -17` are the same mistake, and so are `bad [1]` and `bad [1, 2]`. */
+export function withoutNumbers(text: string): string {
+  return text.replace(/-?\d+([., ]+-?\d+)*/g, "0");
+}
+
+/** The fields of a case whose cause is an error that a node logged. */
+export interface ThrownError extends StatedFrame {
+  readonly signature: string;
+  readonly traits: OwnTraits | undefined;
+}
+
+export function describeThrownError(node: string, error: LoggedError): ThrownError {
+  // Without a frame, the line may be an ordinary log of a timeout.
+  const traits = error.frame === null ? undefined : NODE_MISTAKE;
+  return { ...describeFrame(node, error), signature: identifyError(error), traits };
+}
+
+/** A library may catch a handler's exception, log it, and send its message as the text of an error reply. */
+export function locateErrorReply(run: Run, reply: SendEvent | undefined): ThrownError | undefined {
+  const text = reply && bodyField(reply, "text");
+  if (reply === undefined || typeof text !== "string" || text === "") return undefined;
+  const [firstLine] = text.split("\n");
+  const errors = listErrorsByNode(run).get(reply.src) ?? [];
+  const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
+  return error?.frame ? describeThrownError(reply.src, error) : undefined;
+}
+
+/** Every error with a stack trace that each node logged. */
+export const listErrorsByNode: (run: Run) => ReadonlyMap<string, readonly LoggedError[]> = perRun((run) => {
+  const readLines = (node: string) => readStderr(run, node).map(({ line }) => line);
+  return new Map([...run.logs.keys()].map((node) => [node, listLoggedErrors(readLines(node))]));
+});
+
+/** Says how the fatal message relates to the exit, without claiming that it caused it. */
+function describeFatalMessage(
+  run: Run,
+  node: string,
+  fatal: FatalMessage | null,
+  exitAt: Nanoseconds,
+): Phrase {
+  if (fatal === null) return phrase("exited-before-any-message", { node });
+  const { message, awaitsReply } = fatal;
+  const params = { type: typeOf(message), sender: message.src };
+  if (awaitsReply) return phrase("request-open-at-exit", params);
+  const journal = Journal.of(run);
+  const deliveries = journal.deliveriesTo(node).filter(({ position }) => journal.timeAt(position) <= exitAt);
+  const laterCount =
+    deliveries.length - 1 - deliveries.findLastIndex((delivery) => delivery.message === message);
+  return phrase("received-before-exit", { ...params, laterCount });
+}
+
+const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;
+const GO_FLOAT_ASSERTED_AS_INT = /interface \{\} is float64, not u?int/;
+
+/** Advises on the panics that nearly always have one cause in a node. */
+function adviseOnGoPanic(error: LoggedError | null): Phrase | null {
+  const text = error?.message ?? "";
+  if (GO_CONCURRENT_MAP.test(text)) return phrase("advice-guard-map");
+  if (GO_FLOAT_ASSERTED_AS_INT.test(text)) return phrase("advice-json-numbers-are-floats");
+  return null;
+}
+
+/** How the JSON parsers of JavaScript, Go, Python and Rust reject a second value. */
+const TEXT_AFTER_JSON =
+  /character after JSON|after top-level value|Extra data: line 2|trailing characters at line 2/;
+
+/** Recognises a node that parses a whole chunk of stdin as one message. */
+function adviseOnChunks(run: Run, node: string, exit: Exit, exitAt: Nanoseconds): Phrase | null {
+  if (!exit.stderr.some((line) => TEXT_AFTER_JSON.test(line))) return null;
+  const journal = Journal.of(run);
+  const arrivals = journal
+    .deliveriesTo(node)
+    .map(({ position }) => journal.timeAt(position))
+    .filter((at) => at <= exitAt && at >= exitAt - CRASH_OUTPUT_NS);
+  const haveComeTogether = arrivals.slice(1).some((at, index) => at - (arrivals[index] ?? 0) <= REACTION_NS);
+  return haveComeTogether ? phrase("advice-read-lines") : null;
+}
+
+/** Quotes the error with its frame, or else the complaint about a message, or else the end of stderr. */
+function quoteEvidence(exit: Exit, error: LoggedError | null, unhandled: FatalMessage | null): Phrase[] {
+  if (error !== null) return quoteOutput("stderr", error.excerpt);
+  if (unhandled === null || unhandled.quotedIn === null) {
+    return quoteOutput("stderr", exit.stderr.slice(-MAX_QUOTED_STDERR_LINES));
+  }
+  const { message, quotedIn } = unhandled;
+  return [
+    phrase("detail-fatal-message", { id: message.id, body: truncateLine(printExactJson(message.body)) }),
+    ...quoteOutput(exit.stderr.includes(quotedIn) ? "stderr" : "stdout", [quotedIn]),
+  ];
+}
+
+function quoteOutput(stream: string, lines: readonly string[]): Phrase[] {
+  return lines.map((line) => phrase("detail-output", { stream, line }));
+}

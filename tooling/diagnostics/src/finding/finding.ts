@@ -1,0 +1,71 @@
+/** The output of this package. cases/build-findings.ts builds findings that have evidence. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import type { FindingKind } from "./kinds.ts";
+import type { Linearization, Symptom } from "./model-evidence.ts";
+import { plainStory, type Story } from "./story.ts";
+import type { OwnTraits } from "./traits.ts";
+
+/** One kind of problem in a run, with an explanation of its first case. `glomers check --json` prints it. */
+export interface Finding {
+  /** A stable name, such as `duplicate-id` or `late-reply`. */
+  readonly kind: FindingKind;
+  /** An `error` is why a run is invalid or unknown. A `warning` does not affect the verdict. */
+  readonly severity: "error" | "warning";
+  /** The headline, the cause and the advice as one text. */
+  readonly summary: string;
+  readonly story: Story;
+  /** If a model rejects the history, the longest order that it accepts. It belongs to the first case. */
+  readonly linearization?: Linearization;
+  /** If a model or an invariant rejects the history, what sets the first case apart from its other bugs. */
+  readonly symptom?: Symptom;
+  /** The time of the first case, if it has one. */
+  readonly at?: Nanoseconds;
+  /** The node to look at, if there is a single one. */
+  readonly node?: string;
+  /** The history indices of the operations involved. */
+  readonly operations: readonly number[];
+  /** The ids of the messages involved. */
+  readonly messages: readonly number[];
+  /** The traits in which the first case differs from others of its kind. Read them with `getTraits`. */
+  readonly traits?: OwnTraits;
+  /** Equal in two runs whose first cases have the same cause. Absent if the cause is not known. */
+  readonly signature?: string;
+  /** Quoted output, such as the last lines of stderr, followed by the labels of the next few cases. */
+  readonly details: readonly string[];
+  /** The data from which `summary` and `details` were rendered. The story has its own. */
+  readonly phrases: { readonly summary: readonly Phrase[]; readonly details: readonly Phrase[] };
+}
+
+export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">> {
+  readonly headline: Phrase;
+  readonly because?: readonly Phrase[];
+  readonly details?: readonly Phrase[];
+}
+
+/** Builds a finding without steps, about the run as a whole or about how it was stored. */
+export function plainFinding(
+  kind: FindingKind,
+  severity: Finding["severity"],
+  { headline, because = [], details = [], ...evidence }: PlainContent,
+): Finding {
+  const story = plainStory(headline, because);
+  const summary = [headline, ...because];
+  const lines = details.map((detail) => render(detail));
+  return {
+    kind,
+    severity,
+    summary: render(summary),
+    story: {
+      ...story,
+      ...(lines.length === 0 ? {} : { quotes: lines }),
+      phrases: { ...story.phrases, quotes: details },
+    },
+    operations: [],
+    messages: [],
+    details: lines,
+    phrases: { summary, details },
+    ...evidence,
+  };
+}

@@ -1,0 +1,63 @@
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { StepRole } from "./story.ts";
+
+export type Symptom =
+  /** The invariant named the property that is broken. */
+  | { readonly type: "property"; readonly name: string }
+  /**
+   * An operation with the function `f` had this outcome. `error` is null unless it failed with a known one.
+   */
+  | {
+      readonly type: "operation";
+      readonly f: string;
+      readonly outcome: "ok" | "fail" | "info";
+      readonly error: string | null;
+    };
+
+export type Linearization = {
+  /** The printed key, or null if the model has no keys. */
+  readonly key: string | null;
+  /** False if the search gave up, so that a longer order may exist. */
+  readonly isLongest: boolean;
+  /** How many linearized operations precede the rows, and the state after them. */
+  readonly omittedCount: number;
+  readonly startState: string;
+  /** In the order of their positions. */
+  readonly rows: readonly (OperationRow | FaultRow)[];
+  /** The result of the blocked operation, with more room than its row has. */
+  readonly blockedResult: string;
+  /** The states that the blocked operation could have met, and the results that the model allows there. */
+  readonly states: readonly { readonly state: string; readonly allowed: readonly string[] }[];
+  readonly hasMoreStates: boolean;
+};
+
+export type OperationRow = {
+  /** An unplaced operation has an unknown outcome, or completed after the blocked one. */
+  readonly kind: "linearized" | "blocked" | "unplaced";
+  /**
+   * The row's place among the indices of the history. For a linearized operation, its linearization point.
+   */
+  readonly position: number;
+  /** The time of the invocation. */
+  readonly at: Nanoseconds;
+  /** Indices in the history. The completion is null if the outcome is unknown. */
+  readonly invocation: number;
+  readonly completion: number | null;
+  readonly process: number;
+  readonly node: string | null;
+  readonly call: string;
+  readonly result: string;
+  /** The state after a linearized operation, and otherwise null. */
+  readonly state: string | null;
+  readonly hasChangedState: boolean;
+  /** Whether it is one of the few operations that contradict each other. */
+  readonly isWitness: boolean;
+};
+
+export type FaultRow = {
+  readonly kind: "fault";
+  readonly position: number;
+  readonly at: Nanoseconds;
+  readonly role: StepRole;
+  readonly sentence: string;
+};

@@ -1,0 +1,142 @@
+/**
+ * A story explains one case of a finding: the symptom, its cause, and the steps of the run that show both.
+ * The terminal and the pages only draw it, so they always agree.
+ *
+ * For a broadcast of 5 that never reaches n1, the steps are:
+ *
+ *     role       sentence                                 marks
+ *     request    c1 asks n0 to broadcast 5                gives: ["n0"]
+ *     lost       n0 tells n1, but the message is lost     isGuilty
+ *     answer     n1 answers without 5                     takes: ["n1"], isWrong
+ *
+ * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
+ * `type` because TypeScript does not accept an `interface` where JSON is expected.
+ */
+import type { Nanoseconds, Run, Visit } from "@gossip-glomers/history";
+import type { Phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+
+export type Story = {
+  /** The symptom, in at most 15 words: "n0 and n3 never heard of 1, although it was acknowledged." */
+  readonly headline: string;
+  /** The cause and the advice, in at most 40 words. Empty if none is known or needed. */
+  readonly because: string;
+  /** In chronological order. At most 12 steps, unless `expandToWholeRun` has replaced them. */
+  readonly steps: readonly StoryStep[];
+  /** Verbatim evidence, such as a node's output or the JSON of a message. */
+  readonly quotes?: readonly string[];
+  /** The lines at which the failure is a fact: where an error was raised, or where goroutines raced or wait. */
+  readonly failedAt?: readonly { readonly file: string; readonly line: number }[];
+  /** Other nodes with the same problem. */
+  readonly alsoAt?: readonly string[];
+  /** Further cases of the same finding. */
+  readonly others: readonly StoryCase[];
+  /** The number of cases, including this one. `others` may list fewer. */
+  readonly count: number;
+  /** The data from which `headline`, `because` and `quotes` were rendered. */
+  readonly phrases: {
+    readonly headline: Phrase;
+    readonly because: readonly Phrase[];
+    readonly quotes: readonly Quote[];
+  };
+};
+
+/** A line of evidence. `repeats` names a view that has the same, so that a report with that view can omit it. */
+export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "run" };
+
+/** A further case of a finding. */
+export type StoryCase = {
+  /** A few words that distinguish this case from the others. */
+  readonly label: string;
+  /** Empty if the label says everything. */
+  readonly headline: string;
+  readonly because: string;
+  readonly steps: readonly StoryStep[];
+  /** The data from which `label`, `headline` and `because` were rendered. */
+  readonly phrases: {
+    readonly label: Phrase;
+    readonly headline: Phrase | null;
+    readonly because: readonly Phrase[];
+  };
+};
+
+/** The role decides how a step is drawn. `--json` and stored runs contain these names, so they are fixed. */
+export type StepRole =
+  /** A request: a client sends it to a node. */
+  | "request"
+  /** A reply: a node sends it to a client. */
+  | "answer"
+  /** A delivered message between two nodes, or between a node and a service: "n0 told n1". */
+  | "told"
+  /** A message between two nodes, or between a node and a service, that never arrives. */
+  | "lost"
+  /** The end of a node's process: the nemesis kills it, or it exits. */
+  | "killed"
+  /** The start of a new process for a node that was killed. */
+  | "restarted"
+  /** The start of a fault that leaves processes alive: a partition, or the pause of a node. */
+  | "cut"
+  /** The end of such a fault: the partition heals, or the node resumes. */
+  | "healed"
+  /** The absence of an expected event, such as a reply: "n0 gives no answer". */
+  | "silence";
+
+export type StoryStep = {
+  readonly role: StepRole;
+  /** One short sentence: "n1 tells n0, but the message is lost". */
+  readonly sentence: string;
+  /** The data from which `sentence` was rendered. */
+  readonly phrase: Phrase;
+  readonly at: Nanoseconds;
+  /** The node at which the step happens, or the sender of a message. Absent for a partition. */
+  readonly node?: string;
+  /** The node or service to which a message is addressed. */
+  readonly to?: string;
+  /** When the message arrived, if it did. */
+  readonly arrives?: Nanoseconds;
+  /** The components into which a partition splits the nodes. */
+  readonly sides?: readonly (readonly string[])[];
+  /** The index of the operation in the history. */
+  readonly operation?: number;
+  /** The id of the message in the trace. */
+  readonly message?: number;
+  /** The line that sent the message, if the trace has it. */
+  readonly source?: { readonly file: string; readonly line: number };
+  /** The line at which a goroutine stands in this step, or at which the node crashes. */
+  readonly visit?: Visit;
+  /**
+   * The nodes to which this step *gives* the value that the story follows. A diagram draws them as having the
+   * value from the step's arrival on.
+   */
+  readonly gives?: readonly string[];
+  /**
+   * The opposite of `gives`: the nodes that are shown, in this step, to lack the value. A diagram *takes* its
+   * mark away from them. No message is implied.
+   */
+  readonly takes?: readonly string[];
+  /** Marks the symptom: a reply that is incorrect. */
+  readonly isWrong?: boolean;
+  /**
+   * Marks the root cause: the step that `because` blames, such as a lost message. If the mistake is inside a
+   * node, it is the first wrong reply. A story has at most one.
+   */
+  readonly isGuilty?: boolean;
+};
+
+/** A step before it is rendered. */
+export type Step = Omit<StoryStep, "sentence">;
+
+/** Builds a story without steps. */
+export function plainStory(headline: Phrase, because: readonly Phrase[] = []): Story {
+  const phrases = { headline, because, quotes: [] };
+  return { headline: render(headline), because: render(because), steps: [], others: [], count: 1, phrases };
+}
+
+/** Adds the sentence, and the source line that sent the message if the trace has it. */
+export function renderStep(run: Run, step: Step): StoryStep {
+  const rendered = { ...step, sentence: render(step.phrase) };
+  const isReply = step.role === "answer" && step.operation !== undefined;
+  const messageId = step.message ?? (isReply ? run.operationEvents.get(step.operation)?.reply : undefined);
+  const source = messageId === undefined ? undefined : run.messages.get(messageId)?.source;
+  return source === undefined ? rendered : { ...rendered, source };
+}

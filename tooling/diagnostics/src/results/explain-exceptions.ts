@@ -1,0 +1,104 @@
+/**
+ * Explains the operations that ended in an exception. Maelstrom only counts them.
+ *
+ * A client throws if it gets no reply in time, an error that its workload does not expect, or a malformed
+ * reply. The last is one of the first questions, and is left to ../triage/malformed-reply.ts.
+ */
+
+import type { ExceptionsAnalysis } from "@gossip-glomers/checkers";
+import { findLastExchange, type Operation, type Run } from "@gossip-glomers/history";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import { explainForwardedRefusal } from "../causes/service-updates.ts";
+import { locateErrorReply } from "../crashes/crash.ts";
+import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
+import { classifyFailure, findErrorReply, findReplier, isTimeout } from "../exceptions/client-failure.ts";
+import type { Finding } from "../finding/finding.ts";
+import { findReasonOfFailure } from "../replies/failed-operation.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { explainMalformedReplies } from "../triage/malformed-reply.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+/** The exception's text is the whole cause, so it may take up most of a story's words. */
+const MAX_QUOTED_WORDS = 20;
+
+export function explainExceptions(run: Run, { operations }: ExceptionsAnalysis): readonly Finding[] {
+  const isMalformed = (op: Operation) => classifyFailure(run, op) === "malformed-reply";
+  const others = operations.filter((op) => !isMalformed(op));
+  // A failed read is harmless, while a failed update leaves its outcome unknown. So they are kept apart.
+  const groupOf = (op: Operation) => `${findReplier(run, op)} ${op.f}`;
+  return [
+    ...explainMalformedReplies(run, operations.filter(isMalformed)),
+    ...buildFindingsByNode(run, "unexpected-exception", "warning", others, groupOf, (op) =>
+      explainException(run, op),
+    ),
+  ];
+}
+
+function explainException(run: Run, op: Operation): FindingCase {
+  const node = findReplier(run, op);
+  const explanation = isTimeout(run, op) ? explainTimeout(run, op, node) : explainError(run, op, node);
+  // By default a finding names the node that was asked, but another may have replied.
+  const blame = findLastExchange(run, op).reply === undefined ? {} : { node };
+  return buildCase({
+    ...explanation,
+    at: op.time,
+    operations: [op.index],
+    messages: operationMessageIds(run, op.index),
+    ...blame,
+  });
+}
+
+function explainTimeout(run: Run, op: Operation, node: string): CaseDraft {
+  const time = op.time - findInvocation(run, op).time;
+  const { facts, lines, steps } = findReasonOfFailure(run, op);
+  return {
+    headline: phrase("request-timed-out", { node, type: op.f, time }),
+    facts,
+    lines,
+    advice: describeConsequence(op),
+    steps,
+    details: [quoteException(op)],
+    quotes: [],
+    traits: { absence: "reply" },
+  };
+}
+
+function explainError(run: Run, op: Operation, node: string): CaseDraft {
+  const { class: name = "", message = "" } = op.exception ?? {};
+  const details = [phrase("detail-exception", { name, text: truncateLine(message) })];
+  const operations = [{ operation: op, reply: { isWrong: true } }];
+  const common = { advice: describeConsequence(op), steps: listWitnessSteps(run, { operations }), details };
+  const error = findErrorReply(run, op);
+  if (error === null) {
+    return {
+      ...common,
+      headline: phrase("ended-in-exception", { node, type: op.f }),
+      facts: [phrase("client-reported", { node, excerpt: firstWords(message, MAX_QUOTED_WORDS) })],
+    };
+  }
+  const { request, reply } = findLastExchange(run, op);
+  const refusal = request && reply && explainForwardedRefusal(run, request, reply);
+  const thrown = refusal === undefined ? locateErrorReply(run, reply) : undefined;
+  return {
+    ...common,
+    ...thrown,
+    ...(refusal && {
+      facts: refusal.facts,
+      steps: listWitnessSteps(run, { operations, cause: refusal }),
+    }),
+    advice: refusal?.advice ?? common.advice,
+    headline: phrase("replied-with-unexpected-error", { node, type: op.f, error }),
+    quotes: error.isAbridged ? [quoteException(op)] : [],
+  };
+}
+
+/** Says what the failure means for the check. It stands in for advice if no cause is known. */
+function describeConsequence({ f }: Operation): Phrase {
+  return f === "read" ? phrase("advice-read-cannot-be-checked") : phrase("advice-outcome-unknown", { f });
+}
+
+function quoteException({ exception }: Operation): Phrase {
+  return phrase("detail-error-message", { text: truncateLine(exception?.message ?? "") });
+}

@@ -1,0 +1,35 @@
+/**
+ * Warnings about replies that only the messages reveal: a reply is missing, sent twice, misaddressed, or has
+ * an unknown error code. They apply to every workload, and Maelstrom reports none of them.
+ */
+import type { CheckOptions } from "@gossip-glomers/checkers";
+import type { Operation, Run } from "@gossip-glomers/history";
+import { isTimeout } from "../exceptions/client-failure.ts";
+import type { Finding } from "../finding/finding.ts";
+import { explainInvalidErrorCodes } from "../replies/error-codes.ts";
+import { explainUnmatchedReplies } from "../replies/explain-unmatched-replies.ts";
+import { explainDuplicateReplies } from "../triage/duplicate-reply.ts";
+import { explainMissingReplies } from "../triage/no-reply.ts";
+
+/** These never affect the verdict. The costly searches run only if the history gives a reason. */
+export function explainReplies(
+  run: Run,
+  { lateness = 0, maelstromCompat = false }: Partial<CheckOptions> = {},
+  waiting: ReadonlySet<number> = new Set(),
+): readonly Finding[] {
+  const hasTimeouts = run.history.some((op) => mayLackReply(run, op));
+  const hasFailures = run.history.some((op) => op.error !== undefined || op.exception !== undefined);
+  return [
+    ...(hasTimeouts
+      ? [...explainMissingReplies(run, lateness, waiting), ...explainUnmatchedReplies(run)]
+      : []),
+    ...explainDuplicateReplies(run, maelstromCompat),
+    ...(hasFailures ? explainInvalidErrorCodes(run) : []),
+  ];
+}
+
+function mayLackReply(run: Run, op: Operation): boolean {
+  // Faults and the crashes of Kafka's clients are recorded as `info` too, but send no request.
+  if (op.process === "nemesis" || op.f === "crash") return false;
+  return op.type === "info" || isTimeout(run, op);
+}

@@ -1,0 +1,45 @@
+/** A run whose nodes could not be set up has no verdict and no findings, but its failure still has steps. */
+import { checkNodeFaults } from "@gossip-glomers/checkers";
+import { isClient, Journal, listCrashes, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
+import type { StoryStep } from "../finding/story.ts";
+import { drawStart } from "../steps/fault-steps.ts";
+import { messageStep } from "../steps/steps.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
+import { explainVerdict } from "./explain.ts";
+
+/** Returns the steps of a node's fault, such as a deadlock, and then the request of the setup that failed. */
+export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
+  const [fault] = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
+  const faultSteps = fault?.story.steps ?? [];
+  const request = findFailedRequest(run);
+  if (request === undefined) return faultSteps;
+  const step = messageStep(run, request);
+  return [...faultSteps, { ...step, sentence: render(step.phrase) }];
+}
+
+/**
+ * Says which fault a node was restarting from when its setup failed, and when it last lost writes before that.
+ * Returns nothing if this was its first start.
+ */
+export function describeRestart(run: Run, node: string): readonly Phrase[] {
+  const kills = listCrashes(run, node).filter((fault) => fault.kind === "kill");
+  const last = kills.at(-1);
+  if (last === undefined) return [];
+  const dataLoss = kills.findLast(({ lost }) => lost !== null && lost.length > 0);
+  const shown = dataLoss === undefined || dataLoss === last ? [last] : [dataLoss, last];
+  const steps = shown.flatMap((fault) => drawStart(run, fault));
+  const lines = steps.map(({ phrase: step, at }) => phrase("fault-before-restart", { step, at }));
+  return [phrase("failed-in-restart", { node }), ...lines];
+}
+
+/** An error ends the setup at once, so that other nodes may not have had the time to reply. */
+function findFailedRequest(run: Run): SendEvent | undefined {
+  const journal = Journal.of(run);
+  const requests = [...run.messages.values()].filter(({ src }) => isClient(src));
+  const refused = requests.find((request) => {
+    const reply = journal.replyTo(request);
+    return reply !== undefined && typeOf(reply) === "error";
+  });
+  return refused ?? requests.find((request) => journal.replyTo(request) === undefined);
+}

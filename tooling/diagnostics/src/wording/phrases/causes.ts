@@ -1,0 +1,207 @@
+/** The wording of the causes that several workloads share. */
+import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
+import { DROP_CLAUSES } from "../drops.ts";
+import { endSentence, listNodes, pluralize } from "../english.ts";
+import { firstWords } from "../excerpts.ts";
+import type { BodyValue } from "../phrase.ts";
+import { formatRoughDuration, formatTime, formatTimeBefore } from "../time.ts";
+import { formatBodyValue } from "../values.ts";
+
+export interface WriteName {
+  readonly value: string;
+  /** The headline names the key, so the sentences leave it out. */
+  readonly key?: string;
+  /** Whether the value is added to a counter. */
+  readonly isDelta?: boolean;
+}
+
+interface Route extends WriteName {
+  /** The node that executed the write. */
+  readonly origin: string;
+  /** The node whose read lacks it. */
+  readonly to: string;
+}
+
+interface Message {
+  readonly from: string;
+  readonly type: string;
+}
+
+interface Loss {
+  /** Null if the messages were dropped for different reasons. */
+  readonly reason: DropReason | null;
+}
+
+interface LostAttempts extends WriteName, Loss {
+  readonly from: string;
+  readonly to: string;
+  readonly attemptCount: number;
+  /** Whether to add that no node sent it to the reader again. */
+  readonly isFinal: boolean;
+}
+
+interface Update {
+  readonly node: string;
+  readonly service: string;
+  /** The value that the node asked the service to store. */
+  readonly value: BodyValue;
+}
+
+interface Overwrite {
+  readonly node: string;
+  readonly value: BodyValue;
+  /** The value that was overwritten. */
+  readonly lost: BodyValue;
+  /** The node that had stored `lost`. */
+  readonly by: string;
+}
+
+interface StaleRead {
+  readonly node: string;
+  readonly service: string;
+  /** The value that the service returned. */
+  readonly value: BodyValue;
+  /** The newer value that it did not return. */
+  readonly lost: BodyValue;
+  /** The node that had stored `lost`. */
+  readonly by: string;
+  /** How long before the read `lost` had been stored. */
+  readonly time: Nanoseconds;
+  /** The clients' key that the story is about. A long object is abbreviated to that field. */
+  readonly key?: string;
+}
+
+interface OldMessage extends Message {
+  readonly node: string;
+  /** The time from its arrival to the reply, or null if the node replied at once. */
+  readonly wait: Nanoseconds | null;
+  /** How long before the operation began it was sent. */
+  readonly age: Nanoseconds;
+  readonly f: string;
+}
+
+export const CAUSE_WORDING = {
+  // Services. `formatBodyValue` takes a second value for contrast: of a long value, it shows the part that differs.
+  "overwrote-value": (p: Update & Overwrite & { isBlind: boolean }): string =>
+    p.isBlind
+      ? `${p.node} wrote ${formatOverwrite(p)} at ${p.service}, without reading first what was there.`
+      : endSentence(`${p.node} wrote ${formatOverwrite(p)}`),
+  "overwrote-newer-value": (p: Update & Overwrite & { read: BodyValue }): string => {
+    const read =
+      p.read.json === "null"
+        ? `found nothing in ${p.service}`
+        : `read ${formatBodyValue(p.read, p.lost)} from ${p.service}`;
+    const stored = formatBodyValue(p.value, p.read);
+    const held = formatBodyValue(p.lost, p.read);
+    return `${p.node} ${read}, and later stored ${stored}. By then, ${p.service} held ${held} from ${p.by}.`;
+  },
+  "overwrote-with-relayed-value": (p: Update & Overwrite & { from: string; type: string }): string =>
+    `${p.node} got ${formatBodyValue(p.value)} in ${p.from}'s "${firstWords(p.type, 2)}", and stored it. By then, ${p.service} held ${formatBodyValue(p.lost)} from ${p.by}.`,
+  "writes-reordered": (p: Update & Overwrite): string => {
+    const first = `${p.node} asked ${p.service} to store ${formatBodyValue(p.value)}`;
+    const second = `${p.by === p.node ? "" : `${p.by} asked for `}${formatBodyValue(p.lost)}`;
+    return `${first}, and then ${second}. The older request was carried out last.`;
+  },
+
+  "stale-service-read": (p: StaleRead): string => {
+    const stale = formatBodyValue(p.value, p.lost, p.key);
+    const newer = formatBodyValue(p.lost, p.value, p.key);
+    return `${p.service} answered ${p.node}'s read with ${stale}, although ${p.by} had stored ${newer} there ${formatTimeBefore(p.time)}.`;
+  },
+  "no-op-cas-succeeded": (p: Update): string =>
+    `${p.node}'s cas from ${formatBodyValue(p.value)} to ${formatBodyValue(p.value)} still succeeded.`,
+  "read-without-service-call": (p: { node: string; service: string; at: Nanoseconds }): string =>
+    `${p.node} sent ${p.service} no request while it handled this read. It had last heard from ${p.service} at ${formatTime(p.at)}.`,
+
+  "cas-refused": (p: Update & { from: BodyValue }): string =>
+    endSentence(
+      `${p.service} refused ${p.node}'s cas from ${formatBodyValue(p.from, p.value)} to ${formatBodyValue(p.value, p.from)}`,
+    ),
+
+  // Restarts and isolation
+  "killed-in-between": (p: { node: string; at: Nanoseconds; others: readonly string[] }): string =>
+    `${p.node} went down in between, at ${formatTime(p.at)}${p.others.length === 0 ? "" : `, along with ${listNodes(p.others)}`}.`,
+
+  // The fate of a write
+  /** An origin that passed the write on is no more to blame than the nodes that it told, and is not named. */
+  "write-never-sent": (p: Route & { isPassedOn: boolean }): string =>
+    p.isPassedOn
+      ? `Several nodes had ${formatWrite(p)}, but none had told ${p.to} of it.`
+      : `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
+  "write-lost": (p: LostAttempts): string => formatLostAttempts(p),
+  /** The message may or may not carry the write, so the sentence does not say that it does. */
+  "write-possibly-lost": (p: Route & Message & Loss): string =>
+    `${formatOrigin(p)}, but ${formatMessage(p)} to ${p.to} was lost${formatCircumstance(p)}.`,
+  "write-late": (p: Route & Message): string =>
+    `${formatOrigin(p)}, but ${formatMessage(p)} reached ${p.to} after the request.`,
+  /** `from` is null for a client. */
+  "write-ignored": (p: WriteName & { from: string | null; to: string }): string =>
+    p.from === null
+      ? `${p.to} was given ${p.value}, but answered without it.`
+      : `${p.from} told ${p.to} of ${p.value}, but ${p.to} answered without it.`,
+
+  "no-messages-between-nodes": (p: { node: string }): string =>
+    `These nodes never send each other anything, so ${p.node} knows only what its own clients gave it.`,
+
+  // Reading from a service
+  "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
+  "advice-refresh-seq-kv": "Before each read, write a new value to it: repeating one does not help.",
+  "advice-ask-service-again": "Ask again, or use lin-kv.",
+  "advice-no-op-cas-proves-nothing":
+    "A cas that changes nothing can succeed against an old state: write first.",
+
+  // Updating a service
+  "step-overwrites": (p: Overwrite): string => `${p.node} writes ${formatOverwrite(p)}`,
+  "advice-wait-before-storing-again": "Wait for the answer before you store again.",
+  "advice-read-first-and-cas": "Read first, and use a cas.",
+  "advice-relayed-value-is-old": "A value in a message may be out of date. A cas would have noticed.",
+  "advice-cas-would-notice": "A cas would have noticed.",
+  "advice-missing-key-is-empty": "A key that was never written gives error 20: treat it as 0, or as empty.",
+  "advice-retry-instead-of-failing":
+    "That is normal under contention: read again and retry, instead of passing the error on.",
+
+  // Messages between nodes
+  "answered-after-old-message": ({ node, from, type, wait, age, f }: OldMessage): string => {
+    const when = wait === null ? "right" : formatRoughDuration(wait);
+    const message = type === "" ? "message" : `"${firstWords(type, 2)}"`;
+    return `${node} answered ${when} after ${from}'s ${message}, which was sent ${formatTimeBefore(age)} the ${f} began.`;
+  },
+  "payload-unreadable": "What these messages carry cannot be read from the trace.",
+  "step-carries-value": (p: { from: string; to: string }): string => `${p.from} tells ${p.to}`,
+  "step-carries-value-again": (p: { from: string; to: string }): string => `${p.from} tells ${p.to} again`,
+} as const;
+
+function formatOrigin(route: Route): string {
+  return `${route.origin} had ${formatWrite(route)}`;
+}
+
+function formatWrite({ value, isDelta }: WriteName): string {
+  return isDelta ? `an add of ${value}` : value;
+}
+
+function formatMessage({ origin, from, type }: Route & Message): string {
+  const owner = from === origin ? "its" : `${from}'s`;
+  return type === "" ? `${owner} message` : `${owner} "${firstWords(type, 2)}"`;
+}
+
+function formatCircumstance({ reason }: Loss): string {
+  return reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
+}
+
+function formatLostAttempts(p: LostAttempts): string {
+  const { from, to, value, attemptCount, reason, isFinal } = p;
+  if (attemptCount === 1 && reason !== null && isFinal) {
+    return reason === "loss"
+      ? `${from} told ${to} of ${value} only once, and the network lost that message.`
+      : `${from} told ${to} of ${value} once,${DROP_CLAUSES[reason]}, and never again.`;
+  }
+  const clause = formatCircumstance(p) || ", but no such message arrived";
+  const ending = isFinal ? ` No later message to ${to} had it.` : "";
+  return `${from} sent ${pluralize(attemptCount, "message")} with ${formatWrite(p)} to ${to}${clause}.${ending}`;
+}
+
+/** `4 over n2's 6` */
+function formatOverwrite({ node, by, value, lost }: Overwrite): string {
+  const owner = by === node ? "its own" : `${by}'s`;
+  return `${formatBodyValue(value, lost)} over ${owner} ${formatBodyValue(lost, value)}`;
+}

@@ -1,0 +1,186 @@
+/** The wording of findings about goroutines. A line reads `main.go:41`. */
+
+import type { GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import { pluralize } from "../english.ts";
+import { formatRoughDuration } from "../time.ts";
+
+export interface AccessParams extends Pick<MemoryAccess, "kind" | "expression"> {
+  readonly line: string;
+  /** The package of the standard library that reads on behalf of that line, or null. */
+  readonly reader: string | null;
+}
+
+export interface LockParams {
+  readonly goroutine: number;
+  readonly mutex: string;
+  readonly isRead: boolean;
+  readonly line: string;
+}
+
+/** `reads s.values at main.go:41`. */
+function formatAccess({ kind, expression, line, reader }: AccessParams): string {
+  const access = `${kind}s ${expression} at ${line}`;
+  return reader === null ? access : `${access}, through ${reader}`;
+}
+
+function formatLock({ goroutine, mutex, isRead, line }: LockParams): string {
+  return `goroutine ${goroutine} ${isRead ? "read-locks" : "locks"} ${mutex} at ${line}`;
+}
+
+export interface WaitParams extends Pick<GoroutineWait, "on" | "callee"> {
+  readonly line: string;
+}
+
+interface RaceParams {
+  readonly expression: string;
+  readonly writeLine: string;
+  readonly otherLine: string;
+  readonly otherKind: MemoryAccess["kind"];
+}
+
+/** An access in a report of Go's race detector. */
+export interface LoggedAccess {
+  readonly kind: MemoryAccess["kind"];
+  /** Null if the report has no stack for it. */
+  readonly line: string | null;
+}
+
+interface HoldParams {
+  readonly mutex: string;
+  readonly lockLine: string;
+}
+
+export interface LockWaitParams extends HoldParams {
+  readonly waitLine: string;
+}
+
+/** The calls of the helpers that unlock and lock around a gap. One is null if it involves no helper. */
+interface GapCallerParams {
+  readonly unlockCallerLine: string | null;
+  readonly lockCallerLine: string | null;
+}
+
+const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: string } = {
+  mutex: "for a mutex",
+  send: "to send on a channel",
+  receive: "to receive from a channel",
+  select: "in a select",
+  "wait-group": "for a WaitGroup",
+  cond: "for a Cond",
+  sleep: "in Sleep",
+  loop: "in a loop",
+};
+
+/** `waits for a mutex at main.go:41`. */
+function formatWait(wait: WaitParams): string {
+  return `waits ${formatAwaited(wait)}`;
+}
+
+function formatAwaited({ on, callee, line }: WaitParams): string {
+  return `${on === "call" ? `in ${callee}` : WAIT_OBJECTS[on]} at ${line}`;
+}
+
+function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams): string {
+  if (otherKind === "read") {
+    return `Data race on ${expression}: ${writeLine} writes it while ${otherLine} reads it.`;
+  }
+  if (writeLine === otherLine) return `Data race on ${expression}: two goroutines write it at ${writeLine}.`;
+  return `Data race on ${expression}: ${writeLine} and ${otherLine} write it concurrently.`;
+}
+
+function formatLoggedAccess({ kind, line }: LoggedAccess): string {
+  return `a ${kind} ${line === null ? "elsewhere" : `at ${line}`}`;
+}
+
+function formatCycle({ node, waitLines }: { node: string; waitLines: readonly string[] }): string {
+  const summary = `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other`;
+  // A headline has room for two lines. The facts that follow it name all of them.
+  if (waitLines.length !== 2) return `${summary}.`;
+  return `${summary}, at ${[...new Set(waitLines)].join(" and ")}.`;
+}
+
+function formatGapCallers({ unlockCallerLine, lockCallerLine }: GapCallerParams): string {
+  if (lockCallerLine === null) return `It released it within the call at ${unlockCallerLine}.`;
+  if (unlockCallerLine === null) return `It retook it within the call at ${lockCallerLine}.`;
+  if (unlockCallerLine === lockCallerLine) return `That is between two calls at ${lockCallerLine}.`;
+  return `That is between the calls at ${unlockCallerLine} and ${lockCallerLine}.`;
+}
+
+export const CONCURRENCY_WORDING = {
+  "data-race": (p: RaceParams): string => formatRace(p),
+  "accessed-at-once": (p: { node: string }): string =>
+    `In ${p.node}, two goroutines were there at the same time: no lock kept them apart.`,
+  "race-logged": (p: { earlier: LoggedAccess; later: LoggedAccess }): string =>
+    `Data race between ${formatLoggedAccess(p.earlier)} and ${formatLoggedAccess(p.later)}.`,
+  "race-logged-by": (p: { node: string }): string => `Go's race detector reported it in ${p.node}'s log.`,
+
+  "mutex-leaked": (p: HoldParams & { node: string }): string =>
+    `Deadlock in ${p.node}: ${p.lockLine} locked ${p.mutex}, and its goroutine ended without unlocking.`,
+  "waits-forever": (p: { waitLine: string }): string =>
+    `Another goroutine waits for it forever at ${p.waitLine}.`,
+  "locked-twice": (p: LockWaitParams & { node: string }): string =>
+    `Deadlock in ${p.node}: ${p.waitLine} waits for ${p.mutex}, which its goroutine locked at ${p.lockLine}.`,
+  "lock-cycle": (p: { node: string; waitLines: readonly string[] }): string => formatCycle(p),
+  "waits-for-mutex": (p: LockWaitParams): string =>
+    `${p.waitLine} waits for ${p.mutex}, locked at ${p.lockLine}.`,
+  "waits-behind-writer": (p: LockWaitParams): string =>
+    `${p.waitLine} waits for ${p.mutex} behind the writer at ${p.lockLine}.`,
+
+  "handler-blocked": (p: WaitParams & { node: string; type: string }): string =>
+    `${p.node} did not answer "${p.type}": its handler ${formatWait(p)}.`,
+  "waited-until-end": (p: { node: string; time: Nanoseconds }): string =>
+    `It had waited ${formatRoughDuration(p.time)} when the run ended.`,
+  "goroutines-blocked": (p: WaitParams & { node: string; count: number; time: Nanoseconds }): string => {
+    const duration = `${p.count === 1 ? "for" : "the first for"} ${formatRoughDuration(p.time)}`;
+    return `${pluralize(p.count, "goroutine")} of ${p.node} waited ${formatAwaited(p)} until the end, ${duration}.`;
+  },
+  "mutex-still-held": (p: HoldParams & { node: string; hasEnded: boolean }): string =>
+    `${p.lockLine} locked ${p.mutex}${p.hasEnded ? ", and that goroutine has ended" : ""}.`,
+  "holder-waits": (p: HoldParams & WaitParams & { node: string }): string =>
+    `The goroutine that locked ${p.mutex} at ${p.lockLine} ${formatWait(p)}.`,
+  "rpc-not-answered": (p: { type: string; to: string }): string => `${p.to} never answered its "${p.type}".`,
+  "rpc-lost": (p: { type: string; to: string; isReplyLost: boolean }): string =>
+    p.isReplyLost ? `${p.to}'s answer to its "${p.type}" was lost.` : `Its "${p.type}" to ${p.to} was lost.`,
+
+  "handler-overtaken": (p: { node: string; line: string; time: Nanoseconds }): string =>
+    `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
+  "goroutine-overtaken": (p: { node: string; line: string; time: Nanoseconds; type: string }): string =>
+    `A goroutine in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
+  "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
+    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
+  "gap-between-calls": (p: GapCallerParams): string => formatGapCallers(p),
+
+  "detail-source-line": (p: { line: string; text: string }): string => `${p.line}: ${p.text}`,
+
+  "step-preempted-at-access": (p: AccessParams): string =>
+    `a goroutine is preempted as it ${formatAccess(p)}`,
+  "step-other-goroutine-accesses": (p: AccessParams): string => `another goroutine ${formatAccess(p)}`,
+  "label-racing-lines": (p: { writeLine: string; otherLine: string }): string =>
+    `${p.writeLine} and ${p.otherLine}`,
+  "advice-lock-both-lines": "Hold the same mutex for both accesses.",
+  "advice-copy-under-lock":
+    "Hold the same mutex for both, or pass on a copy made under it. Assigning a map or slice copies no elements.",
+  "advice-write-needs-lock": "A write needs Lock, not RLock.",
+  "advice-maps-need-lock": "Maps need that even for different keys.",
+  "advice-copy-loop-variable": (p: { expression: string }): string =>
+    `Before go 1.22 in go.mod, all iterations share ${p.expression}. Pass it to the goroutine as an argument.`,
+
+  "step-locks": (p: LockParams): string => formatLock(p),
+  "step-locks-and-ends": (p: LockParams): string => `${formatLock(p)}, and never unlocks it`,
+  "step-awaits-mutex": (p: LockParams): string =>
+    `goroutine ${p.goroutine} waits ${p.isRead ? "to read-lock" : "for"} ${p.mutex} at ${p.line}`,
+  "advice-defer-unlock": (p: { mutex: string; isRead: boolean }): string =>
+    `Unlock before every return, or use defer ${p.mutex}.${p.isRead ? "RUnlock" : "Unlock"}().`,
+  "advice-mutex-not-reentrant":
+    "Go's mutexes are not reentrant. Unlock first, or call a variant that does not lock.",
+  "advice-one-lock-order": "Take the mutexes in the same order everywhere, or hold one at a time.",
+  "advice-no-recursive-read-lock": "A waiting writer blocks new readers, so never take a read lock twice.",
+
+  "step-handler-waits": (p: WaitParams): string => `the handler ${formatWait(p)}`,
+  "advice-unlock-before-waiting": "Unlock before you wait.",
+
+  "step-handler-preempted": (p: { line: string; time: Nanoseconds }): string =>
+    `a handler is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
+  "step-goroutine-preempted": (p: { line: string; time: Nanoseconds }): string =>
+    `a goroutine is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
+} as const;

@@ -1,0 +1,44 @@
+/** The results of experiments. */
+import type { ImpairmentEffect, InjectedKind } from "@gossip-glomers/history";
+import { joinWithAnd } from "../english.ts";
+
+/** A kind of fault that a run's options can turn on. `delay` is a script's delay of single messages. */
+export type FaultName = Exclude<InjectedKind, "links" | "impairment"> | ImpairmentEffect | "delay";
+
+const FAULT_NOUNS: { readonly [name in FaultName]: string } = {
+  partition: "partitions",
+  "one-way": "one-way cuts",
+  pause: "pauses",
+  kill: "kills",
+  "power-loss": "power losses",
+  clock: "skewed clocks",
+  straggle: "links that stall",
+  loss: "message loss outside partitions",
+  duplicate: "duplicated messages",
+  reorder: "reordered messages",
+  slow: "slow nodes",
+  delay: "messages that are held back",
+};
+
+interface Faults {
+  readonly faults: readonly FaultName[];
+}
+
+export function isFaultName(name: unknown): name is FaultName {
+  return typeof name === "string" && Object.hasOwn(FAULT_NOUNS, name);
+}
+
+export const EXPERIMENT_WORDING = {
+  /** Without a single needed kind, several kinds each suffice for the failure. */
+  "passes-without-faults": ({ faults }: Faults): string => {
+    const variants = faults.map((fault) => `without ${FAULT_NOUNS[fault]}`);
+    return `The same run passes ${variants.length === 0 ? "without any fault" : joinWithAnd(variants)}.`;
+  },
+  "faults-unofficial": ({ faults }: Faults): string =>
+    `No official challenge has ${faults.map((fault) => FAULT_NOUNS[fault]).join(" or ")}.`,
+  "faults-kept": "The shrinker could not remove its faults.",
+  "fails-without-faults": "The run also fails without any fault.",
+  "races-without-faults": "Without faults, the same run fails only for a data race.",
+  "undecided-without-faults": "The run does not pass without faults either.",
+  "passes-without-preemption": "The same run passes without preemption (--preempt 0).",
+} as const;

@@ -1,0 +1,27 @@
+/** Phrases about the final phase. Their params come from the checker's calls, so they need no proofs. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { formatTimes, withArticle } from "../english.ts";
+import { formatReadResult, type ReadResult } from "../read-result.ts";
+import { formatRoughDuration } from "../time.ts";
+
+interface TwoReads {
+  readonly key: string;
+  readonly node: string;
+  readonly result: ReadResult;
+  readonly otherNode: string;
+  readonly otherResult: ReadResult;
+}
+
+export const FINAL_PHASE_WORDING = {
+  "final-request-unanswered": (p: { node: string; type: string }): string =>
+    `${p.node} did not serve ${withArticle(p.type)} request at the end, without any fault.`,
+  "final-commit-unlisted": (p: { node: string; key: string }): string =>
+    `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
+  "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
+    `${p.node} never showed ${p.writer}'s write to key ${p.key}, made in a quiet cluster.`,
+  "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>
+    `After the recovery, it was asked ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
+  "txn-replicas-diverge": (p: TwoReads): string =>
+    `Replicas diverge: ${p.node} ended with ${formatReadResult(p.result)} in key ${p.key}, and ${p.otherNode} with ${formatReadResult(p.otherResult)}.`,
+  "advice-followers-may-refuse": "A follower may refuse requests, but then its own state is not tested.",
+} as const;

@@ -1,0 +1,16 @@
+/** The wording of phrases that any finding may have. */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { formatTime } from "../time.ts";
+
+export const FINDING_WORDING = {
+  "case-unexplained": "This case could not be explained.",
+  "more-findings": (p: { count: number }): string =>
+    p.count === 1 ? "There is 1 more finding." : `There are ${p.count} more findings.`,
+  "advice-maelstrom-does-not-notice": "Maelstrom does not notice.",
+  /** The verbatim message of an exception in glomers or in a client. */
+  "detail-error-message": (p: { text: string }): string => p.text,
+  "detail-other-requests": (p: { node: string }): string =>
+    `${p.node} was also handling other requests, so some of these messages may belong to them.`,
+  "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string =>
+    `stderr of ${p.node} at ${formatTime(p.at)}: ${p.line}`,
+} as const;

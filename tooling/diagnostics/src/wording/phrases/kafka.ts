@@ -1,0 +1,270 @@
+/** The wording of findings about Kafka-style logs. */
+import type { OperationType } from "@gossip-glomers/history";
+import { endSentence, formatTimes, joinWithAnd, listNodes, pluralize } from "../english.ts";
+import { quoteExcerpt } from "../excerpts.ts";
+import type { BodyValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
+
+export interface RecordParams {
+  readonly key: string;
+  readonly value: Operand;
+}
+
+/** Consecutive offsets, both ends included. */
+export interface OffsetRange {
+  readonly first: number;
+  readonly last: number;
+}
+
+export type RequestedLogOp =
+  { readonly f: "poll" } | { readonly f: "send"; readonly key: Operand; readonly value: Operand };
+
+interface LogRequest {
+  readonly microOps: readonly RequestedLogOp[];
+  readonly omittedCount: number;
+  readonly isThirdPerson: boolean;
+}
+
+export interface SentOffset {
+  readonly offset: number;
+  /** Null if the operation sent nothing else. */
+  readonly value: Operand | null;
+}
+
+/** The completion of an operation in a history without a trace, as far as it concerns one key. */
+interface LogCompletion {
+  readonly client: string;
+  readonly noun: "send" | "poll" | "transaction";
+  readonly type: OperationType;
+  readonly key: string;
+  readonly sent: readonly SentOffset[];
+  /** One of the `polled-` phrases. */
+  readonly polled: Phrase | null;
+  readonly reason: Operand | null;
+}
+
+interface PollReply {
+  readonly node: string;
+  readonly client: string;
+  readonly fromOffset: number | null;
+  /** One of the `polled-` phrases. */
+  readonly content: Phrase;
+}
+
+interface RecordAtNode extends RecordParams {
+  readonly node: string;
+}
+
+interface RecordAtClient extends RecordParams {
+  readonly client: string;
+}
+
+/** The node is null in a history without a trace. */
+interface PolledRecord extends RecordParams {
+  readonly node: string | null;
+}
+
+export const KAFKA_WORDING = {
+  // Patterns in all polls
+  "all-sends-got-one-offset": (p: { count: number; offset: number }): string =>
+    `All ${p.count} acknowledged sends got offset ${p.offset}.`,
+  "all-polls-empty": "No poll ever returned a message, of any key.",
+  "all-pairs-swapped": "Polls return each message as [value, offset] instead of [offset, value].",
+  "all-offsets-shifted": (p: { shift: number }): string =>
+    `Polls show each message ${Math.abs(p.shift)} ${p.shift > 0 ? "above" : "below"} the offset that its send returned.`,
+
+  // Conflicting offsets
+  /** `nodes` is empty unless every one of the records was acknowledged with this offset. */
+  "offset-shared": (p: {
+    nodes: readonly string[];
+    key: string;
+    offset: number;
+    recordCount: number;
+  }): string => {
+    const records = `${p.recordCount === 2 ? "two" : p.recordCount} messages`;
+    return p.nodes.length === 0 || p.nodes.length > 2
+      ? `Offset ${p.offset} of key ${p.key} went to ${records}.`
+      : `${listNodes(p.nodes)} gave offset ${p.offset} of key ${p.key} to ${records}.`;
+  },
+  "record-duplicated": (p: RecordParams & { offsetCount: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} appears ${formatTimes(p.offsetCount)}, at different offsets.`,
+  "record-moved": (
+    p: RecordAtNode & { sentOffset: number; polledOffset: number },
+    renderer: Renderer,
+  ): string =>
+    `Value ${formatRecord(p, renderer)} got offset ${p.sentOffset}, but ${p.node} shows it at offset ${p.polledOffset}.`,
+
+  // Missing records
+  "record-skipped": (p: RecordAtClient, renderer: Renderer): string =>
+    `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
+  "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
+    `No successful poll showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+  "record-polled-only-by-failed-polls": (p: RecordParams, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} was polled, but never with a successful commit.`,
+  "committed-record-never-polled": (p: RecordParams, renderer: Renderer): string =>
+    `No successful poll showed value ${formatRecord(p, renderer)}, although its transaction took effect.`,
+  "sibling-record-polled": (p: RecordParams, renderer: Renderer): string =>
+    `That transaction also sent value ${formatRecord(p, renderer)}, which was polled.`,
+  "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
+    `The last polls ${p.node === null ? "of a client" : `at ${p.node}`} lack value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+
+  // Order and outcome
+  "record-polled-out-of-order": (
+    p: RecordAtClient & { previousValue: Operand },
+    renderer: Renderer,
+  ): string =>
+    endSentence(
+      `${p.client} got value ${formatRecord(p, renderer)} after the later value ${formatOperand(p.previousValue, renderer)}`,
+    ),
+  "record-polled-again": (p: RecordAtClient, renderer: Renderer): string =>
+    `${p.client} got value ${formatRecord(p, renderer)} more than once in a row.`,
+  "send-offsets-decreased": (p: { key: string }): string =>
+    `A client's later message to key ${p.key} did not get a higher offset.`,
+  "failed-send-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, though its send had been refused.`,
+  "own-record-polled": (p: RecordParams, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} was polled by the transaction that sent it.`,
+  "transactions-polled-each-other": "Transactions polled each other's messages.",
+  "record-polled-before-send": "Polls showed messages before they can have been sent.",
+  "no-sent-record-polled": "No poll ever returned a message that was sent, so nothing could be checked.",
+
+  // Histories that Maelstrom cannot analyse
+  "unsent-record-polled": (p: PolledRecord, renderer: Renderer): string =>
+    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, which nobody sent.`,
+  "record-has-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
+    `Value ${formatRecord(p, renderer)} has offset ${p.offset}.`,
+  "key-always-polled-empty": (p: { key: string }): string =>
+    `Polls always got an empty list for key ${p.key}.`,
+  "no-key-polled": "No successful poll had a key, so nothing was checked.",
+
+  // Warnings about assumptions and unchecked messages
+  "no-poll-succeeded": "No poll succeeded, so the history does not show what the logs hold.",
+  "final-polls-unrecorded": (p: { count: number }): string =>
+    `The history lacks the results of the final polls, so ${pluralize(p.count, "message")} could not be checked.`,
+  "rebalances-assumed": (p: { count: number }): string =>
+    `A consumer skipped or went back between two polls ${formatTimes(p.count)}. Consumers subscribe, so this counts as a rebalance, as in Jepsen.`,
+  "advice-add-history-txt": "Maelstrom 0.2.3 writes them to history.txt. Check a folder that has both files.",
+
+  // Committed offsets
+  "commit-invented": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} listed offset ${p.offset} for key ${quoteExcerpt(p.key, 1)}, which nobody had committed.`,
+  "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
+    `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
+  "commit-unshared": (p: { node: string; committer: string; key: string; offset: number }): string =>
+    `${p.node} did not list offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} in the end, which ${p.committer} had committed.`,
+
+  // Evidence for a pattern
+  "polls-asked-for-acknowledged-records": (p: { pollCount: number }): string =>
+    `${p.pollCount} polls asked a node for messages that it had already acknowledged.`,
+  "pair-differs-from-send": (p: {
+    node: string;
+    key: string;
+    pair: BodyValue;
+    expected: BodyValue;
+  }): string =>
+    endSentence(
+      `For key ${p.key}, ${p.node} returned ${formatBodyValue(p.pair)} instead of ${formatBodyValue(p.expected)}`,
+    ),
+
+  // Advice: patterns in all polls
+  "advice-log-must-grow": "Each message of a key needs a higher offset.",
+  "advice-offset-comes-first": "Put the offset first.",
+  "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
+
+  // Advice: conflicting offsets
+  "advice-one-source-of-offsets":
+    "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
+
+  // Advice: order and outcome
+  "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
+  "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
+  "advice-failed-send-has-no-effect": "A refused request must have no effect.",
+  "advice-hide-uncommitted-records": "No consumer may see a message before its transaction has committed.",
+  "advice-operations-form-cycle":
+    "Each of these operations should have come before the next, and the last before the first.",
+  "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
+
+  // Advice: histories that Maelstrom cannot analyse
+  "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on that and says unknown.",
+  "advice-count-from-zero": "Count from 0.",
+  "advice-omit-empty-keys": "Leave a key without messages out of the answer.",
+  "advice-avoid-huge-offsets":
+    "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
+
+  // Advice: committed offsets
+  "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
+  "advice-share-commits": "A consumer that moves to that node reads messages again.",
+  "advice-consumer-rereads": "A consumer that starts there reads messages again.",
+
+  // Labels of further cases
+  "label-key": (p: { key: string }): string => `key ${p.key}`,
+  "label-offset": (p: { key: string; offset: number }): string => `offset ${p.offset} of key ${p.key}`,
+  "label-record": (p: RecordParams, renderer: Renderer): string => `value ${formatRecord(p, renderer)}`,
+  "label-record-at-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
+    `value ${formatRecord(p, renderer)} at offset ${p.offset}`,
+
+  "step-lists-offset": (p: { node: string; key: string; offset: number | null }): string =>
+    `${p.node} lists ${p.offset === null ? "no offset" : `offset ${p.offset}`} for key ${p.key}`,
+
+  "request-log": (p: LogRequest, renderer: Renderer): string => formatLogRequest(p, renderer),
+  "step-log-completion": (p: LogCompletion, renderer: Renderer): string => formatLogCompletion(p, renderer),
+
+  // The step of a poll's reply, and the phrases for its content
+  "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
+    const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
+    return `${p.node} answers ${poll} with ${renderer.phrase(p.content)}`;
+  },
+  "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,
+  "polled-pair": (p: { key: string; pair: BodyValue }): string =>
+    `${formatBodyValue(p.pair)} for key ${p.key}`,
+  "polled-record": (p: { value: Operand; offsets: readonly number[] }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)} at offset ${p.offsets.join(" and ")}`,
+  "polled-out-of-order": (p: { offset: number; nextOffset: number }): string =>
+    `offset ${p.offset} before ${p.nextOffset}`,
+  "polled-ranges": (p: { ranges: readonly OffsetRange[] }): string => {
+    const isPlural = p.ranges.length > 1 || p.ranges.some(({ first, last }) => first !== last);
+    return `${isPlural ? "offsets" : "offset"} ${p.ranges.map(formatRange).join(" and ")}`;
+  },
+  "polled-many": (p: { count: number; missingOffset: number | null }): string =>
+    `${p.count} offsets${p.missingOffset === null ? "" : `, but not ${p.missingOffset}`}`,
+} as const;
+
+/** `5 of key 9` */
+function formatRecord({ key, value }: RecordParams, renderer: Renderer): string {
+  return `${formatOperand(value, renderer)} of key ${key}`;
+}
+
+/** `sends 5 to key 9 and polls` */
+function formatLogRequest({ microOps, omittedCount, isThirdPerson }: LogRequest, renderer: Renderer): string {
+  const format = (value: Operand) => formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
+  const parts = microOps.map((microOp) => {
+    const verb = isThirdPerson ? `${microOp.f}s` : microOp.f;
+    return microOp.f === "poll" ? verb : `${verb} ${format(microOp.value)} to key ${format(microOp.key)}`;
+  });
+  return joinWithAnd(omittedCount === 0 ? parts : [...parts, `${omittedCount} more`]);
+}
+
+/** `process 0's transaction gets offset 3 for 5 and polls offsets 0 to 2 of key 9, but fails` */
+function formatLogCompletion(completion: LogCompletion, renderer: Renderer): string {
+  const { client, noun, type, key, sent, polled, reason } = completion;
+  const results: string[] = [];
+  const offsets = sent.map(({ offset, value }) =>
+    value === null ? `offset ${offset}` : `offset ${offset} for ${formatOperand(value, renderer)}`,
+  );
+  if (offsets.length > 0) results.push(`gets ${joinWithAnd(offsets)}`);
+  if (polled !== null) {
+    const keySuffix = polled.id === "polled-nothing" ? "" : ` of key ${key}`;
+    results.push(`${noun === "poll" ? "returns" : "polls"} ${renderer.phrase(polled)}${keySuffix}`);
+  }
+  const subject = `${client}'s ${noun}`;
+  const result = results.join(" and ");
+  if (type === "ok") return `${subject} ${result === "" ? "succeeds" : result}`;
+  const outcome = type === "fail" ? "fails" : "has an unknown outcome";
+  const ending =
+    reason === null ? outcome : `${outcome}: ${formatOperand(reason, renderer, MAX_STEP_VALUE_CHARS)}`;
+  return result === "" ? `${subject} ${ending}` : `${subject} ${result}, but ${ending}`;
+}
+
+function formatRange({ first, last }: OffsetRange): string {
+  return first === last ? `${first}` : `${first} to ${last}`;
+}

@@ -1,0 +1,128 @@
+/** The wording of findings about registers. */
+
+import type { DescribedOutcome } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { pluralize } from "../english.ts";
+import type { Phrase, Renderer } from "../phrase.ts";
+import { formatTime } from "../time.ts";
+import { printOutcome } from "./model.ts";
+
+interface KeyAndHeadline {
+  readonly key: string;
+  readonly headline: Phrase;
+}
+
+export interface RegisterResult {
+  readonly node: string;
+  readonly f: string;
+  readonly key: string;
+  /** The value that a cas expects, and otherwise null. */
+  readonly from: string | null;
+  readonly outcome: DescribedOutcome;
+}
+
+interface OperationEffect {
+  readonly f: string;
+  /** The result of a read, or the `from` of a cas. Null for a write. */
+  readonly found: string | null;
+  /** The value of a write, or the `to` of a cas. Null for a read. */
+  readonly written: string | null;
+}
+
+export interface OperationSummary extends OperationEffect {
+  /** The node that executed the operation, or `process 3` for a history without a trace. */
+  readonly node: string;
+}
+
+interface OperationOnKey {
+  readonly key: string;
+  readonly operation: OperationSummary;
+}
+
+interface ValueAtNode {
+  readonly node: string;
+  readonly key: string;
+  readonly value: string;
+}
+
+/** All shapes of conflict have one sentence, because the story shows the rest. Their other params are for scripts. */
+function describeResult(p: RegisterResult): string {
+  const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from ${p.from}`}`;
+  const error = p.outcome.type === "fail" ? p.outcome.error : null;
+  const result = error === null ? printOutcome(p.outcome) : `failed with ${error}`;
+  return `${p.node}'s ${call} ${result}, which no order explains.`;
+}
+
+export const REGISTER_WORDING = {
+  "register-no-round-trip": (p: { node: string; f: string }): string =>
+    `${p.node} handled the ${p.f} without a round trip to another node.`,
+  "register-failed-update-applied": ({
+    key,
+    operation,
+    isObserved,
+  }: OperationOnKey & { isObserved: boolean }): string => {
+    const { node, found, written } = operation;
+    const request =
+      found === null ? `write ${written} to key ${key}` : `change key ${key} from ${found} to ${written}`;
+    return `${node} refused to ${request}, but ${isObserved ? "that value appeared" : "the change was accepted"}.`;
+  },
+  "register-update-passed-on": (p: { node: string; receiver: string; code: number }): string =>
+    `Error ${p.code} promises that nothing changed, but ${p.receiver} accepted the change from ${p.node}.`,
+  "register-update-already-sent": (p: { node: string; receiver: string; code: number }): string =>
+    `Error ${p.code} promises that nothing changed, but ${p.node} had already sent the change to ${p.receiver}.`,
+
+  "register-key-reported-missing": (p: ValueAtNode & { isNull: boolean }): string => {
+    const claim = p.isNull ? `read null from key ${p.key}` : `said that key ${p.key} does not exist`;
+    return `${p.node} ${claim}, although the key had held ${p.value}.`;
+  },
+  "register-read-got-error-22": (p: { node: string; key: string }): string =>
+    `${p.node} answered a read of key ${p.key} with error 22.`,
+  "register-null-reads": (p: { count: number; readCount: number; node: string }): string => {
+    const reads =
+      p.count === p.readCount ? "Every successful read" : `${pluralize(p.count, "read")} of ${p.readCount}`;
+    return `${reads} got null, the first from ${p.node}.`;
+  },
+
+  // The rule that was broken
+  "advice-only-cas-has-precondition": "Only a cas has a precondition; a missing key is error 20.",
+  "advice-answer-with-error-20": "Answer a missing key with error 20.",
+
+  // Advice for a cause
+  "advice-unknown-outcome-is-error-0": "If the outcome is unknown, answer with error 0, or not at all.",
+  "advice-deduplicate-retries":
+    "A copy of that request got an error. Execute a repeated request only once, and answer it as before.",
+
+  // The checker's result
+  "register-stale-result": (p: RegisterResult & OperationOnKey & { earlier: OperationEffect }): string =>
+    describeResult(p),
+  "register-double-cas": (p: RegisterResult & { firstTo: string; secondTo: string }): string =>
+    describeResult(p),
+  "register-value-never-written": (
+    p: RegisterResult & OperationOnKey & { hasFailedUpdate: boolean },
+  ): string => describeResult(p),
+  "register-result-fits-no-order": (p: RegisterResult & OperationOnKey): string => describeResult(p),
+  "register-results-conflict": (p: RegisterResult & { count: number }): string => describeResult(p),
+  "register-matching-cas-rejected": (p: RegisterResult & { value: string }): string => describeResult(p),
+  "register-reply-fits-no-order": (p: RegisterResult): string => describeResult(p),
+  "key-not-linearizable": (p: { key: string }): string => `Key ${p.key} is not linearizable.`,
+  "detail-sequentially-consistent": (p: { key: string }): string =>
+    `Key ${p.key} is not linearizable, but in this run it is sequentially consistent: one order explains all successful operations if their times are ignored.`,
+  "key-undecided": (p: { key: string }): string =>
+    `Whether key ${p.key} is linearizable was not decided: too many operations overlap.`,
+  "linearizable-until-operation": (p: { index: number }): string => `It is until operation ${p.index}.`,
+  "linearizable-until": (p: { at: Nanoseconds }): string => `It is until ${formatTime(p.at)}.`,
+  "contradictions-not-ruled-out":
+    "Nobody found an unwritten or surely overwritten value, but from then on, replies that contradict each other are not ruled out.",
+  "advice-less-concurrency": "Run fewer operations at a time.",
+  "reads-and-writes-linearizable": "Reads and writes are linearizable.",
+  "no-cas-succeeded": "But a run also needs a cas that succeeds.",
+  "advice-workload-without-cas": "To test without cas, pass -w a workload file that declares read and write.",
+  "null-reads-unchecked":
+    "Nobody writes null. Maelstrom believes such a read whatever the key holds, so these were not checked.",
+  "advice-maelstrom-ignores-failed-reads": "Maelstrom ignores reads that fail.",
+  "no-client-noticed": "This time no client noticed.",
+
+  // Steps and labels
+  "label-key-and-headline": (p: KeyAndHeadline, renderer: Renderer): string =>
+    `key ${p.key}: ${renderer.phrase(p.headline)}`,
+} as const;

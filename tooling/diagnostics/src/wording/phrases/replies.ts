@@ -1,0 +1,121 @@
+/** The facts, advice and steps about failed operations and unusable replies. */
+
+import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
+import { DROP_CLAUSES } from "../drops.ts";
+import { capitalize, endSentence, pluralize, withArticle } from "../english.ts";
+import { firstWords, quoteExcerpt } from "../excerpts.ts";
+import type { BodyValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import { formatRoughDuration, formatTime } from "../time.ts";
+import { formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
+
+export interface ErrorReply {
+  readonly code: string;
+  /** The protocol's name for the code, such as `crash`. */
+  readonly name: string | null;
+  /** The node's own text. */
+  readonly text: string | null;
+  /** Whether the node's text was longer than `text`. */
+  readonly isAbridged: boolean;
+}
+
+/** Why a call to a peer or a service did not return. */
+type CallFailure = "no-reply" | "request-lost" | "reply-lost";
+
+/** A node, and the type of the request that it received or sent. */
+interface NodeRequest {
+  readonly node: string;
+  readonly type: string;
+}
+
+interface UnansweredCall extends NodeRequest {
+  readonly callee: string;
+  readonly outcome: CallFailure;
+  /** Null if the network dropped neither message. */
+  readonly reason: DropReason | null;
+}
+
+interface FailureReply {
+  readonly node: string;
+  /** One of the `outcome-` phrases. */
+  readonly outcome: Phrase;
+}
+
+export const REPLY_WORDING = {
+  "too-few-succeeded": (p: { failedCount: number; totalCount: number; requiredShare: number }): string => {
+    const required = p.requiredShare === 1 ? "every one" : `a share of ${p.requiredShare}`;
+    return `${pluralize(p.failedCount, "operation")} of ${p.totalCount} failed, though ${required} must succeed.`;
+  },
+  "first-to-fail": (p: { type: string; node?: string }): string =>
+    `The first to fail is ${withArticle(p.type)}${p.node === undefined ? "" : ` at ${p.node}`}.`,
+  "call-unanswered": (p: UnansweredCall): string =>
+    `${p.node} had first sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
+  "was-down": (p: { node: string }): string => `${p.node} was down.`,
+  "was-paused": (p: { node: string; at: Nanoseconds }): string =>
+    `The test had paused ${p.node} at ${formatTime(p.at)}.`,
+  "replied-with-failure": (p: FailureReply, renderer: Renderer): string =>
+    `${p.node} ${renderer.phrase(p.outcome)}.`,
+  "failed-without-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
+  "follow-up-unanswered": (p: NodeRequest): string =>
+    `${p.node} answered it, but the ${p.type} that followed timed out.`,
+  "sent-no-reply": (p: { node: string }): string => `${p.node} gave no answer.`,
+
+  // Operations that ended in an exception
+  "request-timed-out": (p: NodeRequest & { time: Nanoseconds }): string =>
+    `${p.node} did not answer ${withArticle(p.type)} within ${formatRoughDuration(p.time)}.`,
+  "replied-with-unexpected-error": (p: NodeRequest & { error: ErrorReply }, renderer: Renderer): string =>
+    endSentence(
+      `${p.node} answered ${withArticle(p.type)} with ${renderer.phrase({ id: "error-reply", params: p.error })}`,
+    ),
+  "ended-in-exception": (p: NodeRequest): string =>
+    `${capitalize(withArticle(p.type))} at ${p.node} met an error that this workload does not expect.`,
+  /** `excerpt` is the start of the exception's message. */
+  "client-reported": (p: { node: string; excerpt: string }): string => `${capitalize(p.excerpt)}.`,
+
+  // Replies that a client could not match to its request
+  "reply-addresses-not-swapped": (p: NodeRequest): string =>
+    `${formatAnswered(p)} without swapping src and dest.`,
+  "reply-misaddressed": (p: { node: string; client: string; to: string }): string =>
+    `${p.node} sent ${p.client}'s answer to ${p.to}.`,
+  "in-reply-to-missing": (p: NodeRequest): string => `${formatAnswered(p)} without in_reply_to.`,
+  "in-reply-to-is-string": (p: NodeRequest & { excerpt: string }): string =>
+    `${formatAnswered(p)} with in_reply_to as a string, ${p.excerpt}.`,
+  "in-reply-to-wrong": (p: NodeRequest & { excerpt: string }): string =>
+    `${formatAnswered(p)} with the wrong in_reply_to, ${p.excerpt}.`,
+  "request-has-msg-id": (p: { msgId: number }): string => `It must be ${p.msgId}, the msg_id of the request.`,
+
+  // Error codes
+  "error-code-missing": (p: { node: string }): string => `${p.node} answered with an error that has no code.`,
+  "error-code-unknown": (p: { node: string; excerpt: string }): string =>
+    `${p.node} answered with the error code ${p.excerpt}, which Maelstrom does not know.`,
+
+  // Replies that a client cannot use
+  "advice-client-drops-reply": "The client drops such an answer and keeps waiting.",
+  "advice-swap-src-and-dest": "The src of an answer is the dest of its request, and the other way round.",
+  "detail-message": (p: { messageId: number; json: string }): string => `message ${p.messageId}: ${p.json}`,
+  /** `to` is null if the reply went to the client that had asked. */
+  "step-unmatched-reply": (p: { node: string; to: string | null; inReplyTo: BodyValue | null }): string => {
+    const reference = p.inReplyTo === null ? "without in_reply_to" : `in_reply_to ${p.inReplyTo.json}`;
+    return `${p.node} answers${p.to === null ? "" : ` ${p.to}`}, ${reference}`;
+  },
+  "advice-use-known-error-code":
+    "Maelstrom must assume that the operation may have happened, which makes the check weaker. If nothing was done, answer with a code that says so, such as 11.",
+
+  // How an operation failed, as verb phrases
+  "outcome-malformed-reply": "gave a malformed answer",
+  "outcome-unusable-reply": "gave no answer that the client could use",
+  "outcome-error-reply": (reply: ErrorReply, renderer: Renderer): string =>
+    `answered with ${renderer.phrase({ id: "error-reply", params: reply })}`,
+  "outcome-error-text": (p: { text: string }): string => `answered ${quoteExcerpt(p.text, 8)}`,
+  "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
+    `answered with the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
+} as const;
+
+function formatAnswered({ node, type }: NodeRequest): string {
+  return `${node} answered ${withArticle(type)} request`;
+}
+
+function formatCallOutcome({ outcome, reason }: UnansweredCall): string {
+  if (outcome === "no-reply") return "which did not answer in time";
+  const circumstance = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
+  return `but the ${outcome === "request-lost" ? "question" : "answer"} was lost${circumstance}`;
+}

@@ -1,0 +1,146 @@
+/** The wording of findings about sets. */
+import type { UnexpectedValue as UnexpectedRead } from "@gossip-glomers/checkers";
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { endSentence, listNodes, pluralize } from "../english.ts";
+import type { HistoryValue, Renderer } from "../phrase.ts";
+import { formatTime } from "../time.ts";
+import { formatOperand } from "../values.ts";
+
+/** A longer element of a set is abbreviated in a sentence. */
+export const MAX_ELEMENT_CHARS = 20;
+
+interface ClientStep {
+  readonly client: string;
+  /** Null in a history without a trace. */
+  readonly node: string | null;
+  readonly value: HistoryValue;
+}
+
+interface ReadStep extends ClientStep {
+  readonly found: "present" | "missing" | "string" | "nested";
+}
+
+const PRESENCE: { readonly [Found in ReadStep["found"]]: string } = {
+  present: "there",
+  missing: "missing",
+  string: "only there as a string",
+  nested: "only there inside another element",
+};
+
+/** The history of a value at the nodes whose last read lacks it. */
+export type Absence =
+  /** No message delivered it to any of them. */
+  | "never-received"
+  /** None of them ever returned it. */
+  | "never-read"
+  /** Each of them had returned it earlier. */
+  | "forgotten"
+  /** Some of them had returned it earlier. */
+  | "partly-forgotten";
+
+/** Why a value should not be in a read. Each is also the kind of a finding. */
+export type UnexpectedValueKind = UnexpectedRead["kind"];
+
+interface AbsentValue {
+  readonly nodes: readonly string[];
+  /** The number of nodes that answered reads. */
+  readonly nodeCount: number;
+  readonly value: string;
+  readonly absence: Absence;
+  readonly isAcknowledged: boolean;
+}
+
+interface UnexpectedValue {
+  /** Null in a history without a trace. */
+  readonly node: string | null;
+  readonly value: HistoryValue;
+  readonly reason: UnexpectedValueKind;
+}
+
+export const SET_WORDING = {
+  // The headlines, which state the symptom that clients observed
+  "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
+  "collection-returned-as-value": (p: { node: string; value: HistoryValue }): string =>
+    `${p.node} shows a whole collection as if it were one value.`,
+  "value-missing-from-history": (p: { value: string; isAcknowledged: boolean }): string =>
+    `Some last reads lack ${p.value}, although it ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
+  "later-read-lacks-value": (p: { value: string; addedAt: Nanoseconds; readEndedAt: Nanoseconds }): string =>
+    `${p.value} was given at ${formatTime(p.addedAt)}, and the read that ended at ${formatTime(p.readEndedAt)} lacks it.`,
+  "values-never-read": (p: { count: number }): string =>
+    `${pluralize(p.count, "acknowledged value")} came too late for the last read, and ${p.count === 1 ? "was" : "were"} not checked.`,
+  "value-vanished": (p: { node: string; value: HistoryValue }, renderer: Renderer): string =>
+    `${p.node} showed ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)}, and then answered a read without it.`,
+  "unexpected-value": (p: UnexpectedValue, renderer: Renderer): string => {
+    const value = formatOperand(p.value, renderer, MAX_ELEMENT_CHARS);
+    return `${p.node ?? "A node"}'s answer to a read has ${value}${UNEXPECTED_VALUE_CLAUSES[p.reason]}.`;
+  },
+
+  // A node received the value, and dropped it.
+  "value-read-then-lost": (p: { node: string; value: number; at: Nanoseconds }): string =>
+    `${p.node} still showed ${p.value} at ${formatTime(p.at)}, and its next read lacks it.`,
+  "number-delivered": (p: { node: string; from: string; type: string; value: number }): string =>
+    `${p.node} received ${formatMessageType(p.type)} from ${p.from} with ${p.value} in it.`,
+
+  // A node sent no values at all.
+  "topology-named-neighbours": (p: { node: string; neighbours: readonly string[] }): string =>
+    `"topology" had named ${listNodes(p.neighbours)} as ${p.node}'s ${p.neighbours.length === 1 ? "neighbour" : "neighbours"}.`,
+  "node-logged": (p: { node: string; text: string }): string => endSentence(`${p.node} logged: ${p.text}`),
+
+  "nothing-to-check": "Nothing could be checked: no value was acknowledged and read afterwards.",
+  "stale-set-read": (p: { value: string; isAcknowledged: boolean }): string =>
+    `A read lacks ${p.value}, although it began after ${p.value} ${p.isAcknowledged ? "was acknowledged" : "had been read"}.`,
+  "label-element": (p: { value: string }): string => p.value,
+  "label-given": (p: { value: HistoryValue; at: Nanoseconds }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)}, given at ${formatTime(p.at)}`,
+  "label-given-to": (p: { value: HistoryValue; node: string; at: Nanoseconds }, renderer: Renderer): string =>
+    `${formatOperand(p.value, renderer)}, given to ${p.node} at ${formatTime(p.at)}`,
+
+  // Steps between clients and nodes
+  "step-gives-value": (p: ClientStep, renderer: Renderer): string => {
+    const receiver = p.node === null ? "" : ` to ${p.node}`;
+    return `${p.client} gives ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)}${receiver}`;
+  },
+  "step-acknowledges": (p: { node: string | null }): string => `${p.node ?? "the node"} acknowledges it`,
+  "step-reads-value": (p: ReadStep, renderer: Renderer): string => {
+    const source = p.node === null ? "" : ` from ${p.node}`;
+    return `${p.client} reads${source}: ${formatOperand(p.value, renderer, MAX_ELEMENT_CHARS)} is ${PRESENCE[p.found]}`;
+  },
+
+  // Steps between nodes
+  "step-sends-without": (p: { from: string; to: string; type: string; value: number }): string =>
+    `${p.from} sends ${p.to} ${formatMessageType(p.type)} without ${p.value}`,
+
+  "advice-init-names-nodes": 'This workload sends no "topology": "init" names the nodes.',
+
+  "advice-maelstrom-misses-stale-reads":
+    "Maelstrom misses this: it checks the last read overall, not that of each node.",
+} as const;
+
+/** `"gossip"`. A message need not have a type. */
+function formatMessageType(type: string): string {
+  return type === "" ? "a message" : `"${type}"`;
+}
+
+const UNEXPECTED_VALUE_CLAUSES: { readonly [Kind in UnexpectedValueKind]: string } = {
+  "value-nobody-sent": ", which no client ever gave",
+  "read-before-sent": " before a client gave it",
+  "failed-but-read": ", although that had been refused",
+  "duplicate-in-read": " more than once",
+};
+
+function formatAbsentValue({ nodes, nodeCount, value, absence, isAcknowledged }: AbsentValue): string {
+  const although = `although it was ${isAcknowledged ? "acknowledged" : "once there"}.`;
+  if (nodes.length === nodeCount && nodeCount > 1) {
+    const wasRead = absence === "forgotten" || absence === "partly-forgotten";
+    return wasRead
+      ? `No read shows ${value} any more, ${although}`
+      : `No client ever read ${value}, ${although}`;
+  }
+  const verbs: { readonly [Each in Absence]: string } = {
+    "never-received": "never heard of",
+    "never-read": "never showed",
+    forgotten: "forgot",
+    "partly-forgotten": nodes.length === 1 ? "does not show" : "do not show",
+  };
+  return `${listNodes(nodes, nodeCount)} ${verbs[absence]} ${value}, ${although}`;
+}

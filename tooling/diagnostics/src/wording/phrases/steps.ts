@@ -1,0 +1,337 @@
+/** The wording of the steps that all workloads share, and of the requests and replies within them. */
+
+import { abbreviate } from "@gossip-glomers/checkers";
+import {
+  type Disturbance,
+  type DropReason,
+  type ImpairmentEffect,
+  type Nanoseconds,
+  readExactJson,
+} from "@gossip-glomers/history";
+import { type BodyExcerpt, formatBodyExcerpt } from "../body-excerpt.ts";
+import { joinWithAnd, pluralize } from "../english.ts";
+import type { BodyValue, HistoryValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import { formatDuration, formatTime } from "../time.ts";
+import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
+import type { ErrorReply } from "./replies.ts";
+
+export interface RequestedMicroOp {
+  readonly f: "read" | "append" | "write";
+  readonly key: Operand;
+  readonly value: Operand;
+}
+
+interface Link {
+  readonly from: string;
+  readonly to: string;
+}
+
+/** A step to which a clause is appended. */
+interface InnerStep {
+  readonly step: Phrase;
+}
+
+interface LateArrival extends InnerStep {
+  readonly at: Nanoseconds;
+  /** The time since the message was sent. */
+  readonly age: Nanoseconds;
+}
+
+interface RepeatedStep extends InnerStep {
+  readonly count: number;
+  readonly until: Nanoseconds;
+  readonly hasOtherValues: boolean;
+  /** The repeats that belong to another client than the step's. They are part of `count`. */
+  readonly otherClients: readonly ClientCount[];
+}
+
+interface ClientCount {
+  readonly client: string;
+  readonly count: number;
+}
+
+interface AnsweredStep extends InnerStep {
+  readonly reply: Phrase;
+}
+
+interface TouchedMessages {
+  readonly kind: Disturbance["kind"];
+  readonly groups: readonly TouchedGroup[];
+  /** Zero if none of them was received. */
+  readonly maxAge: Nanoseconds;
+}
+
+type TouchedGroup = { readonly type: string; readonly count: number; readonly links: readonly string[] };
+
+interface ClientRequest {
+  readonly client: string;
+  readonly request: Phrase;
+}
+
+interface NodeReply {
+  readonly node: string;
+  readonly reply: Phrase;
+}
+
+/** A message without a type is shown as abbreviated JSON. */
+type BodySummary = { readonly type: string } | { readonly json: string };
+
+/** The links on which one node no longer receives. */
+interface CutLinks {
+  readonly receiver: string;
+  readonly senders: readonly string[];
+}
+
+interface ServiceAccess {
+  readonly node: string;
+  readonly service: string;
+  readonly serviceKey: BodyValue;
+  /** The clients' key that the story is about. A long object is abbreviated to that field. */
+  readonly key: string | null;
+}
+
+interface ServiceValue extends ServiceAccess {
+  readonly value: BodyValue;
+}
+
+interface ServiceRead extends ServiceValue {
+  /** The values that the story's operations wrote. A long list keeps their entries. */
+  readonly written?: readonly BodyValue[];
+}
+
+interface ServiceUpdate extends ServiceAccess {
+  /** Null unless a cas expected an existing value. */
+  readonly from: BodyValue | null;
+  readonly to: BodyValue;
+}
+
+/** Selects `reads key 0` instead of `read key 0`. */
+interface Conjugation {
+  readonly isThirdPerson: boolean;
+}
+
+/** The cut links of more nodes do not fit a line. */
+const MAX_LISTED_RECEIVERS = 3;
+
+/** More would not fit the line that counts touched messages. */
+const MAX_LISTED_TYPES = 3;
+const MAX_LISTED_LINKS = 2;
+
+const DISTURBANCE_LABELS: { readonly [kind in Disturbance["kind"]]: string } = {
+  lost: "Also lost",
+  "held-back": "Also held back",
+  repeated: "Also repeated",
+};
+
+const IMPAIRMENT_VERBS: { readonly [effect in ImpairmentEffect]: string } = {
+  loss: "lose",
+  duplicate: "duplicate",
+  reorder: "reorder",
+  slow: "delay",
+};
+
+export const STEP_WORDING = {
+  // Clients' operations
+  "step-invokes": (p: ClientRequest, renderer: Renderer): string =>
+    `${p.client} ${renderer.phrase(p.request)}`,
+  "step-requests": (p: ClientRequest & { node: string }, renderer: Renderer): string =>
+    `${p.client} asks ${p.node} to ${renderer.phrase(p.request)}`,
+  "step-confirms": (p: { node: string }): string => `${p.node} confirms it`,
+  "step-confirms-update": (p: { node: string; client: string }): string =>
+    `${p.node} confirms ${p.client}'s change`,
+  "step-replies": (p: NodeReply, renderer: Renderer): string =>
+    `${p.node} answers ${renderer.phrase(p.reply)}`,
+  "step-replies-error": (p: NodeReply, renderer: Renderer): string =>
+    `${p.node} answers with ${renderer.phrase(p.reply)}`,
+  "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
+    p.reason === null ? `${p.node} refuses` : `${p.node} refuses: ${formatValue(p.reason, renderer)}`,
+  "step-no-reply-to-follow-up": (p: { node: string; type: string }): string =>
+    `${p.node} gives no answer to the ${p.type} that followed`,
+  "step-no-reply": (p: { node: string }): string => `${p.node} gives no answer`,
+  "step-malformed-reply": (p: { node: string }): string => `${p.node} gives a malformed answer`,
+  "step-unusable-reply": (p: { node: string }): string => `${p.node} gives no answer that the client can use`,
+  "step-client-message": (p: Link & { body: BodySummary }): string =>
+    `${p.from} sends ${p.to} ${formatBodySummary(p.body)}`,
+  "step-message-to-client": (p: Link & { body: BodySummary }): string =>
+    `${p.from} answers ${p.to} ${formatBodySummary(p.body)}`,
+
+  // Messages between nodes
+  "step-sends": (p: Link & { type: string | null }): string =>
+    `${p.from} sends ${p.to} ${p.type === null ? "a message" : `"${p.type}"`}`,
+  "step-sends-body": (p: Link & { body: BodyExcerpt }): string =>
+    `${p.from} sends ${p.to} ${formatBodyExcerpt(p.body)}`,
+  "detail-msg-id-reused": (p: { node: string; msgId: number; count: number; messageId: number }): string =>
+    `${p.node} gave msg_id ${p.msgId} to ${p.count} different requests, among them message ${p.messageId}.`,
+  "step-forwards": (p: Link): string => `${p.from} passes it on to ${p.to}`,
+  "step-but-lost": (p: InnerStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, but the message is lost`,
+  "step-but-late": (p: InnerStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, but the message is late`,
+  "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, arriving at ${formatTime(p.at)}`,
+  "step-delivered-twice": (p: LateArrival & { firstAt: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.at)}, ` +
+    `by then ${formatDuration(p.age)} old`,
+  "step-held-back": (p: LateArrival, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, held back for ${formatDuration(p.age)}, until ${formatTime(p.at)}`,
+  "step-overtaken": (p: InnerStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, but it is overtaken`,
+  "step-undelivered": (
+    p: InnerStep & { to: string; reason: DropReason | null },
+    renderer: Renderer,
+  ): string => `${renderer.phrase(p.step)}, but ${formatNonDelivery(p.reason, p.to)}`,
+
+  // A whole run
+  "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
+  "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}; ${p.count} ${p.hasOtherValues ? "similar" : "more"} until ${formatTime(p.until)}${formatOtherClients(p.otherClients)}`,
+  "detail-whole-run": "No message between the setup and the failure is left out.",
+
+  // Calls to key-value services
+  "step-service-read": (p: ServiceAccess): string => `${p.node} asks ${p.service} for ${formatServiceKey(p)}`,
+  "step-service-write": (p: ServiceValue): string =>
+    `${p.node} writes ${formatBodyValue(p.value, undefined, p.key)} to ${formatServiceKey(p)}`,
+  "step-service-cas": (p: ServiceUpdate): string => `${p.node} asks ${p.service} to set ${formatUpdate(p)}`,
+  "step-service-returns": (p: ServiceRead): string =>
+    `${p.service} tells ${p.node} that ${formatServiceKey(p)} is ${formatBodyValue(p.value, undefined, p.key, p.written)}`,
+  "step-service-sets": (p: ServiceUpdate): string => `${p.service} sets ${formatUpdate(p)} for ${p.node}`,
+  "step-but-unchanged": (p: InnerStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, as it was before`,
+  "step-service-rejects": (p: ServiceUpdate): string =>
+    `${p.service} refuses to set ${formatUpdate(p)} for ${p.node}`,
+  "step-service-rejects-missing-key": (p: ServiceUpdate): string =>
+    `${p.service} has no ${formatServiceKey(p)} for ${p.node}'s cas ${formatChange(p)}`,
+  "step-service-key-missing": (p: ServiceAccess): string =>
+    `${p.service} tells ${p.node} that ${formatServiceKey(p)} does not exist`,
+
+  // Faults
+  "step-exits": (p: { node: string }): string => `${p.node} exits`,
+  "step-killed": (p: { node: string }): string => `${p.node} is killed`,
+  "step-restarted": (p: { node: string }): string => `${p.node} starts again with an empty memory`,
+  "step-paused": (p: { node: string }): string => `${p.node} is paused`,
+  "step-resumed": (p: { node: string }): string => `${p.node} runs again`,
+  "step-partition": (p: { sides: readonly (readonly string[])[] }): string =>
+    `the network is cut: ${p.sides.map((side) => side.join(" ")).join(" | ")}`,
+  "step-links-cut": (p: { links: readonly CutLinks[] }): string =>
+    p.links.length > MAX_LISTED_RECEIVERS
+      ? "some links of the network are cut"
+      : p.links.map(({ receiver, senders }) => `${receiver} no longer hears ${senders.join(" ")}`).join(", "),
+  "step-healed": "the network is whole again",
+  "failed-in-restart": (p: { node: string }): string => `${p.node} was restarting.`,
+  "fault-before-restart": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
+    `At ${formatTime(p.at)}, ${renderer.phrase(p.step)}.`,
+  "detail-undrawn-faults": (
+    p: { named: readonly (InnerStep & { at: Nanoseconds })[]; otherCount: number },
+    renderer: Renderer,
+  ): string => {
+    const named = p.named.map(({ step, at }) => `at ${formatTime(at)}, ${renderer.phrase(step)}`);
+    const others = p.otherCount === 0 ? [] : [`and ${pluralize(p.otherCount, "further fault")}`];
+    return `Not drawn: ${[...named, ...others].join("; ")}.`;
+  },
+  "detail-touched-messages": ({ kind, groups, maxAge }: TouchedMessages): string => {
+    const listed = groups.slice(0, MAX_LISTED_TYPES).map(formatTouchedGroup);
+    const otherCount = groups.slice(MAX_LISTED_TYPES).reduce((sum, { count }) => sum + count, 0);
+    if (otherCount > 0) listed.push(`${otherCount} of other types`);
+    const age = maxAge === 0 ? "" : `, up to ${formatDuration(maxAge)} old`;
+    return `${DISTURBANCE_LABELS[kind]}${age}: ${listed.join(", ")}.`;
+  },
+  "detail-impairment": (p: { effects: readonly ImpairmentEffect[] }): string =>
+    `The network was set to ${joinWithAnd(p.effects.map((effect) => IMPAIRMENT_VERBS[effect]))} some messages.`,
+
+  // Requests, as verb phrases
+  "request-read": (p: Conjugation & { key: Operand }, renderer: Renderer): string =>
+    `${conjugate("read", p)} key ${formatValue(p.key, renderer)}`,
+  "request-write": (p: Conjugation & { key: Operand; value: Operand }, renderer: Renderer): string =>
+    `${conjugate("write", p)} ${formatValue(p.value, renderer)} to key ${formatValue(p.key, renderer)}`,
+  "request-cas": (
+    p: Conjugation & { key: Operand; from: Operand; to: Operand },
+    renderer: Renderer,
+  ): string => {
+    const change = `from ${formatValue(p.from, renderer)} to ${formatValue(p.to, renderer)}`;
+    return `${conjugate("change", p)} key ${formatValue(p.key, renderer)} ${change}`;
+  },
+  "request-generate": (p: Conjugation): string => `${conjugate("generate", p)} an id`,
+  "request-transaction": (
+    p: Conjugation & { microOps: readonly RequestedMicroOp[] },
+    renderer: Renderer,
+  ): string => {
+    const parts = p.microOps.map(({ f, key, value }, index) => {
+      const verb = index === 0 ? conjugate(f, p) : f;
+      const target = formatValue(key, renderer);
+      return f === "read" ? `${verb} ${target}` : `${verb} ${formatValue(value, renderer)} to ${target}`;
+    });
+    return parts.join(", ");
+  },
+  "request-call": (p: Conjugation & { call: string }): string => `${conjugate("run", p)} ${p.call}`,
+  "request-other": (
+    p: Conjugation & { f: string; value: HistoryValue | null },
+    renderer: Renderer,
+  ): string =>
+    p.value === null ? conjugate(p.f, p) : `${conjugate(p.f, p)} ${formatValue(p.value, renderer)}`,
+
+  // Replies, as noun phrases
+  "reply-value": (p: { value: Operand }, renderer: Renderer): string => formatValue(p.value, renderer),
+  "reply-offset": (p: { offset: Operand }, renderer: Renderer): string =>
+    `offset ${formatValue(p.offset, renderer)}`,
+  "error-reply": ({ code, name, text }: ErrorReply): string =>
+    `error ${code}${name === null ? "" : `, ${name}`}${text === null ? "" : `: ${text}`}`,
+} as const;
+
+/** In the name of an operation, such as `commit-offsets`, the first word is the verb. */
+function conjugate(name: string, { isThirdPerson }: Conjugation): string {
+  return isThirdPerson ? name.replace(/^\w+/, "$&s") : name;
+}
+
+function formatValue(value: Operand, renderer: Renderer): string {
+  return formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
+}
+
+/** `, 53 with c5` */
+function formatOtherClients(others: readonly ClientCount[]): string {
+  const [first] = others;
+  if (first === undefined) return "";
+  const total = others.reduce((sum, { count }) => sum + count, 0);
+  return `, ${total} with ${others.length === 1 ? first.client : `${others.length} other clients`}`;
+}
+
+function formatBodySummary(body: BodySummary): string {
+  return "type" in body ? `"${body.type}"` : body.json;
+}
+
+/** `28 "status" n1→n0` */
+function formatTouchedGroup({ type, count, links }: TouchedGroup): string {
+  const where = links.length > MAX_LISTED_LINKS ? `on ${links.length} links` : joinWithAnd(links);
+  return `${count} ${abbreviate(type, MAX_STEP_VALUE_CHARS)} ${where}`;
+}
+
+function formatNonDelivery(reason: DropReason | null, receiver: string): string {
+  switch (reason) {
+    case "partition":
+      return "the network is cut between them";
+    case "one-way":
+      return "the network is cut in that direction";
+    case "loss":
+      return "the message is lost";
+    case "down":
+      return `${receiver} is down`;
+    case null:
+      return "the run ends before it arrives";
+  }
+}
+
+/** A bare number would read like a value, so it becomes `key 3`. */
+function formatServiceKey({ serviceKey }: ServiceAccess): string {
+  const isNumber = typeof readExactJson(serviceKey.json) === "number";
+  return isNumber ? `key ${serviceKey.json}` : formatBodyValue(serviceKey);
+}
+
+/** `"sum" from 3 to 5` */
+function formatUpdate(update: ServiceUpdate): string {
+  return `${formatServiceKey(update)} ${formatChange(update)}`;
+}
+
+function formatChange({ from, to, key }: ServiceUpdate): string {
+  const expected = from === null ? "" : `from ${formatBodyValue(from, to, key)} `;
+  return `${expected}to ${formatBodyValue(to, from ?? undefined, key)}`;
+}

@@ -1,0 +1,116 @@
+/** Wording of what the engine finds when it reads a stored run: how it ended, and what had to be assumed. */
+
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { pluralize } from "../english.ts";
+import type { HistoryValue, Renderer } from "../phrase.ts";
+import { formatTime } from "../time.ts";
+
+interface InitialValue {
+  readonly initialValue: HistoryValue;
+}
+
+interface InferredTotal {
+  readonly total: number;
+  readonly agreeingCount: number;
+  readonly readCount: number;
+  readonly isBeforeTransfers: boolean;
+}
+
+export const STORED_RUN_WORDING = {
+  "run-incomplete": "The run is incomplete.",
+  "no-results-file": "There is no results.edn, so it was killed or is still in progress.",
+  /** `text` is the `:interrupted` field of results.edn. */
+  "run-interrupted": (p: { text: string }): string => `The run was ${p.text}, so there is no verdict.`,
+  "report-covers-part": "This report covers what happened until then.",
+  "test-crashed": "The test crashed, so there is no verdict.",
+  "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
+
+  "maelstrom-crashed": "Maelstrom crashed before it reached a verdict.",
+  "advice-see-jepsen-log": (p: { text: string }): string =>
+    `${p.text}; for details, see the end of jepsen.log.`,
+  "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
+  "advice-run-until-killed":
+    "Maelstrom only notices this at the end of the run. A node must run until it is killed.",
+  "maelstrom-crashed-on-init": (p: { node: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
+  "advice-reply-to-init": "Reply with init_ok immediately, before anything else.",
+  "maelstrom-could-not-start": (p: { program: string }): string =>
+    `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
+  "advice-run-doctor": (p: { text: string }): string =>
+    `${p.text}; see \`glomers maelstrom doctor --bin FILE\`.`,
+
+  "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
+    `${node} sent ${since === null ? "nothing at all" : `nothing more after ${formatTime(since)}`}.`,
+  "requests-after-silence": (p: { count: number }): string =>
+    `${pluralize(p.count, "request")} from clients reached it after that.`,
+  "advice-see-maelstrom-logs":
+    "Either the node exited or hung, or Maelstrom stopped reading it, for example after an invalid line on stdout. See node-logs and jepsen.log.",
+
+  "no-partition-started": "The run was started with partitions, but the history has none.",
+  "advice-partition-starts-with-first-operation":
+    "Maelstrom starts the first one with the first operation, so the run ended immediately or its history is incomplete. Run it again.",
+  "no-nodes-separated": "No partition separated any two nodes.",
+  "advice-use-more-nodes":
+    "With so few nodes, some kinds of partitions have no effect. Run it again, or use more nodes.",
+  "partitions-without-effect": ({
+    partitions,
+    messages,
+  }: Record<"partitions" | "messages", number>): string =>
+    `${partitions === 1 ? "The one partition" : `The ${partitions} partitions`} of this run had no effect: all ${messages} messages between nodes arrived.`,
+  "advice-run-longer":
+    "This run did not test how the nodes handle lost messages. Run it again, or for longer.",
+
+  "assumed-models": ({ models }: { readonly models: readonly string[] }): string =>
+    `The run does not contain its consistency models, so it was checked against ${models.join(", ")}, Maelstrom's default.`,
+  "advice-set-models": "To change this, use --consistency-models.",
+  "assumed-total": (p: InferredTotal): string =>
+    `The bank's total was assumed to be ${p.total}, as in ${p.agreeingCount} of ${pluralize(p.readCount, "read")}${p.isBeforeTransfers ? " before the first transfer" : ""}.`,
+  "advice-set-total": "To set it, use --total.",
+  "assumed-total-queue":
+    "The history has a :drain, so it was checked as by Jepsen's total-queue: elements may come out twice, and in any order.",
+  "advice-forbid-duplicates": "To forbid duplicates, use --consistency-models at-least-once,at-most-once.",
+  "assumed-fifo-queue": "The queue was assumed to be linearizable: first in, first out.",
+  "advice-set-delivery-guarantee":
+    "For Jepsen's total-queue, use --consistency-models at-least-once, and for its unordered queue, at-most-once.",
+  "assumed-eventual-set": (p: { count: number }): string =>
+    `Stale reads lack ${pluralize(p.count, "element")}. The set was assumed to be eventually consistent, which allows that.`,
+  "advice-forbid-stale-reads": "To forbid it, use --consistency-models linearizable.",
+  "assumed-availability":
+    "The stored verdict says that too few operations succeeded, but not how many were required, so this was checked with --availability total.",
+
+  "depends-on-start": (p: InitialValue, renderer: Renderer): string =>
+    `The history is invalid if registers start at nil, as glomers assumes, but they seem to start at ${renderer.value(p.initialValue)}.`,
+  "invalid-from-either-start": (p: InitialValue, renderer: Renderer): string =>
+    `This report assumes that registers start at nil. The history is also invalid if they start at ${renderer.value(p.initialValue)}.`,
+  "advice-use-register-workload": "To check it as a register that starts at 0, use -w register.",
+  "advice-write-initial-value": (p: InitialValue, renderer: Renderer): string =>
+    `To check it with that initial value, begin the history with a completed write of ${renderer.value(p.initialValue)} to each register.`,
+  "fields-ignored": ({ fields }: { readonly fields: readonly string[] }): string =>
+    `The check ignored ${fields.length === 1 ? "the field" : "the fields"} ${fields.map((name) => `:${name}`).join(", ")}.`,
+  "advice-use-value-field": "Arguments and results belong in :value, and a register's name in :key.",
+
+  "difference-excused": (p: { field: string }): string =>
+    `${p.field} differs from the stored value for a known reason.`,
+  "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
+    `ours ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
+  "excuse-no-graphs":
+    "The stored verdict is unknown only because Maelstrom could not draw its graphs (gnuplot was missing or failed).",
+  "excuse-gave-up":
+    "Maelstrom ran out of time or memory on this history and reached no verdict. glomers did.",
+  "excuse-older-elle":
+    "These results are from a Jepsen test with an older version of Elle, which knows fewer kinds of anomalies. glomers also found everything that it found.",
+  "excuse-elle-timeout":
+    "The stored verdict is valid but lists violated models, because Elle ran out of time and Maelstrom dropped only part of the result.",
+  "excuse-kind-timeout":
+    "Elle gives up on a group of transactions after one second, so what it then names depends on the speed of the machine. Our search is bounded by work, not by time, and gets to the end.",
+  "excuse-kind-search-order":
+    "Of kinds of cycles that follow from each other, Elle names those of which it happens to meet a cycle first. Ours names the worst.",
+  "excuse-kind-older-name":
+    "Elle before 0.2 did not tell dependencies on items from those on predicates in the names of kinds.",
+  "stored-verdict": "The verdict and the explanation are the stored ones.",
+  "stored-verdict-without-findings":
+    "The verdict is the stored one, and findings.json is missing or malformed.",
+  "advice-name-workload-file": "To check the run again, pass its workload's file with -w.",
+  "no-times": "The history contains no times, so durations are missing.",
+} as const;

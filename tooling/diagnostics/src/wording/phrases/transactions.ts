@@ -1,0 +1,277 @@
+/** The wording of findings about transactions. */
+import { endSentence, formatTimes, nameOrIt } from "../english.ts";
+import { PHENOMENA, type Phenomenon } from "../phenomena.ts";
+import type { HistoryValue, Phrase, Renderer } from "../phrase.ts";
+import { formatReadResult, type ReadResult } from "../read-result.ts";
+import { formatOperand } from "../values.ts";
+
+export interface RequestedMicroOp {
+  readonly f: "read" | "write" | "append";
+  readonly key: string;
+  /** Null for a read. */
+  readonly value: string | null;
+}
+
+export interface ReturnedRead {
+  readonly key: string;
+  readonly result: ReadResult;
+}
+
+interface Parties {
+  /** Null for a history without a trace. */
+  readonly node: string | null;
+  readonly client: string;
+}
+
+interface LabelledStep {
+  readonly transaction: number;
+  readonly step: Phrase;
+}
+
+/** The transactions at the ends of a dependency, by the indices of their completions. */
+interface Edge {
+  readonly from: number;
+  readonly to: number;
+}
+
+interface VersionOrder {
+  readonly key: string;
+  readonly older: string;
+  readonly newer: string;
+}
+
+interface CycleStop {
+  readonly transaction: number;
+  /** The type of the dependency that leads to the next transaction. */
+  readonly type: string;
+}
+
+interface Models {
+  readonly models: readonly string[];
+}
+
+const WELL_KNOWN_MODELS =
+  "read-uncommitted, read-committed, snapshot-isolation, serializable, strict-serializable";
+
+/** Twice Maelstrom's usual length of a list. The value that matters may be anywhere in it. */
+const MAX_ELEMENTS_IN_STEP = 32;
+
+/** A micro-operation as a message has it: `["append", 8, 1]`. */
+export interface QuotedMicroOp {
+  readonly f: "r" | "w" | "append";
+  readonly key: string;
+  readonly value: ReadResult;
+}
+
+interface KeyAtNode {
+  readonly node: string;
+  readonly key: string;
+}
+
+/** One value that a client wrote or appended. */
+interface ValueAtNode extends KeyAtNode {
+  readonly value: string;
+}
+
+interface ReadAtNode extends KeyAtNode {
+  readonly result: ReadResult;
+}
+
+interface TwoReads extends ReadAtNode {
+  readonly otherNode: string;
+  readonly otherResult: ReadResult;
+}
+
+interface TwoClients {
+  readonly client: string;
+  readonly otherClient: string;
+  readonly key: string;
+}
+
+export const TRANSACTION_WORDING = {
+  // Headlines
+  "txn-aborted-read": (p: ValueAtNode): string =>
+    `Aborted read: ${p.node} showed ${p.value} in key ${p.key}, which only a failed transaction wrote.`,
+  "txn-intermediate-read": (p: ValueAtNode & { finalValue: string }): string =>
+    `Intermediate read: ${p.node} showed half a transaction: key ${p.key} with ${p.value}, not ${p.finalValue}.`,
+  "txn-garbage-read": (p: ValueAtNode): string =>
+    `Garbage read: ${p.node} showed ${p.value} in key ${p.key}, which nobody had written there.`,
+  "txn-future-read": (p: ValueAtNode): string =>
+    `Future read: ${p.node} showed ${p.value} in key ${p.key}, which that transaction writes only later.`,
+  "txn-stale-read": (p: ReadAtNode & { writer: string; value: string }): string => {
+    const writer = nameOrIt(p.writer, p.node);
+    if (Array.isArray(p.result)) {
+      return `Stale read: ${p.node} showed key ${p.key} without ${p.value}, which ${writer} had confirmed.`;
+    }
+    return `Stale read: ${p.node} showed ${formatReadResult(p.result)} in key ${p.key} after ${writer} had confirmed ${p.value}.`;
+  },
+  "txn-read-skew": (p: KeyAtNode & { missedKey: string }): string =>
+    `Read skew: ${p.node} showed half a transaction, in key ${p.key} but not key ${p.missedKey}.`,
+  "txn-lost-update": (p: TwoClients & { result: ReadResult }): string =>
+    endSentence(
+      `Lost update: ${p.client} and ${p.otherClient} each changed key ${p.key} after reading ${formatReadResult(p.result)}`,
+    ),
+  "txn-write-skew": (p: TwoClients & { otherKey: string }): string =>
+    `Write skew: ${p.client} and ${p.otherClient} missed each other's writes (keys ${p.key} and ${p.otherKey}).`,
+  "txn-cycle": (p: { count: number }): string =>
+    p.count === 2
+      ? "Two transactions would each have to precede the other."
+      : `${p.count} transactions would each have to precede the next, and the last the first.`,
+  "txn-non-repeatable-read": (p: ReadAtNode & { earlierResult: ReadResult }): string =>
+    `Non-repeatable read: ${p.node} showed one transaction ${formatReadResult(p.earlierResult)}, then ${formatReadResult(p.result)} in key ${p.key}.`,
+  "txn-own-write-missed": (p: ReadAtNode & { value: string }): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, though the transaction writes ${p.value} before that read.`,
+  "txn-read-contradicts-own-steps": (p: ReadAtNode): string =>
+    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, which contradicts that transaction's earlier steps.`,
+  "txn-duplicate-element": (p: ValueAtNode & { count: number }): string =>
+    `${p.value} was appended to key ${p.key} once, but ${p.node} showed it ${formatTimes(p.count)}.`,
+  "txn-incompatible-order": (p: TwoReads): string =>
+    endSentence(
+      `Incompatible order: ${p.otherNode} read ${formatReadResult(p.otherResult)} from key ${p.key}, but ${p.node} read ${formatReadResult(p.result)}`,
+    ),
+  "txn-reordered-appends": (p: KeyAtNode & { first: string; second: string }): string =>
+    `${p.node} showed a transaction's ${p.second} in key ${p.key} without its ${p.first} before it.`,
+  "txn-reply-alters-step": (p: {
+    node: string;
+    requested: QuotedMicroOp;
+    returned: QuotedMicroOp | null;
+  }): string =>
+    `${p.node} answered ${formatQuotedMicroOp(p.requested)} with ${formatQuotedMicroOp(p.returned)}.`,
+  "txn-never-replicated": (): string => "The nodes never send each other anything.",
+
+  "txn-writes-confirmed-in-turn": (p: ValueAtNode & { olderValue: string }): string =>
+    `${p.node} itself had confirmed ${p.olderValue} before it was asked to write ${p.value}.`,
+  "txn-write-never-shown-again": (p: ValueAtNode): string =>
+    `No later read on ${p.node} showed ${p.value} either.`,
+
+  // The rule that a malformed reply breaks
+  "advice-read-returns-list":
+    "Answer with the list of all that was appended to the key, or with null if nothing was.",
+  "advice-repeat-every-step": "The answer must repeat every step as it was asked. Only reads get a value.",
+
+  // Steps
+  "step-txn-request": (p: { client: string; microOps: readonly RequestedMicroOp[] }): string =>
+    `${p.client} ${p.microOps.map((microOp, index) => formatMicroOp(microOp, p.microOps[index - 1])).join(", ")}`,
+  "step-txn-aborts": ({ node, client }: Parties): string =>
+    node === null ? `${client}'s transaction aborts` : `${node} aborts ${client}'s transaction`,
+  "step-txn-commits": ({ node, client }: Parties): string =>
+    node === null ? `${client}'s transaction commits` : `${node} confirms ${client}'s transaction`,
+  "step-txn-returns": (p: Parties & { hasWrites: boolean; reads: readonly ReturnedRead[] }): string => {
+    const subject = p.node === null ? `${p.client} gets` : `${p.node} answers ${p.client}`;
+    return `${subject}: ${p.hasWrites ? "ok, " : ""}${p.reads.map(formatRead).join(", ")}`;
+  },
+  "step-txn-labelled": (p: LabelledStep, renderer: Renderer): string =>
+    `T${p.transaction}: ${renderer.phrase(p.step)}`,
+  "step-sends-key": (p: { from: string; to: string; key: string; values: readonly number[] }): string =>
+    `${p.from} sends ${p.to} key ${p.key} with ${p.values.join(", ")}`,
+
+  // Details
+  "detail-phenomenon": (p: { phenomenon: Phenomenon }): string => PHENOMENA[p.phenomenon],
+  "detail-elle-names": (p: { names: readonly string[] }): string => `Elle's names: ${p.names.join(", ")}`,
+  "detail-violated-model": (p: { name: string; model: string }): string =>
+    `Anomaly: ${p.name}. It violates ${p.model}.`,
+  "anomaly-allowed": "The consistency model of this run allows that.",
+  "detail-allowed-by-model":
+    "Elle does not look for this under the consistency model that was asked for; under a stronger one it does.",
+
+  // The dependencies of a cycle
+  "txn-dependency-wr": (p: Edge & { key: string; value: string }): string =>
+    `T${p.from} -wr-> T${p.to}: T${p.to} read T${p.from}'s ${p.value} in key ${p.key}.`,
+  "txn-dependency-ww": (p: Edge & { key: string; older: string; newer: string }): string =>
+    `T${p.from} -ww-> T${p.to}: T${p.to}'s ${p.newer} follows T${p.from}'s ${p.older} in key ${p.key}.`,
+  "txn-dependency-rw": (p: Edge & { key: string; value: string }): string =>
+    `T${p.from} -rw-> T${p.to}: T${p.from}'s read of key ${p.key} missed T${p.to}'s ${p.value}.`,
+  "txn-dependency-process": (p: Edge & { client: string }): string =>
+    `T${p.from} -process-> T${p.to}: ${p.client} ran T${p.from} before T${p.to}.`,
+  "txn-dependency-realtime": (p: Edge): string =>
+    `T${p.from} -realtime-> T${p.to}: T${p.from} completed before T${p.to} began.`,
+
+  // The proof of a violation
+  "transactions-violate-model": (p: { count: number; model: string }): string =>
+    `${p.count} transactions together violate ${p.model}.`,
+  "cycle-is-forbidden":
+    "In whichever order their writes took effect, their dependencies form a cycle that this model forbids.",
+  "every-write-order-fails": ({ keys }: { keys: readonly string[] }): string =>
+    `Every order of their writes to ${keys.length === 1 ? "key" : "keys"} ${keys.join(", ")} leads to a cycle of dependencies that this model forbids.`,
+  "version-order-revealed": (p: VersionOrder & { reader: number }): string =>
+    `T${p.reader}'s read of key ${p.key} shows that ${p.older} comes before ${p.newer}.`,
+  "version-order-forced": (p: VersionOrder & { cycle: readonly CycleStop[] }): string =>
+    `${p.older} comes before ${p.newer} in key ${p.key}, or else ${formatCycle(p.cycle)} would be a cycle.`,
+  "proof-is-truncated": "The rest of the proof is left out.",
+  "cycle-too-long-to-show": "The transactions' dependencies form a cycle that is too long to show.",
+  "cycle-has-no-order": "So no order of them explains what they saw.",
+
+  // Models that were not decided
+  "consistency-model-undecided": (p: { model: string }): string =>
+    `It is not known whether the history satisfies ${p.model}.`,
+  "search-out-of-budget": (p: { count: number }): string =>
+    `The search gave up after ${p.count} steps. An anomaly that depends on the order of writes which no read reveals was not ruled out.`,
+  "search-interrupted":
+    "The search was interrupted. An anomaly that depends on the order of writes which no read reveals was not ruled out.",
+  "read-is-ambiguous": (p: { key: string }): string =>
+    `A read of key ${p.key} returned a value that was written more than once. Anomalies that involve such reads were not ruled out.`,
+  "advice-write-unique-values": "Write each value to a key only once.",
+  "no-complete-check": (p: { model: string }): string =>
+    `There is no complete check for this model. The history violates ${p.model}, which would have implied it.`,
+  "weaker-model-holds": (p: { model: string }): string => `It does satisfy ${p.model}.`,
+  "models-unchecked": ({ models }: Models): string => `Nothing was checked for ${models.join(" and ")}.`,
+  "models-without-anomalies": ({ models }: Models): string =>
+    `Elle knows the name, but no anomaly that breaks ${models.length === 1 ? "this model" : "these models"}. Among those that are checked are ${WELL_KNOWN_MODELS}.`,
+  "models-unknown": ({ models }: Models): string =>
+    `Elle has no consistency model ${models.join(", ")}, so nothing was checked.`,
+  "advice-known-models": (): string => `Among the known ones are ${WELL_KNOWN_MODELS}.`,
+
+  // Histories that Elle cannot check
+  "no-dependencies-to-check":
+    "No transaction read what another one had written, so nothing could be checked.",
+  "maelstrom-on-empty-graph": "Maelstrom calls this unknown for lists, and invalid for registers.",
+  "cycle-search-timeout": "Too many transactions depend on each other for all cycles to be found.",
+  "advice-shorter-run": "A shorter run, or one with fewer clients, can be checked completely.",
+  "phantom-element": (p: { node: string; key: string; value: string }): string =>
+    `${p.node} showed ${p.value} in key ${p.key}, which nobody had appended there.`,
+  "phantom-element-stops-check":
+    "Elle cannot order transactions around such an element, so nothing else was checked.",
+  "duplicate-append": (p: { key: string; value: string }): string =>
+    `Clients appended ${p.value} to key ${p.key} twice.`,
+  "duplicate-write": (p: { key: string; value: string }): string =>
+    `Clients wrote ${p.value} to key ${p.key} twice.`,
+  "reply-invents-write": (
+    p: { node: string; requested: HistoryValue; returned: HistoryValue },
+    renderer: Renderer,
+  ): string =>
+    `${p.node} answered the step ${formatOperand(p.requested, renderer)} with ${formatOperand(p.returned, renderer)}.`,
+  "duplicate-stops-check": "A value identifies its writer only if it is unique, so nothing was checked.",
+  "read-is-not-a-list": (p: { node: string; key: string; value: string }): string =>
+    `${p.node} answered a read of key ${p.key} with ${p.value}, which is not a list.`,
+  "mixed-keys": (p: { node: string }): string =>
+    `${p.node} answers with keys of another type than the request had.`,
+  "advice-keep-key-types": (p: {
+    keyType: string;
+    key: string;
+    otherKeyType: string;
+    otherKey: string;
+  }): string =>
+    `Some keys are ${p.keyType}s, as ${p.key}, and others ${p.otherKeyType}s, as ${p.otherKey}. Answer with the keys of the request.`,
+} as const;
+
+/** The key is left out if the previous micro-operation has the same one. */
+function formatMicroOp({ f, key, value }: RequestedMicroOp, previous: RequestedMicroOp | undefined): string {
+  const isSameKey = previous?.key === key;
+  if (f === "read") return isSameKey ? "reads it" : `reads key ${key}`;
+  return isSameKey ? `${f}s ${value}` : `${f}s ${value} to key ${key}`;
+}
+
+function formatRead({ key, result }: ReturnedRead): string {
+  return `key ${key} is ${result === null ? "empty" : formatReadResult(result, MAX_ELEMENTS_IN_STEP)}`;
+}
+
+function formatCycle(cycle: readonly CycleStop[]): string {
+  const edges = cycle.map(({ transaction, type }) => `T${transaction} -${type}-> `);
+  return `${edges.join("")}T${cycle[0]?.transaction}`;
+}
+
+function formatQuotedMicroOp(microOp: QuotedMicroOp | null): string {
+  if (microOp === null) return "nothing";
+  const { f, key, value } = microOp;
+  return `["${f}", ${key}, ${value === null ? "null" : formatReadResult(value)}]`;
+}

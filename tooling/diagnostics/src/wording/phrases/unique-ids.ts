@@ -1,0 +1,32 @@
+/** The wording of findings about ids. */
+import { formatTimes, listNodes } from "../english.ts";
+import { firstWords } from "../excerpts.ts";
+import type { HistoryValue, Renderer } from "../phrase.ts";
+
+interface DuplicateIdParams {
+  /** Empty if the run has no trace. */
+  readonly nodes: readonly string[];
+  readonly value: HistoryValue;
+  readonly count: number;
+}
+
+/** An id may be any JSON, but must fit into a sentence. */
+const MAX_ID_WORDS = 3;
+
+export const ID_WORDING = {
+  "duplicate-id": ({ nodes, value, count }: DuplicateIdParams, renderer: Renderer): string => {
+    const id = firstWords(renderer.value(value), MAX_ID_WORDS);
+    if (nodes.length > 2) return `${nodes.length} nodes gave out the same id, ${id}.`;
+    if (nodes.length === 2) return `${listNodes(nodes)} both gave out the id ${id}.`;
+    return `${nodes[0] ?? "The cluster"} gave out the id ${id} ${formatTimes(count)}.`;
+  },
+  "ids-have-no-order": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string => {
+    const ids = p.values.map((value) => firstWords(renderer.value(value), MAX_ID_WORDS));
+    return `These ids cannot be put in order: ${ids.join(" and ")}.`;
+  },
+  "advice-ids-of-one-type":
+    "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
+
+  "ids-are-large-floats":
+    "Each of these ids fits a 64-bit float, which drops the low bits of an integer above 2^53.",
+} as const;
