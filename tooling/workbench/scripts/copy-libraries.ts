@@ -1,10 +1,10 @@
 /** Copies our libraries into `dist/templates`, so that `glomers new --library` needs no registry. */
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join, relative } from "node:path";
+import { relink } from "@gossip-glomers/config/relink";
 
 const SOURCE_MAP_COMMENT = /^\/\/# sourceMappingURL=.*$/m;
 
-const RELATIVE_LINK = /\[([^\]]+)\]\((?!https?:|#)([^)#]+)[^)]*\)/g;
 const VENDOR = "dist/templates/library/vendor";
 
 for (const library of ["protocol", "kv-client"]) {
@@ -33,7 +33,7 @@ for (const library of ["protocol", "kv-client"]) {
 for (const file of readdirSync(VENDOR, { recursive: true, encoding: "utf8" })) {
   if (!file.endsWith(".md")) continue;
   const path = join(VENDOR, file);
-  const unlinkIfMissing = (link: string, text: string, target: string): string =>
-    existsSync(join(dirname(path), target)) ? link : text;
-  writeFileSync(path, readFileSync(path, "utf8").replace(RELATIVE_LINK, unlinkIfMissing));
+  const hasFile = (target: string): boolean =>
+    target.startsWith("packages/") && existsSync(join(VENDOR, relative("packages", target)));
+  writeFileSync(path, relink(readFileSync(path, "utf8"), { page: join("packages", file), hasFile }));
 }

@@ -34,6 +34,7 @@ import {
   type PackageManager,
   type Sources,
 } from "./consumer.ts";
+import { listDeadLinks } from "./packed-pages.ts";
 import { publishedPackages, readManifest } from "./published.ts";
 
 interface Check {
@@ -131,6 +132,8 @@ async function checkPackages(names: readonly string[], project: string): Promise
       .filter((file) => !file.startsWith("node_modules/"));
     const unwanted = findUnwantedFiles(files);
     if (unwanted.length > 0) throw new Error(`${name}: leave ${unwanted.join(", ")} out of "files"`);
+    const dead = listDeadLinks(packageFolder, files);
+    if (dead.length > 0) throw new Error(`${name}: dead links: ${dead.join(", ")}`);
     entries.push(...listEntryPoints(manifest, files));
     for (const bin of Object.keys(manifest.bin ?? {})) {
       if (bin === "glomers") await run(binPath(project, bin), ["--help"], project);

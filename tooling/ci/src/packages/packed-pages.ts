@@ -1,0 +1,50 @@
+/** The pages of a package, with links that work in its tarball. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+// When npm installs from a git URL, the dependencies of this package are missing.
+import { relink } from "../../../config/relink.ts";
+import type { Manifest } from "./published.ts";
+
+export interface Edit {
+  /** Relative to the package's folder. */
+  readonly file: string;
+  readonly before: string;
+  readonly after: string;
+}
+
+const ALWAYS_PACKED = ["README.md", "LICENSE"];
+
+export function relinkPages(
+  root: string,
+  folder: string,
+  { files = [], repository }: Manifest,
+): readonly Edit[] {
+  const toRepositoryPath = (file: string): string => relative(root, join(folder, file));
+  const packed = [...ALWAYS_PACKED, ...files].map(toRepositoryPath);
+  const hasFile = (path: string): boolean => packed.some((entry) => `${path}/`.startsWith(`${entry}/`));
+  const baseUrl = repository?.url.replace(/^git\+(.*)\.git$/, "$1/blob/main");
+
+  const docs = files.includes("docs") ? readdirSync(join(folder, "docs")) : [];
+  const pages = ["README.md", ...docs.filter(isPage).map((name) => join("docs", name))];
+  return pages.flatMap((file) => {
+    const before = readFileSync(join(folder, file), "utf8");
+    const after = relink(before, { page: toRepositoryPath(file), hasFile, baseUrl });
+    return after === before ? [] : [{ file, before, after }];
+  });
+}
+
+/** Lists the links in an installed package or a project that lead to no file. */
+export function listDeadLinks(folder: string, files: readonly string[]): readonly string[] {
+  const dead: string[] = [];
+  for (const page of files.filter(isPage)) {
+    const text = readFileSync(join(folder, page), "utf8");
+    for (const [, target = ""] of text.matchAll(/\]\((?!https?:)([^)#\s]+)[^)\s]*\)/g)) {
+      if (!existsSync(join(folder, dirname(page), target))) dead.push(`${target} in ${page}`);
+    }
+  }
+  return dead;
+}
+
+function isPage(file: string): boolean {
+  return file.endsWith(".md");
+}
