@@ -6,7 +6,7 @@ import type { Json, Node } from "@gossip-glomers/protocol";
 import { assertJson } from "./assert-json.ts";
 import { compareAndSet, type ReadBarrier } from "./compare-and-set.ts";
 import { createReadWriteMethods, type LwwKv } from "./lww-kv.ts";
-import type { CasOptions, ClientOptions, SchemaOptions } from "./options.ts";
+import type { CasOptions, KvOptions } from "./options.ts";
 import { Store } from "./store.ts";
 import { type Change, update } from "./update.ts";
 
@@ -35,10 +35,7 @@ export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
 }
 
 /** Creates a client of `lin-kv`. */
-export function linKv<Value extends Json = Json>(
-  node: Node,
-  options: ClientOptions | SchemaOptions<Value> = {},
-): LinKv<Value> {
+export function linKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LinKv<Value> {
   const noBarrier: ReadBarrier = async () => {};
   return createAtomicClient(new Store<Value>(node, "lin-kv", options), noBarrier);
 }

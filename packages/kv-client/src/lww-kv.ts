@@ -7,7 +7,7 @@
  * implemented correctly, and this client does not offer them.
  */
 import type { Json, Node } from "@gossip-glomers/protocol";
-import type { CallOptions, ClientOptions, SchemaOptions, WriteOptions } from "./options.ts";
+import type { CallOptions, KvOptions, WriteOptions } from "./options.ts";
 import { Store } from "./store.ts";
 
 /**
@@ -21,11 +21,11 @@ export interface LwwKv<Value extends Json = Json> {
    */
   read(key: Json, options?: CallOptions): Promise<Value>;
   /** Returns the value at `key`, or `fallback` if the key is missing. */
-  readOr<Fallback>(
+  readOr<Fallback, Target = unknown>(
     key: Json,
     fallback: Fallback,
     options?: CallOptions,
-  ): Promise<Value | UnlessValue<Fallback, Value>>;
+  ): Promise<Value | UnlessValue<Fallback, Value> | IfCast<Fallback, Value, Target>>;
   /**
    * Sets `key` to `value`. The request is resent only with the option `retry`.
    * @throws {RpcError} an indefinite error if the outcome is unknown
@@ -53,14 +53,23 @@ type FallbackIndex<Fallback, Value> = unknown extends Fallback
       ? never
       : "kept";
 
+/**
+ * `Fallback`, if the caller casts the result to a `Target` that `Value` does not fit: `{}` can be cast to an
+ * interface, but a record cannot. The last branch is never taken, and only lets the compiler infer `Target`.
+ */
+type IfCast<Fallback, Value, Target> = unknown extends Target
+  ? never
+  : [Target] extends [unknown]
+    ? [Value] extends [Target]
+      ? never
+      : Fallback
+    : Target;
+
 /** A caller may tell the fallback from a stored value by a field that only the fallback has. */
 type KeysOf<T> = T extends unknown ? keyof T : never;
 
 /** Creates a client of `lww-kv`. */
-export function lwwKv<Value extends Json = Json>(
-  node: Node,
-  options: ClientOptions | SchemaOptions<Value> = {},
-): LwwKv<Value> {
+export function lwwKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LwwKv<Value> {
   const store = new Store<Value>(node, "lww-kv", options);
   return {
     ...createReadWriteMethods(store),

@@ -1,4 +1,4 @@
-import type { StandardSchema } from "@gossip-glomers/protocol";
+import type { Json, StandardSchema } from "@gossip-glomers/protocol";
 
 /** Timeouts and retry settings for all calls of a client. */
 export interface ClientOptions {
@@ -27,6 +27,16 @@ export interface SchemaOptions<Value> extends ClientOptions {
    */
   readonly schema: StandardSchema<Value, unknown>;
 }
+
+/**
+ * The options of a key-value client. A union would be simpler, but an interface cannot extend one. The options of
+ * an untyped client, such as `Parameters<typeof linKv>[1]`, name no type of values, so that they fit every client.
+ */
+export type KvOptions<Value> = Json extends Value
+  ? ClientOptions & {
+      readonly schema?: { readonly "~standard": Omit<StandardSchema["~standard"], "types"> } | undefined;
+    }
+  : ClientOptions & { readonly schema?: SchemaOptions<Value>["schema"] | undefined };
 
 /** Options of a single call. */
 export interface CallOptions {

@@ -17,7 +17,7 @@
 import { type Json, kv, type Node } from "@gossip-glomers/protocol";
 import type { ReadBarrier } from "./compare-and-set.ts";
 import { createAtomicClient, type LinKv } from "./lin-kv.ts";
-import type { CallOptions, ClientOptions, SchemaOptions } from "./options.ts";
+import type { CallOptions, KvOptions } from "./options.ts";
 import { Store } from "./store.ts";
 
 /**
@@ -36,10 +36,7 @@ export interface SeqKv<Value extends Json = Json> extends LinKv<Value> {
 }
 
 /** Creates a client of `seq-kv`. */
-export function seqKv<Value extends Json = Json>(
-  node: Node,
-  options: ClientOptions | SchemaOptions<Value> = {},
-): SeqKv<Value> {
+export function seqKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): SeqKv<Value> {
   const store = new Store<Value>(node, "seq-kv", options);
   const syncKey = (): string => `sync/${node.id}`;
   const readBarrier: ReadBarrier = async (operation) => {

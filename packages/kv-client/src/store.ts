@@ -14,7 +14,7 @@ import { createRttEstimator, Operation, type Send } from "./operation.ts";
 import {
   type CallOptions,
   type ClientOptions,
-  type SchemaOptions,
+  type KvOptions,
   validateOptions,
   type WriteOptions,
 } from "./options.ts";
@@ -36,7 +36,7 @@ export class Store<Value extends Json> {
   readonly #rtt: RttEstimator;
   readonly #checkValue: Check | undefined;
 
-  constructor(node: Node, name: StoreName, options: Partial<SchemaOptions<Value>>) {
+  constructor(node: Node, name: StoreName, options: KvOptions<Value>) {
     validateOptions(name, options);
     this.node = node;
     this.name = name;

@@ -74,3 +74,15 @@ test("the result of an untyped client can be cast to an interface", () => {
   const readState = async (kv: LinKv) => (await kv.readOr("k", {})) as State;
   expectTypeOf(readState).returns.resolves.toEqualTypeOf<State>();
 });
+
+test("the result of a typed client can be cast to whatever its fallback can", () => {
+  interface Counts {
+    n0: number;
+  }
+  const readCounts = async (kv: LinKv<Record<string, Json>>) => (await kv.readOr("k", {})) as Counts;
+  const readLater = (kv: LinKv<Record<string, number>>) => kv.readOr("k", {}) as Promise<Counts>;
+  const readNames = async (kv: LinKv<number[]>) => (await kv.readOr("k", [])) as string[];
+  expectTypeOf(readCounts).returns.resolves.toEqualTypeOf<Counts>();
+  expectTypeOf(readLater).returns.resolves.toEqualTypeOf<Counts>();
+  expectTypeOf(readNames).returns.resolves.toEqualTypeOf<string[]>();
+});
