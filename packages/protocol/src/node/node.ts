@@ -231,9 +231,14 @@ export class Node {
   /**
    * Processes a parsed message from the network. Accepts any value, and never throws.
    * @param receivedAt The arrival time, by `runtime.now()`. The client's timeout is measured from it.
-   * @param readJson Returns the text of the message or its body, which shows whether a number was rounded.
+   * @param source Returns the text of the message or its body, which shows whether a number was rounded. The array
+   * that `messages.forEach(node.receive, node)` passes here is ignored.
    */
-  receive(message: unknown, receivedAt: number = this.runtime.now(), readJson?: () => string): void {
+  receive(
+    message: unknown,
+    receivedAt: number = this.runtime.now(),
+    source?: (() => string) | readonly unknown[],
+  ): void {
     if (this.#stopped) return;
     if (!isIncoming(message)) {
       const violation = findEnvelopeViolation(message);
@@ -243,6 +248,7 @@ export class Node {
     const blockedMs = this.#queueing.recordArrival(message.src, receivedAt);
     const inReplyTo = getInReplyTo(message.body);
     if (inReplyTo === undefined) {
+      const readJson = typeof source === "function" ? source : undefined;
       this.#receiveRequest({ message, receivedAt, blockedMs, readJson });
       return;
     }

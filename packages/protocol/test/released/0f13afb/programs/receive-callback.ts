@@ -1,0 +1,13 @@
+/** `receive` can be passed as a callback, and wrapped. */
+import type { Node } from "@gossip-glomers/protocol";
+
+declare const node: Node;
+declare const messages: readonly unknown[];
+
+messages.forEach(node.receive, node);
+messages.forEach(node.receive.bind(node));
+
+export const wrappers: Node["receive"][] = [
+  (message, receivedAt) => node.receive(message, receivedAt),
+  (...args) => node.receive(...args),
+];
