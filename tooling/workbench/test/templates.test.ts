@@ -1,7 +1,7 @@
 /** The six templates have the same few parts, so the same tests run on all of them. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -186,6 +186,19 @@ describe.for(languageNames)("the template in %s", { timeout: BUILD_TIMEOUT_MS },
       await run("sh", ["-c", LANGUAGES[language].unitTestCommand ?? "false"], { cwd, env });
     }
   });
+
+  if (language === "rust") {
+    test("has an empty node for every workload that compiles without a warning", async () => {
+      // As programs of one project, they need only one build of the library.
+      const cwd = await createProject(language, "echo");
+      for (const workload of workloadNames) {
+        const folder = await createProject(language, workload, "--empty");
+        cpSync(join(folder, LANGUAGES[language].source), join(cwd, `src/bin/${workload}.rs`));
+      }
+      const { stderr } = await run("cargo", ["build", "--quiet", "--bins"], { cwd, env });
+      expect(stderr).not.toContain("src/bin/");
+    });
+  }
 
   test("has an empty node that acknowledges the topology, refuses the rest, and ends with its input", async () => {
     const node = startNode(language, await createProject(language, "broadcast", "--empty"));
