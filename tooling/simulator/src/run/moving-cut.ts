@@ -3,24 +3,35 @@
  *
  * Between two ordinary partitions, a new leader has time to repair what the first one has left. Some bugs need
  * several leaders in a row that are each interrupted, as in Figure 8 of the Raft paper.
- *
- * We know nothing of the protocol. But the most frequent type of message between nodes is usually the one with
- * which a leader drives the others. So a node *takes over* when it changes from another type to that one.
  */
 import { type Nanoseconds, NEMESIS_OPERATIONS } from "@gossip-glomers/history";
 import { milliseconds } from "../vocabulary.ts";
 import { type AimOptions, REACTION_NS } from "./aimed-faults.ts";
 import { drawMinorityAround } from "./fault-targets.ts";
+import { type TakeoverSigns, Traffic } from "./traffic.ts";
 import type { NodeEvent } from "./triggers.ts";
 
 /** The time that a node gets after taking over: none, enough for a few round trips, or enough to serve. */
 const GRACE_PERIODS_MS = [0, 0, 50, 50, 150, 400];
 
+/**
+ * A run follows one sign: with all at once, the earliest would always win, and stop each candidate before it leads.
+ * Most runs follow the main type, which marks the very moment at which a leader begins.
+ */
+const SIGNS: readonly (keyof TakeoverSigns)[] = [
+  "becomesBusiest",
+  "beginsNewType",
+  "beginsMainType",
+  "beginsMainType",
+  "beginsMainType",
+  "beginsMainType",
+];
+
 /** Moves the cut until the triggers are cleared. */
 export function moveCut({ triggers, nodes, interval, random }: AimOptions): void {
   const { start, stop } = NEMESIS_OPERATIONS.partition;
-  const countsByType = new Map<string | null, number>();
-  const lastTypeByNode = new Map<string, string | null>();
+  const traffic = new Traffic(nodes);
+  const sign = random.split("sign").choice(SIGNS);
   let cutOff: readonly string[] = [];
   /** Lies in the future during a grace period. */
   let movedAt: Nanoseconds | undefined;
@@ -36,16 +47,13 @@ export function moveCut({ triggers, nodes, interval, random }: AimOptions): void
 
   function watchSend(event: NodeEvent): void {
     const { node, at, kind } = event;
-    const count = (countsByType.get(kind.type) ?? 0) + 1;
-    countsByType.set(kind.type, count);
-    const hasChangedType = lastTypeByNode.get(node) !== kind.type;
-    lastTypeByNode.set(node, kind.type);
+    const takesOver = traffic.recordSend(node, kind.type)[sign];
     movedAt ??= at;
-    if (at <= movedAt || cutOff.includes(node) || count < Math.max(...countsByType.values())) return;
+    if (at <= movedAt || cutOff.includes(node)) return;
 
-    // The first interval shows which type is frequent. Later, this also moves the cut if no type ever changes.
-    const isOverdue = at - movedAt >= interval;
-    if (isOverdue || (hasChangedType && cutOff.length > 0)) moveTo(event);
+    // The first interval shows the usual traffic. Later, this also moves the cut if no node takes over.
+    const isOverdue = at - movedAt >= interval && traffic.isMainType(kind.type);
+    if (isOverdue || (takesOver && cutOff.length > 0)) moveTo(event);
   }
 
   triggers.arm({ when: "after", event: "send", type: null }, (event) => {
