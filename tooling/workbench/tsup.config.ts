@@ -43,6 +43,10 @@ export default defineConfig({
     "workload/workload": "src/workload/workload.ts",
   }),
   splitting: true,
+  esbuildOptions(options) {
+    // The package's main file is UMD, whose calls of `require` a bundler cannot follow.
+    options.alias = { "jsonc-parser": "jsonc-parser/lib/esm/main.js" };
+  },
   esbuildPlugins: [lazyBuiltins, licenceNotices],
   // The plugin that removes the `node:` prefix would resolve built-in modules before `lazyBuiltins`.
   removeNodeProtocol: false,

@@ -54,13 +54,11 @@ await build({
 });
 
 for (const { manifest, outputPath } of solutions) {
-  const { name, version, type, bin, glomers } = manifest;
+  const { name, version, type, bin } = manifest;
   const main = "./dist/index.js";
-  writeFileSync(
-    `dist/${outputPath}/package.json`,
-    JSON.stringify({ name, version, type, bin, main, glomers }),
-  );
+  writeFileSync(`dist/${outputPath}/package.json`, JSON.stringify({ name, version, type, bin, main }));
 }
+cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
 cpSync(workbench, "dist", { recursive: true });
 copyTypes(workbench, "dist");

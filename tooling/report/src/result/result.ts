@@ -32,8 +32,10 @@ export interface ResultProgram {
   readonly name: string;
   readonly args: readonly string[];
   readonly build: string | null;
+  /** Absent if no variable is set. */
+  readonly env?: Readonly<Record<string, string>>;
   /** `solutions` are the packages of a workspace, or those that come with glomers. */
-  readonly origin: "named" | "remembered" | "guessed" | "solutions";
+  readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
 }
 
 /** A run, a challenge, or one cause of a sweep's failures. It is plain data, so a child process can send it. */

@@ -1,13 +1,21 @@
 /** Makes the table from row to program for `glomers challenges`, or decides that it runs the solutions. */
 import { CHALLENGES, type Challenge, OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
-import { type Command, createNoChoiceError, pickProgram } from "../program/ask-for-program.ts";
+import {
+  type Command,
+  createNoChoiceError,
+  introduceEntries,
+  pickProgram,
+  suggestEntry,
+} from "../program/ask-for-program.ts";
 import {
   type ChosenProgram,
   chooseProgram,
+  chooseWithoutConfig,
   type NoChoice,
   type ProgramFlags,
 } from "../program/choose-program.ts";
+import { findEntry } from "../program/config/config.ts";
 import { formatSubject } from "../program/describe-program.ts";
 import { rankPrograms } from "../program/discovery/rank-programs.ts";
 import { isUnattempted } from "../program/discovery/unattempted.ts";
@@ -29,6 +37,8 @@ export interface ProgramRequest {
 
 /** The choice for each row, in the order of the challenges. */
 export type ProgramTable = ReadonlyMap<Challenge, ChosenProgram | NoChoice>;
+
+const UNATTEMPTED: NoChoice = { ranked: [], contenders: [], isUnattempted: true };
 
 export interface Assignment {
   readonly program: ChosenProgram;
@@ -64,26 +74,46 @@ export async function createProgramTable(
       );
     const picked = answers.get(key) ?? null;
     if (picked !== null) table.set(row, picked);
-    else if (hasRows) throw createUnassignedError(row, choice, context);
+    else if (hasRows) throw createUnassignedError(row, choice, folder, context);
   }
   if (listAssignments(table).length > 0) return table;
   const [[row, choice] = []] = [...listOpenQuestions(table), ...listUnassigned(table)];
   if (row === undefined || choice === undefined) return table;
-  throw createUnassignedError(row, choice, context);
+  throw createUnassignedError(row, choice, folder, context);
 }
 
-/** Without rows, a program is not tried on challenges of which its code and its name know nothing. */
+/** Without rows, `glomers.json` alone says which parts are attempted. */
 export function chooseForRows(
+  rows: readonly Challenge[],
+  request: Pick<ProgramRequest, "flags" | "hasRows">,
+  folder: Folder,
+): Map<Challenge, ChosenProgram | NoChoice> {
+  const { flags, hasRows } = request;
+  const config = flags.named === null ? folder.config : null;
+  if (config === null) return draftTable(rows, request, folder);
+  const table = new Map<Challenge, ChosenProgram | NoChoice>();
+  for (const row of rows) {
+    const isAttempted = hasRows || findEntry(config, row.id) !== undefined;
+    table.set(row, isAttempted ? chooseProgram(flags, getGoal(row), folder) : UNATTEMPTED);
+  }
+  return table;
+}
+
+/**
+ * Chooses as if there were no `glomers.json`. Without rows, a program is not tried on challenges of which its code
+ * and its name know nothing.
+ */
+export function draftTable(
   rows: readonly Challenge[],
   { flags, hasRows }: Pick<ProgramRequest, "flags" | "hasRows">,
   folder: Folder,
 ): Map<Challenge, ChosenProgram | NoChoice> {
   const table = new Map<Challenge, ChosenProgram | NoChoice>();
   for (const row of rows) {
-    const choice = chooseProgram(flags, getGoal(row), folder);
+    const choice = chooseWithoutConfig(flags, getGoal(row), folder);
     const isGuess = !("subject" in choice) || choice.origin === "guessed";
     if (!hasRows && isGuess && isUnattempted(folder.contents, getGoal(row))) {
-      table.set(row, { ranked: [], contenders: [], isUnattempted: true });
+      table.set(row, UNATTEMPTED);
       continue;
     }
     const evidence = "subject" in choice ? choice.guess?.evidence : undefined;
@@ -131,7 +161,7 @@ function meansSolutions(
   directory: string,
 ): boolean {
   if (solutions) return true;
-  if (findTemplateLanguage(directory) !== null) return false;
+  if (folder.config !== null || findTemplateLanguage(directory) !== null) return false;
   const workloads = rows.map((row) => getGoal(row).workload);
   const isRemembered = folder.remembered.some(
     ({ workload, subject }) => workloads.includes(workload) && (!virtual || subject.kind === "module"),
@@ -141,11 +171,21 @@ function meansSolutions(
   return hasRows ? !folder.contents.hasCode : !isRemembered && !folder.contents.hasNodeCode;
 }
 
-function createUnassignedError(row: Challenge, choice: NoChoice, context: Context): OptionError {
+function createUnassignedError(
+  row: Challenge,
+  choice: NoChoice,
+  folder: Folder,
+  context: Context,
+): OptionError {
   const problem = `Which program solves challenge ${row.id}? Nothing was tested.`;
   const { message } = createNoChoiceError(problem, choice, narrowCommand(row, context));
   return new OptionError(
-    `${message}\nYour choice is remembered for this folder. --solutions runs those that come with glomers.`,
+    [
+      message,
+      "Your choice is remembered for this folder. --solutions runs those that come with glomers.",
+      introduceEntries(folder.config !== null),
+      suggestEntry(row.id, choice),
+    ].join("\n"),
   );
 }
 

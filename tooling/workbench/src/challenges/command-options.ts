@@ -4,6 +4,7 @@ import type { ProgramRequest } from "./assign-programs.ts";
 export interface ChallengesOptions extends ProgramRequest {
   readonly ids: readonly string[];
   readonly isExplicit: boolean;
+  readonly save: boolean;
   readonly watch: boolean;
   readonly official: boolean;
   /** Arguments of `glomers test` that are added to every run. */

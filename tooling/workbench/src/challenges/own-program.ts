@@ -1,6 +1,6 @@
 /** Builds the user's own program before `challenges` runs it, and remembers one that was named. */
 import type { Challenge } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
+import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "../program/build-program.ts";
 import { type ChosenProgram, guessProgram, NO_FLAGS } from "../program/choose-program.ts";
@@ -17,6 +17,8 @@ export interface OwnProgram extends ChosenProgram {
   /** The absolute path. */
   readonly file: string;
   readonly isGo: boolean;
+  /** Whether it is an imported module with variables, which other programs in its process would see too. */
+  readonly needsOwnProcess: boolean;
   readonly version: ProgramVersion;
   /** The build for virtual time, which all rows in this process share. Null if each row makes its own. */
   readonly built: ResolvedSubject | null;
@@ -35,11 +37,15 @@ export async function prepareOwnProgram(
   const subject = await buildProgram(program, context);
   const file = await resolveSubjectPath(subject, context.directory);
   const isGo = subject.kind === "module" && isGoProgram(file);
+  const mayBeImported = subject.kind === "module" && subject.env !== undefined && !isGo;
+  // The row reports a file that cannot be parsed.
+  const needsOwnProcess = mayBeImported && !(await isJavaScriptProgram(file).catch(() => true));
   const resolve = () => resolveSubject(subject, context.directory, context.watch);
   function build(): Promise<ResolvedSubject> | null {
     // A log keeps the notice, and a command that names its program may have its stderr checked.
     if (isGo) return showBuild(resolve, origin !== "named", context);
-    return subject.kind === "module" && origin === "guessed" ? resolve() : null;
+    const isShared = (origin === "guessed" || origin === "configured") && !needsOwnProcess;
+    return subject.kind === "module" && isShared ? resolve() : null;
   }
   // The user may edit the code while it is built, or while the rows run.
   const [version, built] = await Promise.all([
@@ -50,7 +56,7 @@ export async function prepareOwnProgram(
   if (origin === "named" || hasNewBuild) {
     rememberProgram({ program, rows: selectRowsToRemember(program, file, rows, context) }, context);
   }
-  return { ...program, subject, file, isGo, version, built };
+  return { ...program, subject, file, isGo, needsOwnProcess, version, built };
 }
 
 /**

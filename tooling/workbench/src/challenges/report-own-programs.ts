@@ -5,7 +5,7 @@ import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/repor
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import type { ExitCode } from "../cli/exit-code.ts";
-import { listProgramCommands } from "../program/ask-for-program.ts";
+import { introduceEntries, listProgramCommands, suggestEntry } from "../program/ask-for-program.ts";
 import { toResultProgram } from "../program/describe-program.ts";
 import { adviseOnFalseStart } from "../program/wrong-guess.ts";
 import { createLocationResolver } from "../result/locate.ts";
@@ -188,12 +188,13 @@ function advise(outcome: ProgramOutcome, context: Context): readonly string[] {
 function listQuestions(table: ProgramTable, context: Context): readonly string[] {
   const questions = listOpenQuestions(table).toReversed();
   const firsts = new Map(questions.map((question) => [identifyQuestion(...question), question]));
-  return [...firsts.values()]
-    .toReversed()
-    .flatMap(([row, choice]) => [
-      `Which program solves challenge ${row.id}?`,
-      ...listProgramCommands(choice, narrowCommand(row, context)),
-    ]);
+  const asked = [...firsts.values()].toReversed();
+  if (asked.length === 0) return [];
+  const lines = asked.flatMap(([row, choice]) => [
+    `Which program solves challenge ${row.id}?`,
+    ...listProgramCommands(choice, narrowCommand(row, context)),
+  ]);
+  return [...lines, introduceEntries(false), ...asked.map(([row, choice]) => suggestEntry(row.id, choice))];
 }
 
 /** Returns the rows up to the first that an unattempted part follows, because that part is the next step. */

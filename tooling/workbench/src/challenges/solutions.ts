@@ -1,7 +1,8 @@
 /**
  * Selects challenges by name, and finds their solutions on disk.
  *
- * A solution is the package `packages/<challenge>` in the working directory or above it. If there is none,
+ * A solution is the package that a workspace's `glomers.json` names, or else `packages/<challenge>`, in the
+ * working directory or above it. If there is none,
  * the solutions that ship with the `glomers` package are used. The workbench never imports a solution,
  * because the solutions' tests depend on the workbench.
  */
@@ -14,6 +15,8 @@ import { isFile } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath, listAncestors } from "../files.ts";
+import { CONFIG_FILE, findEntry } from "../program/config/config.ts";
+import { readConfig } from "../program/config/read-config.ts";
 import {
   type ChallengeSettings,
   findBin,
@@ -138,20 +141,26 @@ async function findProgram(
   kind: "bin" | "module",
   root: string,
 ): Promise<ProgramLookup> {
-  const folder = findPackageFolder(challenge, root);
-  if (folder === null) return { missing: `no packages/${challenge}` };
+  const workspace = findWorkspace(root) ?? root;
+  const config = readConfig(workspace);
+  const entry = config?.isSolutions ? findEntry(config, id)?.options : undefined;
+  if (config?.isSolutions && entry === undefined) return { missing: `no entry in ${CONFIG_FILE}` };
+  const name = entry?.file ?? `packages/${challenge}`;
+  const folder = findPackageFolder(name, root);
+  if (folder === null) return { missing: `no ${name}` };
   const manifestPath = join(folder, "package.json");
   const manifest = readManifest(manifestPath);
   const target = kind === "bin" ? findBin(manifest) : ((await findMainModule(folder))?.path ?? null);
   if (target === null) {
     const isAmbiguous = kind === "bin" && hasSeveralBins(manifest);
     const problem = isAmbiguous ? "several bins, none of them named like the package" : `no ${kind}`;
-    return { missing: `packages/${challenge} has ${problem}` };
+    return { missing: `${name} has ${problem}` };
   }
   const file = resolve(folder, target);
-  if (!isFile(file)) return { missing: `packages/${challenge} is not built` };
+  if (!isFile(file)) return { missing: `${name} is not built` };
   try {
-    return { file, ...readChallengeSettings(manifest, id, CHALLENGE_IDS) };
+    const { args, open } = readChallengeSettings(manifest, id, CHALLENGE_IDS);
+    return { file, open, args: args.length > 0 ? args : (entry?.args ?? []) };
   } catch (error) {
     if (error instanceof InvalidValue) throw new OptionError(`${manifestPath}: ${error.message}`);
     throw error;
@@ -160,7 +169,7 @@ async function findProgram(
 
 /** The nearest package wins, as in Node's search for `node_modules`. */
 function findPackageFolder(name: string, directory: string): string | null {
-  const candidates = listAncestors(directory).map((folder) => join(folder, "packages", name));
+  const candidates = listAncestors(directory).map((folder) => join(folder, name));
   return candidates.find((candidate) => isFile(join(candidate, "package.json"))) ?? null;
 }
 

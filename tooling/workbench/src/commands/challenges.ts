@@ -22,6 +22,7 @@ import { renderProgramTable } from "../challenges/render-program-table.ts";
 import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
 import { runOwnPrograms } from "../challenges/run-own-programs.ts";
 import { runWorkspace } from "../challenges/run-workspace.ts";
+import { saveTable } from "../challenges/save-table.ts";
 import { selectChallenges } from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
@@ -52,6 +53,10 @@ export const challenges = defineCommand({
     list: flag({
       flags: "--list",
       description: "print the rows with their programs, and mark those that have passed",
+    }),
+    save: flag({
+      flags: "--save",
+      description: "add each row's program to glomers.json, unless it has an entry, and run nothing",
     }),
     watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
     verbose: verboseOption,
@@ -98,8 +103,8 @@ export const challenges = defineCommand({
   glomers challenges 3d --bin "java -jar node.jar" --build make      next time, glomers challenges 3d is enough
   glomers challenges --solutions --virtual      run this project's solutions in virtual time
 
-A package can set its program's arguments for single rows in package.json:
-  "glomers": { "rows": { "3e": { "args": ["--profile", "frugal"] } } }
+A glomers.json in this folder names each row's program, with its build, args and env. --save drafts it:
+  { "parts": { "1": { "module": "cmd/echo" }, "3": { "bin": "./node", "build": "make", "args": ["--batch"] } } }
 
 Exit codes:
   0 every row met its limits and targets   1 a row failed
@@ -124,6 +129,8 @@ Exit codes:
       ownIds,
       hasRows: operands.length > 0,
     };
+    const rival = ["--list", "--watch", "--solutions"].find((name) => reader.flag(name));
+    if (values.save && rival !== undefined) throw new OptionError(`Expected --save or ${rival}, not both`);
     // Otherwise a bad value would be reported as the failure of each row.
     parseRunOptions(testArguments);
     if (flags.named === null) return options;
@@ -142,6 +149,7 @@ Exit codes:
     return options;
   },
   async run(options, context) {
+    if (options.save) return saveTable(options, context);
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
@@ -183,6 +191,9 @@ function assertOptionsApply(
   }
   if (subjects.length > 0) return;
   if (flags.args.length > 0) throw createProgramArgsError("challenges", flags.args);
+  if (Object.keys(flags.env ?? {}).length > 0) {
+    throw new OptionError("--env is for a node of yours: run this in its folder, or add --bin or --module");
+  }
   if (watch || flags.build !== null) {
     throw new OptionError(
       `There is no node here to ${watch ? "watch" : "build"}: run this in your node's folder, or add --bin or --module`,

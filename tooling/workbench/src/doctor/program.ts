@@ -6,18 +6,30 @@ import { isInWorkspace } from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { NO_FLAGS } from "../program/choose-program.ts";
+import { findPathError } from "../program/config/entry-path.ts";
 import { describeProgram } from "../program/describe-program.ts";
 import { Folder } from "../program/folder.ts";
 import { resolveExecutable } from "../program/resolve-subject.ts";
 
 /** Returns a finding for each program that `glomers challenges` would run, and one for the rows that are unclear. */
 export function examineFolder(context: Context): readonly Finding[] {
-  if (isInWorkspace(context.directory)) return [];
+  try {
+    return examineTable(new Folder(context), context.directory);
+  } catch (error) {
+    if (!(error instanceof OptionError)) throw error;
+    return [failed("program", { what: error.message })];
+  }
+}
+
+function examineTable(folder: Folder, directory: string): readonly Finding[] {
+  if (folder.config === null && isInWorkspace(directory)) return [];
   const rows = CHALLENGES.filter(({ limit }) => limit !== null);
-  const table = chooseForRows(rows, { flags: NO_FLAGS, hasRows: false }, new Folder(context));
-  const findings = listAssignments(table).map(({ program, rows: own }) =>
-    ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`),
-  );
+  const table = chooseForRows(rows, { flags: NO_FLAGS, hasRows: false }, folder);
+  const findings = listAssignments(table).map(({ program, rows: own }) => {
+    const error = program.options.build === undefined ? findPathError(program, directory) : null;
+    if (error !== null) return failed("program", { what: error.message });
+    return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`);
+  });
   const unclear = listOpenQuestions(table).map(([row]) => row.id);
   if (unclear.length === 0) return findings;
   const what = `it is not clear which program solves ${unclear.join(", ")}`;

@@ -3,11 +3,21 @@ import { OptionError, type Subject, shellQuote, toSubjectArguments } from "@goss
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import { applyFlags, type ChosenProgram, type NoChoice, type ProgramFlags } from "./choose-program.ts";
+import {
+  applyFlags,
+  type ChosenProgram,
+  NO_FLAGS,
+  type NoChoice,
+  type ProgramFlags,
+} from "./choose-program.ts";
+import { CONFIG_FILE } from "./config/config.ts";
+import { formatEntry } from "./config/write-config.ts";
 import { describeEvidence, formatSubject } from "./describe-program.ts";
 import { isNamedForGoal, type RankedProgram } from "./discovery/rank-programs.ts";
 
 const MAX_LISTED_PROGRAMS = 20;
+
+const EXAMPLE: Subject = { kind: "bin", file: "java -jar node.jar", build: "make", args: [] };
 
 /** The command line that each suggestion extends. */
 export type Command = Pick<Context, "argv" | "programArgs">;
@@ -47,12 +57,27 @@ export function createNoChoiceError(problem: string, choice: NoChoice, command: 
   const commands = listProgramCommands(choice, command);
   const lines = [problem];
   if (commands.length > 0) lines.push("These programs are here, the likeliest first:", ...commands);
-  const example = { kind: "bin", file: "java -jar node.jar", build: "make", args: [] } as const;
   lines.push(
     `${commands.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build if it has one:`,
-    `  ${formatCommand(example, command)}`,
+    `  ${formatCommand(EXAMPLE, command)}`,
   );
   return new OptionError(lines.join("\n"));
+}
+
+/** Returns the indented line of `glomers.json` for the likeliest program, or else an example. */
+export function suggestEntry(key: string, choice: NoChoice): string {
+  const best = listOffers(choice).find(({ evidence }) => evidence !== null);
+  const options =
+    best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).options;
+  return `  ${formatEntry(key, options)},`;
+}
+
+/** A file with only the new line would switch off the guesses that were right, so `--save` comes first. */
+export function introduceEntries(hasConfig: boolean): string {
+  const addition = `add a line like this to "parts" in ${CONFIG_FILE}:`;
+  return hasConfig
+    ? `To name a part's program, ${addition}`
+    : `Or run ${getCliName()} challenges --save, and ${addition}`;
 }
 
 /** Returns an indented command for each program on offer. */

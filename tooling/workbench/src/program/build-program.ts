@@ -7,6 +7,7 @@ import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import type { ChosenProgram } from "./choose-program.ts";
+import { findPathError } from "./config/entry-path.ts";
 import type { Build } from "./discovery/candidate.ts";
 import { findCargoExecutable } from "./discovery/cargo.ts";
 
@@ -56,7 +57,14 @@ export async function showBuild<Result>(
  *
  * @throws {OptionError} with the build's output, if it fails
  */
-export async function buildProgram({ subject, build }: ChosenProgram, context: Context): Promise<Subject> {
+export async function buildProgram(program: ChosenProgram, context: Context): Promise<Subject> {
+  const subject = await buildSubject(program, context);
+  const error = findPathError(program, context.directory);
+  if (error !== null) throw error;
+  return subject;
+}
+
+async function buildSubject({ subject, build }: ChosenProgram, context: Context): Promise<Subject> {
   const command = subject.build;
   if (command === undefined) return subject;
   const stdout = await showBuild((report) => runBuild(command, build, report, context), true, context);

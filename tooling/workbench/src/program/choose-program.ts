@@ -2,16 +2,18 @@
  * Answers "what is tested here?" for `challenges`, `test`, `sweep` and `doctor`. The first of these wins:
  *
  * 1. `--bin` or `--module`;
- * 2. the program that was last named in this folder for this row;
- * 3. the one that was named for another part of the challenge, unless this part has a program of its own;
- * 4. a template's own node, or else the node with the best evidence, which `rank-programs.ts` weighs;
- * 5. a template's node for another workload, or else the only node in the folder.
+ * 2. the entry in `glomers.json`. With that file, only the next step remains for a challenge;
+ * 3. the program that was last named in this folder for this row;
+ * 4. the one that was named for another part of the challenge, unless this part has a program of its own;
+ * 5. a template's own node, or else the node with the best evidence, which `rank-programs.ts` weighs;
+ * 6. a template's node for another workload, or else the only node in the folder.
  *
  * If two are level, or none is left, nothing is chosen.
  */
 import { normalize } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { type Subject, splitShellWords } from "@gossip-glomers/engine";
+import { type ConfigEntry, findEntry, listGoalRows } from "./config/config.ts";
 import {
   type Build,
   type Candidate,
@@ -54,7 +56,9 @@ export interface ChosenProgram {
   readonly options: Subject;
   /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
   readonly build: Build | null;
-  readonly origin: "named" | "remembered" | "guessed";
+  readonly origin: "named" | "configured" | "remembered" | "guessed";
+  /** The line of its entry, if `glomers.json` names it. */
+  readonly configLine?: number;
   /** Null unless the program was guessed. */
   readonly guess: Guess | null;
 }
@@ -77,6 +81,34 @@ export interface NoChoice {
 }
 
 export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {
+  const config = flags.named === null ? folder.config : null;
+  const ids = config === null ? [] : listGoalRows(goal).map(({ id }) => id);
+  if (config === null || ids.length === 0) return chooseWithoutConfig(flags, goal, folder);
+  // Of a workload's parts, the last has the most capable program.
+  const entry = ids.map((id) => findEntry(config, id)).findLast((found) => found !== undefined);
+  if (entry !== undefined) return chooseEntry(entry, flags, folder);
+  const remembered = folder.remembered.find(({ row }) => ids.includes(row));
+  if (remembered !== undefined) return chooseByOptions(remembered.subject, "remembered", flags, folder);
+  return { ranked: rankPrograms(folder.contents, goal), contenders: [] };
+}
+
+function chooseEntry({ options, line }: ConfigEntry, flags: ProgramFlags, folder: Folder): ChosenProgram {
+  const { kind, file, args } = options;
+  if (options.build === undefined)
+    return { ...chooseByOptions(options, "configured", flags, folder), configLine: line };
+  const launch = {
+    options,
+    start: { kind, file },
+    build: { words: splitShellWords(options.build), folder: "." },
+  };
+  return { ...applyFlags(launch, args, flags), origin: "configured", configLine: line, guess: null };
+}
+
+export function chooseWithoutConfig(
+  flags: ProgramFlags,
+  goal: Goal,
+  folder: Folder,
+): ChosenProgram | NoChoice {
   if (flags.named !== null) return chooseByOptions({ ...flags.named, args: [] }, "named", flags, folder);
   const remembered = recallProgram(goal, folder);
   if (remembered !== null) return chooseByOptions(remembered, "remembered", flags, folder);

@@ -3,6 +3,7 @@ import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/en
 import type { ResultProgram } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
 import type { ChosenProgram } from "./choose-program.ts";
+import { CONFIG_FILE } from "./config/config.ts";
 import type { Evidence } from "./discovery/rank-programs.ts";
 
 /** Returns the options that name the program, such as `--bin 'python3 main.py' -- -v`. */
@@ -32,8 +33,9 @@ export function describeEvidence(evidence: Evidence | null): string {
 }
 
 /** Returns why the program was chosen, and each tool that its options do not show. May be empty. */
-export function explainChoice({ origin, guess, options, subject, build }: ChosenProgram): string {
+export function explainChoice({ origin, configLine, guess, options, subject, build }: ChosenProgram): string {
   const notes: string[] = [];
+  if (configLine !== undefined) notes.push(`${CONFIG_FILE}:${configLine}`);
   if (origin === "remembered") notes.push("remembered for this folder");
   if (guess?.isTemplate) notes.push(describeEvidence(guess.evidence ?? { kind: "template", rival: null }));
   else if (guess !== null) notes.push(describeEvidence(guess.evidence));
@@ -48,10 +50,10 @@ export function describeProgram(program: ChosenProgram): string {
 }
 
 export function toResultProgram(
-  { kind, file, args, build }: Subject,
+  { kind, file, args, build, env }: Subject,
   origin: ResultProgram["origin"],
 ): ResultProgram {
-  return { kind, name: file, args, build: build ?? null, origin };
+  return { kind, name: file, args, build: build ?? null, ...(env && { env }), origin };
 }
 
 /** Names the program before any of it runs. */

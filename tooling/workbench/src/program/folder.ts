@@ -1,6 +1,8 @@
 import { relative, resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import { readHead } from "../files.ts";
+import type { Config } from "./config/config.ts";
+import { readConfig } from "./config/read-config.ts";
 import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
 import { MAX_FOLDERS } from "./project-files.ts";
 import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
@@ -10,6 +12,7 @@ import { hasExecuteBit } from "./source-tree.ts";
 export class Folder {
   readonly #place: Pick<Context, "directory" | "env">;
   #contents: FolderContents | undefined;
+  #config: Config | null | undefined;
 
   constructor(place: Pick<Context, "directory" | "env">) {
     this.#place = place;
@@ -32,6 +35,16 @@ export class Folder {
         "note: this folder is no project, so a program in the folders below runs only if you name it.",
       );
     return notes;
+  }
+
+  /**
+   * Null if the user has no table here. One of solutions does not count: they never stand in for a user's node.
+   *
+   * @throws {OptionError} if the file is invalid
+   */
+  get config(): Config | null {
+    if (this.#config === undefined) this.#config = readConfig(this.#place.directory);
+    return this.#config?.isSolutions ? null : this.#config;
   }
 
   get remembered(): readonly RememberedProgram[] {

@@ -21,7 +21,7 @@ function getUnscopedName(manifest: unknown): string {
   return typeof name === "string" ? name.replace(/^@[^/]*\//, "") : "";
 }
 
-/** These settings are in the package, so that the table of challenges knows no solution's options. */
+/** A workspace's package may have these in place of entries in `glomers.json`. */
 export interface ChallengeSettings {
   /** The program's arguments for this challenge. */
   readonly args: readonly string[];

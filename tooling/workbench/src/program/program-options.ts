@@ -1,6 +1,7 @@
 /** Reads the options that name a program, for the commands that can also do without them. */
 import {
   clusterOptions,
+  OptionError,
   type OptionReader,
   readSubject,
   toSubjectArguments,
@@ -8,8 +9,9 @@ import {
 } from "@gossip-glomers/engine";
 import type { CommandLine } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
-import { createNoChoiceError, pickProgram } from "./ask-for-program.ts";
+import { createNoChoiceError, introduceEntries, pickProgram, suggestEntry } from "./ask-for-program.ts";
 import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
+import { listGoalRows } from "./config/config.ts";
 import { Folder } from "./folder.ts";
 
 const { group: _group, ...ungroupedEnv } = clusterOptions.env;
@@ -38,11 +40,12 @@ export async function requireProgram(
   line: CommandLine,
 ): Promise<ChosenProgram> {
   const folder = new Folder(line);
-  const choice = chooseProgram(flags, { workload, row: null }, folder);
+  const goal = { workload, row: null };
+  const choice = chooseProgram(flags, goal, folder);
   if ("subject" in choice) return choice;
   const picked = await pickProgram(`Which program is tested with ${workload}?`, choice, flags, line);
   if (picked !== null) return picked;
-  throw createNoChoiceError(
+  const error = createNoChoiceError(
     [
       "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
       ...folder.listSearchNotes(),
@@ -50,6 +53,9 @@ export async function requireProgram(
     choice,
     line,
   );
+  const [row] = listGoalRows(goal);
+  if (folder.config === null || row === undefined) throw error;
+  throw new OptionError([error.message, introduceEntries(true), suggestEntry(row.id, choice)].join("\n"));
 }
 
 /** Adds the program to the command line, so that a command which repeats a run does not choose again. */

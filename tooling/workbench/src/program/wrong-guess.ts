@@ -3,6 +3,7 @@ import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
 import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import { CONFIG_FILE } from "./config/config.ts";
 import { withEnv } from "./discovery/candidate.ts";
 import type { Goal } from "./discovery/name-fit.ts";
 import { rankPrograms } from "./discovery/rank-programs.ts";
@@ -45,7 +46,12 @@ export function adviseOnFalseStart(
   command: Command,
   context: Pick<Context, "directory" | "env">,
 ): readonly string[] {
-  const { guess, options } = program;
+  const { guess, options, configLine } = program;
+  if (configLine !== undefined && falseStart === "needs real time") {
+    return [
+      `To run it as a process, replace "module" in ${CONFIG_FILE}:${configLine} with "bin", and its command.`,
+    ];
+  }
   if (guess === null) return [];
   const { entry, readsArguments } = guess.candidate;
   if (falseStart === "exited before init" && readsArguments && options.args.length === 0) {

@@ -23,7 +23,7 @@ import { createLocationResolver } from "./locate.ts";
 import type { ResultRequest } from "./options.ts";
 
 /** These options make no run that ends, or none at all. */
-const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list"];
+const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list", "--save"];
 
 type Surroundings = Pick<Context, "output" | "directory" | "env">;
 

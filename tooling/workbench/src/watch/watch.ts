@@ -9,6 +9,7 @@ import { type Subject, type TestOptions, usesRecovery, type Workload } from "@go
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
+import { CONFIG_FILE } from "../program/config/config.ts";
 import { snapshotFiles, waitForChange } from "../program/program-files.ts";
 import { digestFiles, listFolderSources } from "../program/program-sources.ts";
 import { findWatchedPath, hasOpaqueSources, listWatchedDependencies } from "../program/watched-path.ts";
@@ -75,6 +76,7 @@ export async function watchAndRepeat(
       );
       if (workloadFile !== null)
         takers.push(() => snapshotFiles(resolve(directory, workloadFile), storePath));
+      takers.push(() => snapshotFiles(resolve(directory, CONFIG_FILE), storePath));
       const takeSnapshot = (): string => takers.map((take) => take()).join("\n");
       const snapshot = takeSnapshot();
       output.clearScreen();

@@ -1,0 +1,53 @@
+/** `glomers.json`: the table from part to program, as its owner has written it down. */
+import {
+  CHALLENGES,
+  type Challenge,
+  getOfficialOptions,
+  OptionError,
+  type Subject,
+} from "@gossip-glomers/engine";
+import { closest, distance } from "fastest-levenshtein";
+import type { Goal } from "../discovery/name-fit.ts";
+
+export const CONFIG_FILE = "glomers.json";
+
+export interface ConfigEntry {
+  readonly options: Subject;
+  readonly line: number;
+}
+
+export interface Config {
+  /** The key is a row's id, or a challenge's number. */
+  readonly parts: ReadonlyMap<string, ConfigEntry>;
+  /** Whether the entries are a workspace's packages, which run as with `--solutions`. */
+  readonly isSolutions: boolean;
+}
+
+export function getChallengeNumber(id: string): string {
+  return String(Number.parseInt(id, 10));
+}
+
+/** The most specific key wins: `3e+f`, then `3e`, then `3`. */
+export function findEntry({ parts }: Config, id: string): ConfigEntry | undefined {
+  return parts.get(id) ?? parts.get(id.replace("+f", "")) ?? parts.get(getChallengeNumber(id));
+}
+
+/** A goal without a row stands for all official rows of its workload, which may be none. */
+export function listGoalRows({ row, workload }: Goal): readonly Challenge[] {
+  if (row !== null) return CHALLENGES.filter(({ id }) => id === row);
+  return CHALLENGES.filter(
+    (other) => other.limit !== null && getOfficialOptions(other).workload === workload,
+  );
+}
+
+export function createConfigError(line: number, problem: string): OptionError {
+  return new OptionError(`${CONFIG_FILE}:${line}: ${problem}`);
+}
+
+/** Returns undefined if even the nearest word differs in most of its letters. */
+export function findNearestWord(word: string, known: readonly string[]): string | undefined {
+  if (known.length === 0) return undefined;
+  const wanted = word.toLowerCase();
+  const nearest = closest(wanted, known);
+  return distance(wanted, nearest) <= Math.ceil(word.length / 2) ? nearest : undefined;
+}

@@ -1,0 +1,157 @@
+/** Validates `glomers.json`. Ignoring a misspelt key would silently test the wrong thing. */
+import { CHALLENGE_IDS, CHALLENGES, type Subject } from "@gossip-glomers/engine";
+import { findNodeAtLocation, type Node } from "jsonc-parser";
+import { findShellSyntax, hasOpenQuote, toForwardSlashes, wrapInShell } from "./commands.ts";
+import {
+  type Config,
+  type ConfigEntry,
+  createConfigError,
+  findNearestWord,
+  getChallengeNumber,
+} from "./config.ts";
+import { BACKSLASH_PROBLEM, findLine, parseSyntax } from "./syntax.ts";
+
+export const ROOT_KEYS: readonly string[] = ["parts", "solutions", "$schema"];
+export const ENTRY_KEYS: readonly string[] = ["module", "bin", "build", "args", "env"];
+export const PART_KEYS: readonly string[] = [
+  ...new Set(CHALLENGE_IDS.flatMap((id) => [getChallengeNumber(id), id])),
+];
+
+/** Words that are near in meaning, and not in spelling. */
+const SYNONYMS: ReadonlyMap<string, string> = new Map([
+  ["rows", "parts"],
+  ["challenges", "parts"],
+  ["command", "bin"],
+  ["run", "bin"],
+  ["environment", "env"],
+  ...CHALLENGES.map(({ challenge, id }) => [challenge, getChallengeNumber(id)] as const),
+]);
+
+class Mistake extends Error {
+  readonly offset: number;
+
+  constructor(node: Node, problem: string) {
+    super(problem);
+    this.offset = node.offset;
+  }
+}
+
+/**
+ * Returns null for what `--json > glomers.json` leaves: an empty file while the command runs, and then its result.
+ *
+ * @throws {OptionError} with the line of the first mistake
+ */
+export function parseConfig(text: string): Config | null {
+  const root = parseSyntax(text);
+  if (root === undefined || findNodeAtLocation(root, ["exitCode"]) !== undefined) return null;
+  try {
+    return readRoot(root, text);
+  } catch (error) {
+    if (!(error instanceof Mistake)) throw error;
+    throw createConfigError(findLine(text, error.offset), error.message);
+  }
+}
+
+function readRoot(root: Node, text: string): Config {
+  const example = '{ "1": { "bin": "./echo" } }';
+  const fields = readObject(root, `{ "parts": ${example} }`, ROOT_KEYS);
+  const solutions = fields.get("solutions");
+  if (solutions !== undefined && solutions.type !== "boolean")
+    throw new Mistake(solutions, "Expected true or false.");
+  const isSolutions = solutions?.value === true;
+  const table = fields.get("parts");
+  if (table === undefined) throw new Mistake(root, `Expected "parts": ${example}.`);
+  const parts = new Map<string, ConfigEntry>();
+  for (const [key, node] of readObject(table, example, PART_KEYS)) {
+    const options = readEntry(node, isSolutions ? ["module", "args"] : ENTRY_KEYS);
+    parts.set(key, { options, line: findLine(text, node.offset) });
+  }
+  return { parts, isSolutions };
+}
+
+function readEntry(node: Node, knownKeys: readonly string[]): Subject {
+  const { bin, module, build, args, env } = Object.fromEntries(
+    readObject(node, '{ "bin": "./echo" }', knownKeys),
+  );
+  const program = bin ?? module;
+  if (program === undefined || (bin !== undefined && module !== undefined)) {
+    throw new Mistake(node, 'Expected either "bin", which runs in real time, or "module", in virtual time.');
+  }
+  return {
+    kind: bin === undefined ? "module" : "bin",
+    file: readCommand(program),
+    args: args === undefined ? [] : readArguments(args),
+    ...(build !== undefined && { build: readBuild(build) }),
+    ...(env !== undefined && { env: readVariables(env) }),
+  };
+}
+
+function readCommand(node: Node): string {
+  const command = readString(node);
+  // In "bin\node", JSON sees a line break.
+  if (/\p{Cc}/u.test(command)) throw new Mistake(node, BACKSLASH_PROBLEM);
+  if (command.trim() === "")
+    throw new Mistake(node, "Expected a path or a command, but the string is empty.");
+  return toForwardSlashes(command);
+}
+
+function readBuild(node: Node): string {
+  const command = readCommand(node);
+  if (hasOpenQuote(command)) throw new Mistake(node, "A quote in the build is not closed.");
+  const syntax = findShellSyntax(command);
+  if (syntax === undefined) return command;
+  throw new Mistake(
+    node,
+    `No shell runs the build, but ${syntax} needs one. Write:\n  "build": ${JSON.stringify(wrapInShell(command))}`,
+  );
+}
+
+function readArguments(node: Node): readonly string[] {
+  if (node.type !== "array") throw new Mistake(node, 'Expected a list, such as ["--interval", "500"].');
+  return (node.children ?? []).map(readString);
+}
+
+function readVariables(node: Node): Readonly<Record<string, string>> {
+  const variables = [...readObject(node, '{ "INTERVAL": "500" }', null)];
+  for (const [name, value] of variables) {
+    if (!/^[^=\0]+$/.test(name))
+      throw new Mistake(value, `${JSON.stringify(name)} is no name of a variable.`);
+  }
+  return Object.fromEntries(variables.map(([name, value]) => [name, readString(value)]));
+}
+
+function readString(node: Node): string {
+  const value: unknown = node.value;
+  if (value === undefined || value === null) throw new Mistake(node, "Expected a string.");
+  if (typeof value !== "string") throw new Mistake(node, `Expected a string. Did you mean "${value}"?`);
+  if (value.includes("\0")) throw new Mistake(node, "A program cannot be given the character U+0000.");
+  return value;
+}
+
+/** @param knownKeys - null if any key will do */
+function readObject(
+  node: Node,
+  example: string,
+  knownKeys: readonly string[] | null,
+): ReadonlyMap<string, Node> {
+  if (node.type !== "object") throw new Mistake(node, `Expected an object, such as ${example}.`);
+  const fields = new Map<string, Node>();
+  for (const property of node.children ?? []) {
+    const [name, value] = property.children ?? [];
+    if (name === undefined || value === undefined) continue;
+    const key = String(name.value);
+    if (fields.has(key)) throw new Mistake(name, `${JSON.stringify(key)} occurs twice. Delete one.`);
+    if (knownKeys !== null && !knownKeys.includes(key)) {
+      throw new Mistake(name, `Unknown key ${JSON.stringify(key)}. ${adviseOnKey(key, knownKeys)}`);
+    }
+    fields.set(key, value);
+  }
+  return fields;
+}
+
+function adviseOnKey(key: string, knownKeys: readonly string[]): string {
+  if (knownKeys === ROOT_KEYS && PART_KEYS.includes(key)) return 'It belongs inside "parts".';
+  const nearest = findNearestWord(SYNONYMS.get(key) ?? key, knownKeys);
+  const list = `The keys here are ${knownKeys.join(", ")}.`;
+  return nearest === undefined ? list : `Did you mean "${nearest}"? ${list}`;
+}
