@@ -50,6 +50,8 @@ export interface TestResult {
   readonly store: string | null;
   /** The command that repeats the run. */
   readonly again: string | null;
+  /** Set if `--changed` has taken a stored pass in place of a run. */
+  readonly unchanged?: true;
   /** The figures of the run, such as `msgs/op`. Absent if there was no run. */
   readonly measures?: { readonly [name: string]: number | null };
 }

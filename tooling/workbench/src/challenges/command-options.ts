@@ -5,6 +5,7 @@ export interface ChallengesOptions extends ProgramRequest {
   readonly ids: readonly string[];
   readonly isExplicit: boolean;
   readonly save: boolean;
+  readonly changed: boolean;
   readonly watch: boolean;
   readonly official: boolean;
   /** Arguments of `glomers test` that are added to every run. */

@@ -5,6 +5,7 @@ import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "../program/build-program.ts";
 import { type ChosenProgram, guessProgram, NO_FLAGS } from "../program/choose-program.ts";
 import { Folder } from "../program/folder.ts";
+import { type InputSnapshot, isUnedited, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { isWithin } from "../program/project-files.ts";
 import { rememberPrograms } from "../program/remembered.ts";
 import { resolveSubject, resolveSubjectPath } from "../program/resolve-subject.ts";
@@ -20,6 +21,8 @@ export interface OwnProgram extends ChosenProgram {
   /** Whether it is an imported module with variables, which other programs in its process would see too. */
   readonly needsOwnProcess: boolean;
   readonly version: ProgramVersion;
+  /** Null if they are unknown, or were edited during the build. */
+  readonly inputs: InputSnapshot | null;
   /** The build for virtual time, which all rows in this process share. Null if each row makes its own. */
   readonly built: ResolvedSubject | null;
 }
@@ -27,14 +30,20 @@ export interface OwnProgram extends ChosenProgram {
 /**
  * A compile error is no result of a row, so the build comes first.
  *
+ * @param store - an absolute path
  * @throws {OptionError} if the program does not exist or does not compile
  */
 export async function prepareOwnProgram(
   { program, rows }: Assignment,
+  store: string,
   context: Context,
 ): Promise<OwnProgram> {
   const { origin } = program;
+  let inputs = await snapshotInputs(program.subject, store, context);
   const subject = await buildProgram(program, context);
+  if (inputs !== null && subject.build !== undefined) {
+    inputs = isUnedited(inputs) ? await snapshotInputs(program.subject, store, context) : null;
+  }
   const file = await resolveSubjectPath(subject, context.directory);
   const isGo = subject.kind === "module" && isGoProgram(file);
   const mayBeImported = subject.kind === "module" && subject.env !== undefined && !isGo;
@@ -56,7 +65,7 @@ export async function prepareOwnProgram(
   if (origin === "named" || hasNewBuild) {
     rememberProgram({ program, rows: selectRowsToRemember(program, file, rows, context) }, context);
   }
-  return { ...program, subject, file, isGo, needsOwnProcess, version, built };
+  return { ...program, subject, file, isGo, needsOwnProcess, version, inputs, built };
 }
 
 /**

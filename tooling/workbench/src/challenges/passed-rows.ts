@@ -23,6 +23,9 @@ export interface ProgramVersion {
   /** The digests of its files, by method. There are none of an executable that has not been built yet. */
   readonly digests: ReadonlyMap<string, string>;
   readonly args: readonly string[];
+  readonly env?: Subject["env"];
+  /** The digest of all its inputs. Absent if they are not known. */
+  readonly inputs?: string | undefined;
 }
 
 interface Pass {
@@ -32,6 +35,9 @@ interface Pass {
   /** Null if the release did not say. Any method may then have made the digest. */
   readonly digestMethod: string | null;
   readonly args: readonly string[];
+  readonly env?: Subject["env"];
+  /** Absent if the inputs were not known, as in older releases. Such a pass is listed, but spares no run. */
+  readonly inputs?: string | undefined;
   readonly msgsPerOp: number | null;
 }
 
@@ -51,21 +57,30 @@ export async function readProgramVersion(subject: Subject, directory: string): P
   } catch (error) {
     if (!(error instanceof OptionError)) throw error;
   }
-  return { path: resolve(directory, subject.file), digests, args: subject.args };
+  return { path: resolve(directory, subject.file), digests, args: subject.args, env: subject.env };
 }
 
 /** @param store - an absolute path */
 export function listPassedRows(store: string, version: ProgramVersion): PassedRows {
   const passes = readPasses(store).get(relative(store, version.path)) ?? [];
-  const current = listRows(
-    passes.filter((pass) => pass.code === null || version.digests.size === 0 || hasSameCode(pass, version)),
-  );
+  const current = listRows(passes.filter((pass) => isCurrent(pass, version)));
   return { current, outdated: listRows(passes).filter((id) => !current.includes(id)) };
+}
+
+function isCurrent(pass: Pass, version: ProgramVersion): boolean {
+  if (pass.inputs !== undefined && version.inputs !== undefined) return pass.inputs === version.inputs;
+  return pass.code === null || version.digests.size === 0 || hasSameCode(pass, version);
+}
+
+/** Returns the rows that the program at this absolute path has passed with exactly these inputs. */
+export function listValidRows(store: string, path: string, inputs: string): readonly string[] {
+  const passes = readPasses(store).get(relative(store, path)) ?? [];
+  return listRows(passes.filter((pass) => pass.inputs === inputs));
 }
 
 /** A failure undoes a pass of the same version. It leaves others alone: the node for 3e rightly fails 3d. */
 export function recordResults(store: string, version: ProgramVersion, results: readonly RowResult[]): void {
-  const { digests, args } = version;
+  const { digests, args, env, inputs } = version;
   const digestMethod = CURRENT_DIGEST_METHOD.name;
   const code = digests.get(digestMethod) ?? null;
   const passesByProgram = new Map(readPasses(store));
@@ -75,12 +90,22 @@ export function recordResults(store: string, version: ProgramVersion, results: r
   let passes = stored.map((pass) =>
     pass.code === null || hasSameCode(pass, version) ? { ...pass, code, digestMethod } : pass,
   );
+  const isReplaced = (pass: Pass): boolean =>
+    isPassOf(pass, version) || (inputs !== undefined && pass.inputs === inputs);
   for (const result of results) {
     const row = result.row.id;
     if (result.outcome !== "passed" && result.outcome !== "failed") continue;
-    passes = passes.filter((pass) => pass.row !== row || !isPassOf(pass, version));
+    passes = passes.filter((pass) => pass.row !== row || !isReplaced(pass));
     if (result.outcome === "passed" && "measures" in result) {
-      passes.push({ row, code, digestMethod, args, msgsPerOp: result.measures.get("msgs/op") ?? null });
+      passes.push({
+        row,
+        code,
+        digestMethod,
+        args,
+        env,
+        inputs,
+        msgsPerOp: result.measures.get("msgs/op") ?? null,
+      });
     }
   }
   if (isDeepStrictEqual(passes, stored)) return;
@@ -90,7 +115,7 @@ export function recordResults(store: string, version: ProgramVersion, results: r
 }
 
 export function isPassOf(pass: Pass, version: ProgramVersion): boolean {
-  return hasSameCode(pass, version) && isDeepStrictEqual(pass.args, version.args);
+  return hasSameCode(pass, version) && isDeepStrictEqual([pass.args, pass.env], [version.args, version.env]);
 }
 
 function hasSameCode({ code, digestMethod }: Pass, { digests }: ProgramVersion): boolean {
@@ -127,12 +152,14 @@ export function readPasses(store: string): ReadonlyMap<string, readonly Pass[]> 
 
 function parsePass(entry: unknown): Pass {
   const fields = typeof entry === "object" && entry !== null ? entry : { row: entry };
-  const { row, code, digestMethod, args, msgsPerOp }: Record<string, unknown> = { ...fields };
+  const { row, code, digestMethod, args, env, inputs, msgsPerOp }: Record<string, unknown> = { ...fields };
   return {
     row: String(row),
     code: typeof code === "string" ? code : null,
     digestMethod: typeof digestMethod === "string" ? digestMethod : null,
     args: Array.isArray(args) ? args.map(String) : [],
+    env: env === undefined ? undefined : Object(env),
+    inputs: typeof inputs === "string" ? inputs : undefined,
     msgsPerOp: typeof msgsPerOp === "number" ? msgsPerOp : null,
   };
 }

@@ -218,6 +218,8 @@ async function conclude(
   const sharedWords = { store: store === "store" ? [] : ["--store", store], args: flags.args };
   if (shown === undefined) {
     notePartialPass(options, context);
+    // The next row may be one that was skipped.
+    if (options.changed) return [];
     const leading = selectLeadingRows(rows, table);
     const last = leading.at(-1)?.outcome;
     if (last === undefined || !hasStarted(last) || hasQuestions) return [];

@@ -5,6 +5,7 @@ import type { RowResult } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
 import { prepareStore } from "../files.ts";
 import { formatSubject, printChoice } from "../program/describe-program.ts";
+import { isUnedited } from "../program/inputs/snapshot.ts";
 import { type FalseStart, findOtherWay } from "../program/wrong-guess.ts";
 import type { Assignment } from "./assign-programs.ts";
 import type { ChallengeResults } from "./challenge-result.ts";
@@ -89,11 +90,12 @@ async function runBatch(
   options: Options,
   context: Context,
 ): Promise<readonly ProgramOutcome[]> {
+  const store = resolve(context.directory, options.store);
   const unbuilt: UnbuiltProgram[] = [];
   const prepared: Pick<TestedProgram, "program" | "rows">[] = [];
   for (const assignment of batch) {
     try {
-      prepared.push({ ...assignment, program: await prepareOwnProgram(assignment, context) });
+      prepared.push({ ...assignment, program: await prepareOwnProgram(assignment, store, context) });
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
       unbuilt.push({ ...assignment, error });
@@ -101,7 +103,7 @@ async function runBatch(
   }
   const kind = prepared[0]?.program.subject.kind;
   if (kind === undefined) return unbuilt;
-  prepareStore(resolve(context.directory, options.store), options.store);
+  prepareStore(store, options.store);
   const attempts = await runSolutions(prepared.flatMap(listRowPrograms), { ...options, kind }, context);
   return [
     ...unbuilt,
@@ -125,7 +127,7 @@ function tabulateProgram(
   options: Options,
   { directory }: Context,
 ): TestedProgram {
-  const { version } = assignment.program;
+  const { version, inputs } = assignment.program;
   const store = resolve(directory, options.store);
   const results = tabulateRows(
     listRowPrograms(assignment),
@@ -134,7 +136,11 @@ function tabulateProgram(
   );
   const falseStart = findFalseStart(assignment.program, results, attempts);
   // Without its hard runs, or with other options, a row is not passed in full.
-  if (!options.official && options.testArguments.length === 0) recordResults(store, version, results);
+  if (!options.official && options.testArguments.length === 0) {
+    // After an edit during the run, it is unclear which version the nodes have read.
+    const digest = inputs !== null && isUnedited(inputs) ? inputs.digest : undefined;
+    recordResults(store, { ...version, inputs: digest }, results);
+  }
   return { ...assignment, results, attempts, falseStart };
 }
 

@@ -13,7 +13,12 @@ import {
   textOption,
 } from "@gossip-glomers/engine";
 import { renderRows } from "@gossip-glomers/report/terminal";
-import { createProgramTable, listAssignments, type ProgramTable } from "../challenges/assign-programs.ts";
+import {
+  createProgramTable,
+  listAssignments,
+  listOpenQuestions,
+  type ProgramTable,
+} from "../challenges/assign-programs.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { rememberProgram } from "../challenges/own-program.ts";
 import { listPassedRows, readProgramVersion } from "../challenges/passed-rows.ts";
@@ -23,6 +28,7 @@ import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
 import { runOwnPrograms } from "../challenges/run-own-programs.ts";
 import { runWorkspace } from "../challenges/run-workspace.ts";
 import { saveTable } from "../challenges/save-table.ts";
+import { skipUnchanged } from "../challenges/skip-unchanged.ts";
 import { selectChallenges } from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
@@ -31,6 +37,8 @@ import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
+import { DiskCache } from "../program/inputs/disk-cache.ts";
+import { snapshotInputs } from "../program/inputs/snapshot.ts";
 import { envOption, readProgramFlags } from "../program/program-options.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
@@ -57,6 +65,11 @@ export const challenges = defineCommand({
     save: flag({
       flags: "--save",
       description: "add each row's program to glomers.json, unless it has an entry, and run nothing",
+    }),
+    changed: flag({
+      flags: "--changed",
+      description:
+        "run only the rows that your program has not passed with its present code, data, arguments and environment",
     }),
     watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
     verbose: verboseOption,
@@ -168,14 +181,26 @@ Exit codes:
         context,
       );
     }
-    const [first, ...others] = assignments;
-    if (options.hasRows && first !== undefined && others.length === 0)
-      announceProgram(first.program, context);
-    else printChoice(`${renderProgramTable(table)}\n`, context);
-    const seeded = { ...options, seed: options.seed ?? context.drawSeed() };
-    return reportOwnPrograms(table, await runOwnPrograms(assignments, seeded, context), seeded, context);
+    return runTable(options.changed ? await skipUnchanged(table, options, context) : table, options, context);
   },
 });
+
+async function runTable(
+  table: ProgramTable,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ExitCode> {
+  const assignments = listAssignments(table);
+  if (assignments.length === 0 && listOpenQuestions(table).length === 0) {
+    context.output.print("Nothing to run. Without --changed, every row runs again.");
+    return exitCode.valid;
+  }
+  const [first, ...others] = assignments;
+  if (options.hasRows && first !== undefined && others.length === 0) announceProgram(first.program, context);
+  else printChoice(`${renderProgramTable(table)}\n`, context);
+  const seeded = { ...options, seed: options.seed ?? context.drawSeed() };
+  return reportOwnPrograms(table, await runOwnPrograms(assignments, seeded, context), seeded, context);
+}
 
 /** @throws {OptionError} if an option makes no sense for the programs that were chosen */
 function assertOptionsApply(
@@ -208,18 +233,22 @@ function isOfficial(id: string): boolean {
 async function printTable(
   options: ChallengesOptions,
   table: ProgramTable | null,
-  { output, directory }: Context,
+  context: Context,
 ): Promise<ExitCode> {
+  const { output, directory } = context;
   if (table === null) {
     const rows = CHALLENGES.filter(({ id }) => options.ids.includes(id));
     output.print(renderRows(rows, output, null));
     return exitCode.valid;
   }
   const store = resolve(directory, options.store);
+  const disk = new DiskCache();
   const passed: string[] = [];
   const changed: string[] = [];
   for (const { program, rows } of listAssignments(table)) {
-    const { current, outdated } = listPassedRows(store, await readProgramVersion(program.subject, directory));
+    const version = await readProgramVersion(program.subject, directory);
+    const inputs = await snapshotInputs(program.subject, store, context, disk);
+    const { current, outdated } = listPassedRows(store, { ...version, inputs: inputs?.digest });
     const ids = rows.map(({ id }) => id);
     passed.push(...current.filter((id) => ids.includes(id)));
     changed.push(...outdated.filter((id) => ids.includes(id)));

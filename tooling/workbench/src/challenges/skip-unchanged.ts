@@ -1,0 +1,42 @@
+/** `challenges --changed`: takes the rows with a valid pass out of the table. It builds nothing. */
+import { resolve } from "node:path";
+import type { Context } from "../cli/context.ts";
+import type { ChosenProgram } from "../program/choose-program.ts";
+import { printChoice, toResultProgram } from "../program/describe-program.ts";
+import { DiskCache } from "../program/inputs/disk-cache.ts";
+import { snapshotInputs } from "../program/inputs/snapshot.ts";
+import { listAssignments, type ProgramTable } from "./assign-programs.ts";
+import type { ChallengesOptions } from "./command-options.ts";
+import { listValidRows } from "./passed-rows.ts";
+
+/** Reports those rows as passed, and returns the others. */
+export async function skipUnchanged(
+  table: ProgramTable,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ProgramTable> {
+  // No pass is stored for a run with other options.
+  if (options.testArguments.length > 0) return table;
+  const store = resolve(context.directory, options.store);
+  const disk = new DiskCache();
+  async function listValidIds({ subject }: ChosenProgram): Promise<readonly string[]> {
+    const inputs = await snapshotInputs(subject, store, context, disk);
+    return inputs === null
+      ? []
+      : listValidRows(store, resolve(context.directory, subject.file), inputs.digest);
+  }
+
+  const remaining = new Map(table);
+  for (const { program, rows } of listAssignments(table)) {
+    const validIds = await listValidIds(program);
+    for (const row of rows.filter(({ id }) => validIds.includes(id))) {
+      remaining.delete(row);
+      context.results?.setProgram(toResultProgram(program.subject, program.origin));
+      const test = { name: row.id, findings: [], page: null, store: null, again: null };
+      context.results?.add(() => ({ ...test, verdict: "passed", unchanged: true }), 0);
+    }
+  }
+  const ids = [...table.keys()].filter((row) => !remaining.has(row)).map(({ id }) => id);
+  if (ids.length > 0) printChoice(`Passed before, and unchanged: ${ids.join(" ")}`, context);
+  return remaining;
+}

@@ -1,0 +1,92 @@
+import { createHash } from "node:crypto";
+import { readFileSync, type Stats, statSync } from "node:fs";
+import { join } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
+import { selectLiveFiles } from "../code-files.ts";
+import type { Candidate } from "../discovery/candidate.ts";
+import { findCandidates } from "../discovery/find-programs.ts";
+import { listEntries, listProjectFiles } from "../project-files.ts";
+import { createSourceTree, readSource } from "../source-tree.ts";
+import { findMentions, type Mentions } from "./mentions.ts";
+
+/** A larger file, such as Maelstrom's jar, is told by its size and time. */
+const MAX_HASHED_BYTES = 2 ** 23;
+
+/** The paths are relative to the folder. */
+interface Listing {
+  readonly files: readonly string[];
+  readonly ignored: readonly string[];
+  readonly isComplete: boolean;
+}
+
+/** Reads each file once, because a repository's programs share most of them. Use a new one after a build. */
+export class DiskCache {
+  readonly #listings = new Map<string, Listing>();
+  readonly #names = new Map<string, ReadonlySet<string>>();
+  readonly #nodes = new Map<string, readonly Candidate[]>();
+  readonly #mentions = new Map<string, Mentions>();
+  readonly #hashes = new Map<string, string>();
+
+  listFiles(folder: string): Listing {
+    return getOrAdd(this.#listings, folder, () => {
+      let isComplete = true;
+      function onSkipped(): void {
+        isComplete = false;
+      }
+      const files = new Set(listProjectFiles(folder, { withTracked: true }));
+      const all = listProjectFiles(folder, { withIgnored: true, onSkipped });
+      return { files: [...files], ignored: all.filter((path) => !files.has(path)), isComplete };
+    });
+  }
+
+  listNames(folder: string): ReadonlySet<string> {
+    return getOrAdd(this.#names, folder, () => new Set(listEntries(folder).map(({ name }) => name)));
+  }
+
+  /** Returns the absolute path, or null if even its first step does not exist, as with most mentions. */
+  resolveMention(folder: string, path: string): string | null {
+    const [first = ""] = path.split("/", 1);
+    if (first === "") return path === "" ? null : join(path, ".");
+    const mayExist = first === "." || first === ".." || this.listNames(folder).has(first);
+    return mayExist ? join(folder, path, ".") : null;
+  }
+
+  listNodes(folder: string): readonly Candidate[] {
+    return getOrAdd(this.#nodes, folder, () => {
+      const tree = createSourceTree(folder, selectLiveFiles(this.listFiles(folder).files));
+      return findCandidates(tree).filter(({ isNode }) => isNode);
+    });
+  }
+
+  readMentions(path: string): Mentions {
+    return getOrAdd(this.#mentions, path, () => {
+      const text = readSource({ root: "/" }, path);
+      return findMentions(text.includes("\0") ? "" : text, path.endsWith(".sh") || /^#!.*sh\b/.test(text));
+    });
+  }
+
+  hashFile(path: string): string {
+    return getOrAdd(this.#hashes, path, () => hashFile(path));
+  }
+}
+
+export function hashFile(path: string): string {
+  try {
+    const { size, mtimeMs, mode } = statSync(path);
+    // The files in /proc have no size, and reading one may block.
+    const isRead = size > 0 && size <= MAX_HASHED_BYTES;
+    const hash = createHash("sha256").update(`${size} ${mode & 0o100} `);
+    if (size > MAX_HASHED_BYTES) hash.update(String(mtimeMs));
+    return hash.update(isRead ? readFileSync(path) : "").digest("hex");
+  } catch {
+    return "unreadable";
+  }
+}
+
+export function statIfPresent(path: string): Stats | undefined {
+  try {
+    return statSync(path, { throwIfNoEntry: false });
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,74 @@
+/** Hashes all that a pass depends on: a program's code and data, its build, its arguments and its environment. */
+import { createHash } from "node:crypto";
+import { relative, resolve } from "node:path";
+import { OptionError, type Subject } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { isWithin } from "../project-files.ts";
+import { resolveSubjectPath } from "../resolve-subject.ts";
+import { findWatchedPath } from "../watched-path.ts";
+import { DiskCache, hashFile, statIfPresent } from "./disk-cache.ts";
+import { type InputScope, listInputs } from "./list-inputs.ts";
+
+/** A shell changes these by itself. */
+const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
+
+/** A runtime or a compiler reads these, although no code names them. */
+const TOOL_VARIABLES =
+  /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
+
+export interface InputSnapshot {
+  /** Survives a move of the folder. */
+  readonly digest: string;
+  /** By absolute path. */
+  readonly hashes: ReadonlyMap<string, string>;
+}
+
+/**
+ * Returns null if the program does not exist, or its inputs cannot all be listed.
+ *
+ * @param store - an absolute path
+ */
+export async function snapshotInputs(
+  subject: Subject,
+  store: string,
+  { directory, env }: Pick<Context, "directory" | "env">,
+  disk: DiskCache = new DiskCache(),
+): Promise<InputSnapshot | null> {
+  const location = await locateProject(subject, directory);
+  const inputs = location && listInputs({ ...location, subject, directory, store }, disk);
+  if (location === null || inputs === null) return null;
+  const hashes = new Map(inputs.files.map((path) => [path, disk.hashFile(path)]));
+  const { root } = location;
+  const files = [...hashes].map(
+    ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
+  );
+
+  const mayBeRead = (name: string): boolean =>
+    TOOL_VARIABLES.test(name) || inputs.mentions.some(({ words }) => words.has(name));
+  const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && mayBeRead(name));
+  const variables = Object.entries(subject.env ?? {});
+  const facts = [subject.kind, subject.build, subject.args, variables.sort(), inherited.sort(), files.sort()];
+  return { digest: createHash("sha256").update(JSON.stringify(facts)).digest("hex"), hashes };
+}
+
+/** Whether each file is still as it was. A new file, such as a build's lockfile, is no edit. */
+export function isUnedited({ hashes }: InputSnapshot): boolean {
+  return [...hashes].every(([path, hash]) => hashFile(path) === hash);
+}
+
+async function locateProject(
+  subject: Subject,
+  directory: string,
+): Promise<Pick<InputScope, "path" | "root"> | null> {
+  if (subject.build !== undefined) return { path: resolve(directory, subject.file), root: directory };
+  try {
+    const path = await resolveSubjectPath(subject, directory);
+    // Only a guest is confined to its package.
+    if (subject.kind === "bin" && isWithin(path, directory)) return { path, root: directory };
+    const watched = await findWatchedPath(subject, directory);
+    return { path, root: statIfPresent(watched)?.isDirectory() ? watched : directory };
+  } catch (error) {
+    if (error instanceof OptionError) return null;
+    throw error;
+  }
+}
