@@ -1,0 +1,86 @@
+import { appendFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import { expect, it } from "vitest";
+import { createProject, type Files } from "../project.fixture.ts";
+import { snapshotInputs } from "./snapshot.ts";
+
+const PROTOCOL = '"init_ok echo_ok in_reply_to"';
+const GO_MAIN = `package main\nfunc main() { read(os.Stdin, ${PROTOCOL}) }`;
+const PYTHON_MAIN = `#!/bin/sh\nif __name__ == "__main__": print(sys.stdin, ${PROTOCOL})`;
+
+const FILES: Files = {
+  ".gitignore": "build/\nout/",
+  "js/.gitignore": "local*",
+  "go/.gitignore": "local*",
+  ".env": "",
+  "README.md": "",
+  "glomers.json": "",
+  "store/passed.json": "",
+  "js/node.mjs": `import "../lib/rpc"; import "linked"; read("local.json", process.stdin, ${PROTOCOL});`,
+  "js/tables/5.csv": "",
+  "js/local.json": "",
+  "js/local.txt": "",
+  "lib/rpc.ts": 'import "./limits.json";',
+  "lib/limits.json": "",
+  "linked/index.js": "",
+  "node_modules/other/index.js": "",
+  "go/go.mod": "module m\nreplace shared => ../shared",
+  "go/a/main.go": GO_MAIN,
+  "go/b/main.go": GO_MAIN,
+  "go/local/generated.go": "",
+  "shared/shared.go": "",
+  "first.py": PYTHON_MAIN,
+  "second.py": `${PYTHON_MAIN}\nimport first\nos.environ["INTERVAL"]`,
+  "third.py": PYTHON_MAIN,
+  "run.sh": "#!/bin/sh\njava -cp out Main",
+  "out/Main.class": "",
+  "node.c": "",
+  "build/node": "",
+};
+
+const SUBJECTS = {
+  JavaScript: { kind: "module", file: "js/node.mjs", args: [] },
+  Go: { kind: "module", file: "go/a", args: [] },
+  Python: { kind: "bin", file: "second.py", args: [] },
+  "a launcher": { kind: "bin", file: "run.sh", args: [] },
+  C: { kind: "bin", file: "build/node", build: "make", args: [] },
+} as const;
+
+async function digest(subject: Subject, directory: string, env = {}): Promise<string | undefined> {
+  const snapshot = await snapshotInputs(subject, join(directory, "store"), { directory, env });
+  expect(snapshot).not.toBeNull();
+  return snapshot?.digest;
+}
+
+it.each([
+  [
+    "JavaScript",
+    "js/tables/5.csv js/local.json lib/rpc.ts lib/limits.json linked/index.js",
+    "js/local.txt first.py",
+  ],
+  ["Go", "go/a/main.go go/a/new.go go/local/generated.go shared/shared.go", "go/b/main.go"],
+  ["Python", "second.py first.py .env", "third.py README.md glomers.json store/passed.json"],
+  ["a launcher", "out/Main.class", "build/node"],
+  ["C", "node.c", "build/node"],
+] as const)("the digest of %s covers %s, and not %s", async (name, covered, uncovered) => {
+  const directory = createProject(FILES);
+  symlinkSync("../linked", join(directory, "node_modules/linked"));
+  const noticed: string[] = [];
+  for (const file of `${covered} ${uncovered}`.split(" ")) {
+    const before = await digest(SUBJECTS[name], directory);
+    appendFileSync(join(directory, file), "\n");
+    if ((await digest(SUBJECTS[name], directory)) !== before) noticed.push(file);
+  }
+  expect(noticed.join(" ")).toBe(covered);
+});
+
+it("the digest covers arguments and the variables that a node may read, but not its folder's path", async () => {
+  const directory = createProject(FILES);
+  const { Python } = SUBJECTS;
+  const plain = await digest(Python, directory);
+  expect(await digest({ ...Python, args: ["-v"] }, directory)).not.toBe(plain);
+  expect(await digest({ ...Python, env: { A: "1" } }, directory)).not.toBe(plain);
+  expect(await digest(Python, directory, { INTERVAL: "5" })).not.toBe(plain);
+  expect(await digest(Python, createProject(FILES), { WINDOWID: "5" })).toBe(plain);
+});

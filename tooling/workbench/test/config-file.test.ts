@@ -1,0 +1,145 @@
+/** `glomers.json`, `--save` and `--changed`, from the command line. */
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { describe, expect, it } from "vitest";
+import { createProject, type Files } from "../src/program/project.fixture.ts";
+import { glomers, glomersInChild, scriptOperations } from "./glomers.ts";
+
+/** Is correct as long as no variable, argument or file gives it a prefix. */
+const ECHO = `import { readFileSync } from "node:fs";
+import { createInterface } from "node:readline";
+const prefix = (process.env.ECHO_PREFIX ?? "") + (process.argv[2] ?? "") + readFileSync(new URL("prefix.txt", import.meta.url));
+createInterface({ input: process.stdin }).on("line", (line) => {
+  const { src, dest, body } = JSON.parse(line);
+  const reply = body.type === "init" ? { type: "init_ok" } : { type: "echo_ok", echo: prefix + body.echo };
+  console.log(JSON.stringify({ src: dest, dest: src, body: { ...reply, in_reply_to: body.msg_id } }));
+});`;
+
+const MODULE = { module: "echo.mjs" };
+const env = { ECHO_PREFIX: "a=b " };
+
+function createRepository(parts: object | null, files: Files = {}): string {
+  const config = parts === null ? {} : { "glomers.json": JSON.stringify({ parts }) };
+  return createProject({ "echo.mjs": ECHO, "prefix.txt": "", ...config, ...files });
+}
+
+describe("an entry", () => {
+  it("gives its variables and arguments to the run, to its Again command and to shrink", async () => {
+    const folder = createRepository({ 1: { ...MODULE, env, args: ["c"] } });
+    const { tests } = JSON.parse((await glomers(folder, "challenges", "--json")).out);
+    expect(tests).toMatchObject([{ verdict: "failed", program: { origin: "configured", env } }]);
+    const again = await glomers(folder, ...splitShellWords(tests[0].again).slice(1));
+    expect(again.out).toContain("a=b cPlease");
+    expect((await glomersInChild({}, folder, "shrink", tests[0].store)).out).toContain("a=b c");
+  });
+
+  it("serves sweep and doctor", async () => {
+    const folder = createRepository({ 1: { ...MODULE, env } });
+    expect(
+      (await glomersInChild({}, folder, "sweep", "-w", "echo", "--seeds", "2", "--budget", "0")).code,
+    ).toBe(1);
+    expect((await glomers(folder, "doctor")).out).toContain("glomers.json:1");
+  });
+
+  it("is built without a shell, and gives its variables to a process", async () => {
+    const folder = createRepository({ 1: { bin: "node $A.mjs", build: 'cp echo.mjs "$A.mjs"', env } });
+    const { out } = await glomers(
+      folder,
+      "test",
+      "-w",
+      "echo",
+      "--node-count",
+      "1",
+      ...scriptOperations('n0 echo "hi"'),
+    );
+    expect(out).toContain("a=b hi");
+  });
+
+  it.skipIf(!hasGo)(
+    "gives its variables to Go in virtual time",
+    { timeout: GO_BUILD_TIMEOUT_MS },
+    async () => {
+      const main = 'package main\nimport "os"\nfunc main() { panic("got " + os.Getenv("ECHO_PREFIX")) }';
+      const folder = createRepository(
+        { 1: { module: ".", env } },
+        { "main.go": main, "go.mod": "module m\ngo 1.19" },
+      );
+      const { out, err } = await glomers(folder, "test", "-w", "echo");
+      expect(out + err).toContain("got a=b");
+    },
+  );
+
+  it("keeps an imported module's variables from the next part", async () => {
+    const server =
+      'const mode = process.env.NODE_MODE; export function server() { throw new Error("mode " + mode); }';
+    const parts = { 1: { module: "s.mjs", env: { NODE_MODE: "one" } }, 2: { module: "s.mjs" } };
+    const { out } = await glomersInChild(
+      {},
+      createRepository(parts, { "s.mjs": server }),
+      "challenges",
+      "--json",
+    );
+    const [first, second] = JSON.parse(out).tests;
+    expect(JSON.stringify(first)).toContain("mode one");
+    expect(JSON.stringify(second)).toContain("mode undefined");
+  });
+
+  it("with a misspelt path gets the nearest, and gives way to a flag", async () => {
+    const folder = createRepository({ 1: { module: "ecoh.mjs" } });
+    expect((await glomers(folder, "challenges", "1", "--module", "echo.mjs")).code).toBe(0);
+    const { err } = await glomers(folder, "challenges");
+    expect(err).toContain('glomers.json:1: "ecoh.mjs" does not exist. Did you mean "echo.mjs"?');
+  });
+
+  it("that is missing is offered, and not guessed", async () => {
+    const { code, err } = await glomers(createRepository({}), "challenges", "1");
+    expect(code).toBe(254);
+    expect(err).toContain('\n  "1": { "module": "echo.mjs" },');
+  });
+});
+
+it("--save adds guesses and named programs, runs nothing, and overwrites no entry", async () => {
+  const folder = createRepository(null);
+  await glomers(folder, "challenges", "--save");
+  await glomers(folder, "challenges", "1", "3", "--save", "--bin", "node", "--build", "mkdir store");
+  expect(JSON.parse(readFileSync(join(folder, "glomers.json"), "utf8"))).toEqual({
+    parts: { 1: MODULE, 3: { bin: "node", build: "mkdir store" } },
+  });
+  expect(existsSync(join(folder, "store"))).toBe(false);
+});
+
+describe("--changed", () => {
+  async function runChanged(folder: string, ...args: readonly string[]): Promise<string> {
+    const [test] = JSON.parse(
+      (await glomers(folder, "challenges", "--changed", "--json", ...args)).out,
+    ).tests;
+    return test.unchanged ? "skipped" : test.verdict;
+  }
+
+  it("skips a part until its data, arguments or variables change", async () => {
+    const folder = createRepository({ 1: MODULE });
+    expect(await runChanged(folder)).toBe("passed");
+    expect(await runChanged(folder, "--env", "ECHO_PREFIX=x")).toBe("failed");
+    expect(await runChanged(folder, "--", "x")).toBe("failed");
+    expect(await runChanged(folder)).toBe("skipped");
+    writeFileSync(join(folder, "prefix.txt"), "x");
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("changed since");
+    expect(await runChanged(folder)).toBe("failed");
+    expect(await runChanged(folder)).toBe("failed");
+  });
+
+  it("does not rely on a pass of an older release, which is still listed", async () => {
+    const folder = createRepository({ 1: MODULE }, { "store/passed.json": '{"../echo.mjs":["1"]}' });
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("echo: passed");
+    expect(await runChanged(folder)).toBe("passed");
+  });
+
+  it("does not credit a pass to a source that was saved during the build", async () => {
+    const build = "sh -c 'cp source.txt prefix.txt; echo x > source.txt'";
+    const folder = createRepository({ 1: { ...MODULE, build } }, { "source.txt": "" });
+    expect(await runChanged(folder)).toBe("passed");
+    expect(await runChanged(folder)).toBe("failed");
+  });
+});
