@@ -20,9 +20,15 @@ import { findMentions, type Mentions } from "./mentions.ts";
 const SETTINGS =
   /^(\.env(\..+)?|\.cargo|\.mvn|\.tool-versions|\.\w+-version|go\.(mod|sum|work)|Cargo\.(toml|lock)|package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|tsconfig\.json)$/;
 
+const MANIFESTS = /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/;
 const NOTES = /(\.md|\.log|~)$/;
 const OUTPUT_FOLDERS = /(^|\/)(target|dist|dist-newstyle|_?build|out|obj|bin|zig-out)(\/|$)/;
 const TOOL_FOLDERS = /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
+
+const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
+
+/** Other people's libraries are large, and know nothing of this project's files. */
+const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
 
 /** These name every program of a repository, and matter only to a build. */
 const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
@@ -119,9 +125,7 @@ class InputSearch {
       const path = join(folder, name);
       const isStored = isWithin(path, this.#scope.store) && !isSource(path);
       if (isStored || NOTES.test(path)) continue;
-      const isCode =
-        isSource(path) ||
-        /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/.test(path);
+      const isCode = isSource(path) || MANIFESTS.test(path);
       this.#addFile(path, TASK_FILES.test(path) ? this.#isBuilt : isCode);
     }
   }
@@ -131,11 +135,11 @@ class InputSearch {
     if (basename(path) === CONFIG_FILE || this.#otherEntries.has(path)) return;
     if ((this.#isBuilt || this.#scope.subject.kind === "module") && isCompiled(path)) return;
     this.#files.add(path);
-    if (isFollowed) this.#texts.add(path);
+    if (isFollowed && !VENDORED.test(relative(this.#scope.root, path))) this.#texts.add(path);
   }
 
   #addNamed(path: string): void {
-    if (this.#namedPaths.has(path)) return;
+    if (this.#namedPaths.has(path) || KERNEL_FOLDERS.test(path)) return;
     this.#namedPaths.add(path);
     const { root, directory, store } = this.#scope;
     const isOutput = OUTPUT_FOLDERS.test(relative(root, path));
@@ -179,10 +183,10 @@ class InputSearch {
       for (const base of subject.kind === "bin" ? [...bases, directory] : bases) {
         const path = this.#disk.resolveMention(base, mention);
         if (path === null) continue;
-        // Code that names /tmp does not read all of it.
-        const isSystemFolder =
-          mention.startsWith("/") && !SETTINGS.test(basename(file)) && !statIfPresent(path)?.isFile();
-        if (!isSystemFolder) this.#addNamed(path);
+        // Of the machine's paths, a file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
+        const isOfMachine =
+          mention.startsWith("/") && !isWithin(path, root) && !SETTINGS.test(basename(file));
+        if (!isOfMachine || extname(path) !== "") this.#addNamed(path);
         if (/^\.\.?\/.*\w/.test(mention)) this.#addModuleFiles(path);
       }
       if (/\.[cm]?[jt]s$/.test(file) && /^[@\w]/.test(mention)) this.#addPackage(mention, ancestors);
@@ -240,5 +244,9 @@ function getStem(path: string): string {
 }
 
 function toRealPath(path: string): string {
-  return statIfPresent(path) === undefined ? path : realpathSync(path);
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
+  }
 }

@@ -84,3 +84,11 @@ it("the digest covers arguments and the variables that a node may read, but not 
   expect(await digest(Python, directory, { INTERVAL: "5" })).not.toBe(plain);
   expect(await digest(Python, createProject(FILES), { WINDOWID: "5" })).toBe(plain);
 });
+
+it("the machine's own files are no inputs, although code names them", async () => {
+  const directory = createProject({ "second.py": '#!/bin/sh\n"/proc/self/stat" "/usr" "/dev/stdin"' });
+  const snapshot = await snapshotInputs(SUBJECTS.Python, join(directory, "store"), { directory, env: {} });
+  const paths = [...(snapshot?.hashes.keys() ?? [])];
+  expect(paths).toContain(join(directory, "second.py"));
+  expect(paths.filter((path) => /^\/(proc|usr|dev|bin)\//.test(path))).toEqual([]);
+});
