@@ -1,5 +1,5 @@
 /**
- * Comments cite docs/internals/MAELSTROM.md by section, as in `MAELSTROM.md 10.7 and 16 #7`. Those sections
+ * Comments cite docs/internals/MAELSTROM.md by section, as in `MAELSTROM.md 10.7 and 14.2`. Those sections
  * must exist.
  */
 import { readdirSync, readFileSync } from "node:fs";
@@ -9,34 +9,26 @@ import { expect, test } from "vitest";
 const root = resolve(import.meta.dirname, "../../..");
 const page = readFileSync(join(root, "docs/internals/MAELSTROM.md"), "utf8");
 
-/**
- * Lists the citable names: `10`, `10.7`, `2.6` (item 6 of the list in section 2) and `16 #7` (a table row).
- */
+/** Lists the citable names: `10`, `10.7` and `2.6` (item 6 of the list in section 2). */
 function listSections(text: string): ReadonlySet<string> {
   const sections = new Set<string>();
   let chapter = "";
   for (const line of text.split("\n")) {
     const heading = /^#{2,3} (\d+(?:\.\d+)?)\.? /.exec(line)?.[1];
     const item = /^(\d+)\. /.exec(line)?.[1];
-    const row = /^\| (\d+) \|/.exec(line)?.[1];
     if (heading !== undefined) {
       sections.add(heading);
       chapter = heading;
     } else if (item !== undefined) sections.add(`${chapter}.${item}`);
-    else if (row !== undefined) sections.add(`${chapter} #${row}`);
   }
   return sections;
 }
 
-/** Finds the citations in a source file, named as in `listSections`. Only section 16 has numbered rows. */
+/** Finds the citations in a source file, named as in `listSections`. */
 function findCitations(source: string): readonly string[] {
   const text = source.replace(/\s*\n\s*(?:\*|\/\/)?\s*/g, " ");
-  const citation = /MAELSTROM\.md(?: sections?)?((?:(?:,| and)? (?:#|quirk )?\d+(?:\.\d+)?)+)/g;
-  return [...text.matchAll(citation)].flatMap(([, list = ""]) =>
-    [...list.matchAll(/(#|quirk )?(\d+(?:\.\d+)?)/g)].map(([, row, number = ""]) =>
-      row === undefined ? number : `16 #${number}`,
-    ),
-  );
+  const citation = /MAELSTROM\.md(?: sections?)?((?:(?:,| and)? \d+(?:\.\d+)?)+)/g;
+  return [...text.matchAll(citation)].flatMap(([, list = ""]) => list.match(/\d+(?:\.\d+)?/g) ?? []);
 }
 
 const sources = ["packages", "tooling"].flatMap((group) =>
@@ -66,7 +58,6 @@ test("every section of MAELSTROM.md that a comment cites exists", () => {
 
 test.each([
   ["(MAELSTROM.md 10.8, 15.4)", ["10.8", "15.4"]],
-  ["(MAELSTROM.md sections\n * 4.2, 2.6 and 16 #1, #2)", ["4.2", "2.6", "16", "16 #1", "16 #2"]],
-  ["(MAELSTROM.md 1.1, quirk 12)", ["1.1", "16 #12"]],
+  ["(MAELSTROM.md sections\n * 4.2, 2.6 and 16)", ["4.2", "2.6", "16"]],
   ["(MAELSTROM.md section 4.1. The envelope is closed)", ["4.1"]],
 ])("%j is read as %j", (comment, sections) => expect(findCitations(comment)).toEqual(sections));

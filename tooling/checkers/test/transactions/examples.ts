@@ -190,7 +190,7 @@ export const registerMutations: readonly Mutation[] = [
     broken: concurrent(ok("[[:r 1 2] [:w 1 1]]"), ok("[[:r 1 1] [:w 1 2]]")),
   },
   {
-    // For registers, only reads reveal a write cycle, so Elle explains its edges as wr (MAELSTROM.md 19).
+    // For registers, only reads reveal a write cycle, so Elle explains its edges as wr (MAELSTROM.md 15.4).
     kind: "PL-1-cycle-exists",
     model: "read-uncommitted",
     valid: concurrent(ok("[[:w 1 1] [:r 2 nil] [:w 2 2]]"), ok("[[:w 2 1] [:r 1 1] [:w 1 2]]")),

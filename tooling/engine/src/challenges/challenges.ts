@@ -2,7 +2,7 @@
  * The Gossip Glomers challenges: Maelstrom's arguments for each, the limits on the challenge's page, and the
  * stricter targets that this project sets for its own solutions. The command line calls each entry a row.
  *
- * Sources: https://fly.io/dist-sys/ and MAELSTROM.md 1.3.
+ * Source: https://fly.io/dist-sys/
  */
 import type { MetricName } from "./metrics.ts";
 

@@ -53,7 +53,7 @@ export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "
   readonly notes: readonly string[];
 }
 
-/** Jepsen's and Maelstrom's default (MAELSTROM.md quirk 12). */
+/** Jepsen's and Maelstrom's default (MAELSTROM.md 1.1). */
 const DEFAULT_NODES = ["n1", "n2", "n3", "n4", "n5"];
 
 /**
@@ -186,7 +186,7 @@ function resolveNodes(cluster: ValuesOf<typeof clusterOptions>): readonly string
 }
 
 /**
- * Maelstrom's default concurrency, 1n, cannot run its default workload, lin-kv (MAELSTROM.md quirk 9). Other
+ * Maelstrom's default concurrency, 1n, cannot run its default workload, lin-kv (MAELSTROM.md 10.6). Other
  * workloads than Maelstrom's get two clients per node, so that even a single node sees contention.
  */
 export function getDefaultClientsPerNode(workload: string): 1 | 2 {

@@ -73,7 +73,7 @@ const IGNORED = { group: "Accepted for compatibility, but ignored:", description
 
 const nonEmpty = textThat(/./s, "Must not be empty");
 
-/** Maelstrom requires spaces around each comma, and reads `a,b` as one name (MAELSTROM.md quirk 10). */
+/** Maelstrom requires spaces around each comma, and reads `a,b` as one name (MAELSTROM.md 1.1). */
 export const parseModels: Parse<readonly string[]> = listOf(nonEmpty);
 
 const fraction = numberThat((value) => value >= 0 && value <= 1, "Must be total, or a number from 0 to 1");

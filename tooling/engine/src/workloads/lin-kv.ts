@@ -86,7 +86,7 @@ function listKeys(history: readonly Operation[]): readonly Datum[] {
  * Splits the threads into groups of 2n, each with its own key. n threads read, and n write and cas.
  *
  * Readers are threads 0 … n − 1 of the whole test, not of their group. So with more than 2n threads, the keys of the
- * other groups are never read, and some bugs go unnoticed (MAELSTROM.md section 19). We keep this, so that both
+ * other groups are never read, and some bugs go unnoticed (MAELSTROM.md 10.6). We keep this, so that both
  * tools run the same test.
  *
  * @throws {RangeError} if the threads cannot be divided into groups

@@ -65,7 +65,7 @@ export function createBroadcastWorkload({ topology }: Pick<WorkloadOptions, "top
 export const gSetWorkload: Workload = {
   name: "g-set",
   reusableClients: false,
-  // Maelstrom's client does not handle errors, so even a definite one is indeterminate (MAELSTROM.md quirk 8).
+  // Maelstrom's client does not handle errors, so even a definite one is indeterminate (MAELSTROM.md 7.4).
   errors: { kind: "none" },
   client: ({ call }) =>
     createAddReadClient(

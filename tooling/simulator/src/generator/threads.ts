@@ -47,7 +47,7 @@ export function nemesis(generator: Generator): Generator {
  * Reserves the first `count` client threads for `generator`, and gives the others to `rest`.
  *
  * Threads are counted from thread 0 of the test, not from the first thread in the context. Maelstrom's lin-kv
- * depends on this: among its groups of 2n threads, only the first has readers (MAELSTROM.md section 19).
+ * depends on this: among its groups of 2n threads, only the first has readers (MAELSTROM.md 10.6).
  */
 export function reserve(count: number, generator: Generator, rest: Generator): Generator {
   return interleave([

@@ -1,5 +1,5 @@
 /**
- * Parses a line of JSON as leniently as Maelstrom does, and explains common mistakes (MAELSTROM.md 19, 20).
+ * Parses a line of JSON as leniently as Maelstrom does, and explains common mistakes (MAELSTROM.md 4.1).
  */
 import { type ExactJson, readExactJson } from "@gossip-glomers/history";
 
@@ -26,7 +26,7 @@ export function parseLenientJson(line: string): ParseResult {
 }
 
 /**
- * Escapes raw control characters in strings, such as tabs. Maelstrom's parser accepts them (MAELSTROM.md 20).
+ * Escapes raw control characters in strings, such as tabs. Maelstrom's parser accepts them (MAELSTROM.md 4.1).
  */
 function escapeControlCharacters(line: string): string {
   if (!/\p{Cc}/u.test(line)) return line;

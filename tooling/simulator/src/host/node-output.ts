@@ -1,4 +1,4 @@
-/** Turns a line of a node's output into a message or a fault (MAELSTROM.md 4.1, 4.2 and 19). */
+/** Turns a line of a node's output into a message or a fault (MAELSTROM.md 4.1 and 4.2). */
 import {
   type ExactJson,
   type ExactRecord,

@@ -34,7 +34,7 @@ export function judgeLikeMaelstrom(
   }
 
   // Maelstrom wraps the checker of registers. It drops a timeout, and takes anything else for a violation,
-  // even an empty graph (MAELSTROM.md 16, quirk 18).
+  // even an empty graph (MAELSTROM.md 15.4).
   const remaining = filterAnomalies(reported, (kind) => kind !== "cycle-search-timeout");
   return { valid: remaining.size === 0, result: resultMap(remaining, anomalies), reported };
 }

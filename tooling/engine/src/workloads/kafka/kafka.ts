@@ -51,7 +51,7 @@ class KafkaClient implements WorkloadClient {
 
   /**
    * Replaces the assigned keys. Maelstrom asks for the committed offsets but looks for them in the wrong place, so a
-   * key starts at 0 unless it was assigned before (MAELSTROM.md quirk 7). Resuming from commits would report messages as missed that
+   * key starts at 0 unless it was assigned before (MAELSTROM.md 10.7). Resuming from commits would report messages as missed that
    * Maelstrom sees.
    */
   async #assign(value: Datum, seekToBeginning: boolean): Promise<Completion> {

@@ -95,7 +95,7 @@ function findIncompatibleOrder({ key, reads }: ListHistory): readonly AnomalyCas
  * append between them.
  *
  * @throws {UncheckableHistory} if the version order has an element that was never appended, as Elle does
- *   (MAELSTROM.md 19)
+ *   (MAELSTROM.md 15.3)
  */
 export function findDirtyUpdates(list: ListHistory): readonly AnomalyCase[] {
   const cases: AnomalyCase[] = [];

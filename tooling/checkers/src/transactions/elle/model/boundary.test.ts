@@ -112,7 +112,7 @@ test("Elle prohibits no anomaly under the single-object and session models", () 
   );
 });
 
-test("every name of MAELSTROM.md 1.1 is known, and no other", () => {
+test("every model name of Elle 0.2.2 is known, and no other", () => {
   expect(consistencyModelNames).toStrictEqual(
     `1SR PL-1 PL-2 PL-2+ PL-2.99 PL-2L PL-3 PL-3U PL-CS PL-FCV PL-MSR PL-SI PL-SS PRAM causal causal-cerone
     conflict-serializable consistent-view cursor-stability forward-consistent-view linearizable monotonic-atomic-view
