@@ -1,6 +1,9 @@
 /**
  * Instruments a Go program for the checks of races and locks. The work is done by the Go code in the folder
  * `instrumenter`: `instrument` rewrites the author's files, and `hooks` and `runtime` are added to the build.
+ *
+ * Dependencies are not instrumented. The standard library is checked only where it reads a map or a slice for
+ * the author (hooks/reflection.go), and not where it reads another field of a struct.
  */
 import { spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";

@@ -5,7 +5,8 @@
  * Messages draw their latencies and faults in the order of sending. Without a fault, a node sends other
  * messages, such as fewer retries, and every later message would get the draws of another. The repeat could
  * then pass by luck. So the repeat makes the baseline's draws in advance, and hands each to the corresponding
- * message: the one that is sent at the same time on the same link. Other messages get new draws.
+ * message: the one that is sent at the same time on the same link. Other messages get new draws, and so
+ * does the second copy of a duplicate.
  */
 import { getOrAdd, involvesClient, type Nanoseconds, type TraceEvent } from "@gossip-glomers/history";
 import type { Envelope, Route } from "./message.ts";

@@ -1,7 +1,7 @@
 /**
  * Shrinks a failure without a proven cause for a few seconds, so that its report can show a whole run.
  *
- * The budget is an amount of work, so a seed gives the same report on every machine.
+ * The budget is an amount of work, so a seed gives the same report on all but a very slow machine.
  */
 
 import { renameSync, rmSync } from "node:fs";

@@ -5,6 +5,7 @@
  * an indirect branch that also hides the function's real loops from the engine's register allocator. Here each
  * jump becomes a direct branch, as in the "stackifier" of LLVM. The dispatch table remains only for resuming a
  * goroutine within a function. The program executes the same instructions otherwise, and keeps its addresses.
+ * Without this, a solution of 5b takes a fifth more CPU time.
  */
 import { ByteReader, ByteWriter, EMPTY_BLOCK_TYPE, OP, UnexpectedCode } from "./binary.ts";
 import { type Element, findLoops, listBlocks } from "./find-loops.ts";
