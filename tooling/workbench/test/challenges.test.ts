@@ -82,7 +82,12 @@ describe("glomers challenges", () => {
 
   it("stores only failing runs in virtual time, and prints their reports", async () => {
     const { out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual", "--store", "kept");
-    expect(readdirSync(join(directory.path, "kept")).sort()).toEqual(["broadcast", "current", "latest"]);
+    expect(readdirSync(join(directory.path, "kept")).sort()).toEqual([
+      ".gitignore",
+      "broadcast",
+      "current",
+      "latest",
+    ]);
     expect(out).toMatch(/✗ 3b .*invalid in the smoke run\n\n✗ 3b +No client ever read/);
     expect(out).toMatch(/More {8}glomers check kept\/broadcast\//);
   });

@@ -26,7 +26,7 @@ it.each([
 });
 
 it("a pass leads to the folder's own program for the next row, if one is named after it", () => {
-  writeFileSync(join(directory, "3d.mjs"), '"init_ok"');
+  writeFileSync(join(directory, "3d.mjs"), '"broadcast_ok"');
   expect(planAfter("3b").command).toBe("glomers challenges 3c --module old.mjs");
   expect(planAfter("3c").command).toBe("glomers challenges 3d");
 });

@@ -1,6 +1,6 @@
 /** Sums up the failures whose stories are not shown. */
-import { createStyle, escapeControls, wrapText } from "@gossip-glomers/report/terminal";
-import { labelCommand } from "../cli/command-layout.ts";
+import { createStyle, escapeControls, renderCommand, wrapText } from "@gossip-glomers/report/terminal";
+import { getCommandColumns } from "../cli/command-layout.ts";
 import type { Output } from "../cli/context.ts";
 
 export interface Headline {
@@ -20,7 +20,7 @@ export function renderHeadlines(headlines: readonly Headline[], output: Output):
     const [firstLine = ""] = escapeControls(text).split("\n");
     const wrapped = wrapText(firstLine, output.columns - LABEL_WIDTH);
     lines.push(red(`✗ ${id}`.padEnd(LABEL_WIDTH)) + wrapped.join(`\n${" ".repeat(LABEL_WIDTH)}`));
-    lines.push(labelCommand("  More", command, output));
+    lines.push(renderCommand("  More", command, getCommandColumns(output), LABEL_WIDTH));
   }
   return lines.join("\n");
 }

@@ -1,6 +1,6 @@
 /** Prints the results of the user's programs, with the first failure, and derives the exit code. */
 import { resolve } from "node:path";
-import { CHALLENGE_IDS, needsRealTime, OptionError, shellQuote } from "@gossip-glomers/engine";
+import { buildRepeatCommand, CHALLENGE_IDS, needsRealTime, OptionError } from "@gossip-glomers/engine";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
@@ -70,7 +70,7 @@ export async function reportOwnPrograms(
   const explanation = shown === undefined ? null : explainRow(shown, rows.length, options);
   if (explanation !== null) output.print(rows.length > 1 ? `\n${explanation}` : explanation);
 
-  const headlines = renderHeadlines(listOtherFailures(rows, shown, context), output);
+  const headlines = renderHeadlines(listOtherFailures(rows, shown, options.seed, context), output);
   if (headlines !== "") output.print(`\n${headlines}`);
 
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
@@ -145,6 +145,7 @@ function describeRow(row: RowOutcome, { directory }: Context): TestResult {
 function listOtherFailures(
   rows: readonly RowOutcome[],
   shown: RowOutcome | undefined,
+  seed: number,
   context: Context,
 ): readonly Headline[] {
   const failed = rows.filter((row) => row.result.outcome === "failed");
@@ -157,12 +158,13 @@ function listOtherFailures(
     .map((row) => {
       const { name, findings, store } = describeRow(row, context);
       const { argv, programArgs } = narrowCommand(row.result.row, context);
-      const words = programArgs.length === 0 ? argv : [...argv, "--", ...programArgs];
-      const rerun = [getCliName(), ...words.map(shellQuote)].join(" ");
+      const rerun = buildRepeatCommand(argv, programArgs, seed, getCliName());
+      // `check` knows nothing of what a challenge asks beyond a valid run.
+      const isCheckable = hasStarted(row.outcome) && findDecided(row)?.report.status !== "valid";
       return {
         id: name,
         text: findings[0]?.headline ?? "failed",
-        command: store !== null && hasStarted(row.outcome) ? buildCheckCommand(store) : rerun,
+        command: store !== null && isCheckable ? buildCheckCommand(store) : rerun,
       };
     });
 }

@@ -124,10 +124,15 @@ describe("without a command", () => {
     ],
     [
       "a name outweighs the messages",
-      { "broadcast.mjs": NODE, "a.mjs": BROADCAST },
+      { "broadcast.mjs": BROADCAST, "a.mjs": BROADCAST },
       "--module broadcast.mjs",
     ],
     ["the messages decide among other names", { "a.mjs": BROADCAST, "b.mjs": '"echo_ok"' }, "--module a.mjs"],
+    [
+      "a name without a handler does not displace a node with one",
+      { "broadcast.mjs": NODE, "a.mjs": BROADCAST },
+      ["a.mjs", "broadcast.mjs"],
+    ],
     ["the only node runs", { "a.mjs": NODE }, "--module a.mjs"],
     ["another part's program does not run", { "3b.mjs": BROADCAST }, []],
     ["level programs are both offered", { "a.mjs": BROADCAST, "b.mjs": BROADCAST }, ["a.mjs", "b.mjs"]],

@@ -139,7 +139,12 @@ function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgra
     ({ candidate, evidence }) => evidence !== null && (candidate.isNode || evidence.kind === "command"),
   );
   const [best] = supported;
-  return best === undefined ? [] : supported.filter((program) => compareScores(program, best) === 0);
+  if (best === undefined) return [];
+  const level = supported.filter((program) => compareScores(program, best) === 0);
+  if (best.evidence?.kind !== "name alone") return level;
+  // The name may belong to a tool beside the real node, or to the real node beside a draft.
+  const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
+  return handler === undefined ? level : [...new Set([handler, ...level])];
 }
 
 /** A node whose name claims something else would fail for no fault of its own. */
