@@ -6,6 +6,7 @@
  * the products of its build and the entries of other nodes are left out.
  */
 import { realpathSync } from "node:fs";
+import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
@@ -21,6 +22,7 @@ const SETTINGS =
   /^(\.env(\..+)?|\.cargo|\.mvn|\.tool-versions|\.\w+-version|go\.(mod|sum|work)|Cargo\.(toml|lock)|package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|tsconfig\.json)$/;
 
 const MANIFESTS = /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/;
+const PACKAGE_MANIFESTS = /^(go\.mod|Cargo\.toml|package\.json)$/;
 const NOTES = /(\.md|\.log|~)$/;
 const OUTPUT_FOLDERS = /(^|\/)(target|dist|dist-newstyle|_?build|out|obj|bin|zig-out)(\/|$)/;
 const TOOL_FOLDERS = /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
@@ -33,7 +35,7 @@ const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
 /** These name every program of a repository, and matter only to a build. */
 const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
 
-/** Bounds the work, because the working directory may be the user's home. */
+/** Bounds the work, because the working directory may be any folder. */
 const MAX_FILES = 10_000;
 
 /** All paths are absolute. */
@@ -55,7 +57,8 @@ export interface Inputs {
 
 /** Returns null if there are too many files to know them all. */
 export function listInputs(scope: InputScope, disk: DiskCache): Inputs | null {
-  return disk.listFiles(scope.root).isComplete ? new InputSearch(scope, disk).run() : null;
+  const isProject = scope.root !== homedir() && disk.listFiles(scope.root).isComplete;
+  return isProject ? new InputSearch(scope, disk).run() : null;
 }
 
 class InputSearch {
@@ -126,7 +129,8 @@ class InputSearch {
       const isStored = isWithin(path, this.#scope.store) && !isSource(path);
       if (isStored || NOTES.test(path)) continue;
       const isCode = isSource(path) || MANIFESTS.test(path);
-      this.#addFile(path, TASK_FILES.test(path) ? this.#isBuilt : isCode);
+      const isRelevant = TASK_FILES.test(path) ? this.#isBuilt : isCode;
+      this.#addFile(path, this.#isOwn(path) ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
   }
 
@@ -182,15 +186,30 @@ class InputSearch {
     for (const mention of mentions.paths) {
       for (const base of subject.kind === "bin" ? [...bases, directory] : bases) {
         const path = this.#disk.resolveMention(base, mention);
-        if (path === null) continue;
-        // Of the machine's paths, a file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
-        const isOfMachine =
-          mention.startsWith("/") && !isWithin(path, root) && !SETTINGS.test(basename(file));
-        if (!isOfMachine || extname(path) !== "") this.#addNamed(path);
-        if (/^\.\.?\/.*\w/.test(mention)) this.#addModuleFiles(path);
+        if (path !== null) this.#addMentioned(path, mention, file);
       }
       if (/\.[cm]?[jt]s$/.test(file) && /^[@\w]/.test(mention)) this.#addPackage(mention, ancestors);
     }
+  }
+
+  #addMentioned(path: string, mention: string, file: string): void {
+    const isFolder = statIfPresent(path)?.isDirectory() === true;
+    const isDependency =
+      isFolder &&
+      SETTINGS.test(basename(file)) &&
+      [...this.#disk.listNames(path)].some((name) => PACKAGE_MANIFESTS.test(name));
+    if (isDependency && !TOOL_FOLDERS.test(path)) this.#addFolder(path);
+    // Of the machine's paths, a file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
+    const isOfMachine = mention.startsWith("/") && !this.#isOwn(path);
+    if (isOfMachine && (isFolder || extname(path) === "" || NOTES.test(path))) return;
+    if (isFolder && (isWithin(file, path) || !this.#isOwn(file))) return;
+    this.#addNamed(path);
+    if (/^\.\.?\/.*\w/.test(mention)) this.#addModuleFiles(path);
+  }
+
+  /** Elsewhere, only manifests and named files lead further, or the search would wander over the whole disk. */
+  #isOwn(path: string): boolean {
+    return isWithin(path, this.#scope.root) || isWithin(path, this.#scope.directory);
   }
 
   /** An import may omit the extension, or say `.js` for `.ts`. */

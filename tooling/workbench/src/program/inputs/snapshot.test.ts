@@ -29,6 +29,9 @@ const FILES: Files = {
   "go/a/main.go": GO_MAIN,
   "go/b/main.go": GO_MAIN,
   "go/local/generated.go": "",
+  "shared/go.mod": "module shared",
+  "shared/cmd/go.mod": "replace shared => ../",
+  "shared/cmd/main.go": GO_MAIN,
   "shared/shared.go": "",
   "first.py": PYTHON_MAIN,
   "second.py": `${PYTHON_MAIN}\nimport first\nos.environ["INTERVAL"]`,
@@ -42,6 +45,7 @@ const FILES: Files = {
 const SUBJECTS = {
   JavaScript: { kind: "module", file: "js/node.mjs", args: [] },
   Go: { kind: "module", file: "go/a", args: [] },
+  "a nested module": { kind: "module", file: "shared/cmd", args: [] },
   Python: { kind: "bin", file: "second.py", args: [] },
   "a launcher": { kind: "bin", file: "run.sh", args: [] },
   C: { kind: "bin", file: "build/node", build: "make", args: [] },
@@ -60,6 +64,7 @@ it.each([
     "js/local.txt first.py",
   ],
   ["Go", "go/a/main.go go/a/new.go go/local/generated.go shared/shared.go", "go/b/main.go"],
+  ["a nested module", "shared/shared.go", "first.py"],
   ["Python", "second.py first.py .env", "third.py README.md glomers.json store/passed.json"],
   ["a launcher", "out/Main.class", "build/node"],
   ["C", "node.c", "build/node"],
@@ -91,4 +96,15 @@ it("the machine's own files are no inputs, although code names them", async () =
   const paths = [...(snapshot?.hashes.keys() ?? [])];
   expect(paths).toContain(join(directory, "second.py"));
   expect(paths.filter((path) => /^\/(proc|usr|dev|bin)\//.test(path))).toEqual([]);
+});
+
+it("a library outside the folder is an input, but the folders that its code names are not", async () => {
+  const parent = createProject({ ...FILES, "shared/shared.go": '"../js"' });
+  const directory = join(parent, "go");
+  const snapshot = await snapshotInputs({ ...SUBJECTS.Go, file: "a" }, join(directory, "store"), {
+    directory,
+    env: {},
+  });
+  expect(snapshot?.hashes.has(join(parent, "shared/shared.go"))).toBe(true);
+  expect(snapshot?.hashes.has(join(parent, "js/node.mjs"))).toBe(false);
 });
