@@ -37,6 +37,7 @@ const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
 
 /** Bounds the work, because the working directory may be any folder. */
 const MAX_FILES = 10_000;
+const MAX_SOURCES = 1_000;
 
 /** All paths are absolute. */
 export interface InputScope {
@@ -57,8 +58,10 @@ export interface Inputs {
 
 /** Returns null if there are too many files to know them all. */
 export function listInputs(scope: InputScope, disk: DiskCache): Inputs | null {
-  const isProject = scope.root !== homedir() && disk.listFiles(scope.root).isComplete;
-  return isProject ? new InputSearch(scope, disk).run() : null;
+  if (scope.root === homedir()) return null;
+  const { files, isComplete } = disk.listFiles(scope.root);
+  const sources = files.filter((path) => isSource(path) && !VENDORED.test(path));
+  return isComplete && sources.length <= MAX_SOURCES ? new InputSearch(scope, disk).run() : null;
 }
 
 class InputSearch {
@@ -102,6 +105,7 @@ class InputSearch {
 
     // The iterator also visits the files that the loop adds.
     for (const text of this.#texts) {
+      this.#isComplete &&= this.#texts.size <= MAX_SOURCES;
       if (!this.#isComplete) break;
       this.#followMentions(text);
     }

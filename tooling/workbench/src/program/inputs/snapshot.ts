@@ -2,7 +2,9 @@
 import { createHash } from "node:crypto";
 import { relative, resolve } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../../cli/context.ts";
+import { identifyTemplate } from "../discovery/template.ts";
 import { isWithin } from "../project-files.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
 import { findWatchedPath } from "../watched-path.ts";
@@ -63,6 +65,9 @@ async function locateProject(
   if (subject.build !== undefined) return { path: resolve(directory, subject.file), root: directory };
   try {
     const path = await resolveSubjectPath(subject, directory);
+    // A project from `glomers new` is whole in itself, and often lies in our clone. For Go, its module decides.
+    const template = isGoProgram(path) ? null : identifyTemplate("/", path.slice(1));
+    if (template !== null) return { path, root: resolve("/", template.folder) };
     // Only a guest is confined to its package.
     if (subject.kind === "bin" && isWithin(path, directory)) return { path, root: directory };
     const watched = await findWatchedPath(subject, directory);
