@@ -9,9 +9,9 @@ import { addPreemption } from "../../diagnostics/src/concurrency/preemption.ts";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { Recorder } from "../src/go/record/recorder.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
 import { asGuests } from "../src/host/environment.ts";
+import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { useTempDirectories } from "./temp-directories.ts";
 

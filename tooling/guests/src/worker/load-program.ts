@@ -1,12 +1,12 @@
 /** Loads a built program into a worker thread. */
 import type { TestOptions } from "@gossip-glomers/engine";
-import type { Recorder } from "../go/record/recorder.ts";
 import { loadGoProgram } from "../go/run/go-guest.ts";
 import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import type { CreateGuest } from "../host/guest.ts";
 import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
+import type { Recorder } from "../record/recorder.ts";
 
 /** The bundle has this entry point beside the worker's. */
 const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);

@@ -5,6 +5,8 @@ import { type Nanoseconds, type TraceEvent, traceLine, type Visit } from "@gossi
 export interface RecordingRequest {
   /** The ids of the messages whose handlers and senders are wanted. */
   readonly messages: ReadonlySet<number>;
+  /** The ids of those messages whose values are to be followed back to the lines that stored them. */
+  readonly followed: ReadonlySet<number>;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
   /** The second run ends after this time. */

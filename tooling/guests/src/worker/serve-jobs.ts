@@ -17,9 +17,9 @@ import {
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
 import { isFolder } from "../files.ts";
-import { Recorder } from "../go/record/recorder.ts";
 import { asGuests } from "../host/environment.ts";
 import type { GuestHost } from "../host/guest-host.ts";
+import { Recorder } from "../record/recorder.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
 import { digestRun, type RecordingRequest } from "./record-run.ts";
 import { getThreadId } from "./thread-timer.ts";

@@ -2,7 +2,9 @@
 import { listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
 import { describeExecution, describeFact, listLineNotes, quoteSource } from "../code/describe-code.ts";
-import { type Excerpt, listStatements, rankDispensable, selectExcerpts } from "../code/select-lines.ts";
+import { listStatements } from "../code/lines.ts";
+import { rankCuts } from "../code/rank-lines.ts";
+import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
 import type { Style } from "./style.ts";
@@ -13,7 +15,10 @@ const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
 const NOTE_PREFIX = "// ";
-const MAX_NOTE_LENGTH = 130;
+const NOTE_SEPARATOR = ", ";
+/** A note that is cut shorter than this would say nothing. */
+const MIN_NOTE_LENGTH = 32;
+const TRAILING_COMMENT = /\s+\/\/[^"'`]*$/;
 const MAX_QUOTED_LINES = 4;
 
 /** Code and values keep this many columns, however long the path is. */
@@ -52,13 +57,14 @@ export function renderExecutedLines(
   const excerpts = selectExcerpts(steps, code.executions, run);
   if (excerpts.length === 0) return [];
   const shown = new Set(excerpts.flatMap(({ lines }) => lines));
-  const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
-  const layout = { code, run, style, placeWidth };
-  let rows = renderListing(excerpts, shown, layout);
-  for (const line of rankDispensable(excerpts, code)) {
+  const compact = new Set<ExecutedLine>();
+  const layout = { code, run, style, shown, compact };
+  let rows = renderListing(excerpts, layout);
+  for (const { line, part } of rankCuts(excerpts, code, run)) {
     if (rows.length <= maxRows) break;
-    shown.delete(line);
-    rows = renderListing(excerpts, shown, layout);
+    if (part === "line") shown.delete(line);
+    else compact.add(line);
+    rows = renderListing(excerpts, layout);
   }
   return [rows.join("\n")];
 }
@@ -67,51 +73,66 @@ interface Layout {
   readonly code: RunCode;
   readonly run: Run;
   readonly style: Style;
-  readonly placeWidth: number;
+  readonly shown: ReadonlySet<ExecutedLine>;
+  /** The lines that have no row for notes beneath them. */
+  readonly compact: ReadonlySet<ExecutedLine>;
 }
 
-function renderListing(
-  excerpts: readonly Excerpt[],
-  shown: ReadonlySet<ExecutedLine>,
-  layout: Layout,
-): string[] {
+function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
+  const { code, run, shown } = layout;
   const { columns, palette } = layout.style;
+  const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
-  for (const { execution, lines } of excerpts) {
-    const title = truncate(clean(describeExecution(execution, layout.run)), columns - INDENT.length);
+  for (const { execution, lines, ofUnknownPass } of excerpts) {
+    const listed = lines.filter((line) => shown.has(line));
+    if (listed.length === 0) continue;
+    const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
     rows.push(INDENT + palette.bold(title));
     const statements = listStatements(execution);
-    for (const line of lines.filter((each) => shown.has(each))) {
-      const previous = statements[statements.indexOf(line) - 1];
-      const skips = previous !== undefined && !shown.has(previous);
-      rows.push(...renderLine(line, skips ? SKIP_MARKER : INDENT, execution.node, layout));
+    for (const line of listed) {
+      const earlier = statements.slice(0, statements.indexOf(line));
+      const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
+      const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
+      const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+      const notes = ofUnknownPass.has(line) ? [] : listLineNotes(line, execution.node, code, run);
+      rows.push(...renderLine(line, place, notes.map(clean), layout));
     }
   }
   return rows;
 }
 
 /** The notes stand beside the code if they fit, and otherwise beneath it. */
-function renderLine(line: ExecutedLine, marker: string, node: string, layout: Layout): string[] {
-  const { code, run, style, placeWidth } = layout;
-  const { columns, palette } = style;
-  const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+function renderLine(line: ExecutedLine, place: string, notes: readonly string[], layout: Layout): string[] {
+  const { columns, palette } = layout.style;
   const margin = " ".repeat(place.length) + INDENT;
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
-  const text = truncate(clean(quoteSource(code, line)), width);
-  const notes = clean(listLineNotes(line, node, run).join(", "));
+  const isCompact = layout.compact.has(line) && notes.length > 0;
+  const source = clean(quoteSource(layout.code, line));
+  const text = truncate(isCompact ? source.replace(TRAILING_COMMENT, "") : source, width);
+  const roomBeside = width - text.length - NOTE_PREFIX.length;
 
   const rows = [place + text];
-  if (notes !== "" && text.length + NOTE_PREFIX.length + notes.length <= width) {
-    rows[0] += GAP + palette.dim(NOTE_PREFIX + notes);
-  } else if (notes !== "") {
-    const noteRows = wrapText(NOTE_PREFIX + truncate(notes, MAX_NOTE_LENGTH), width);
-    rows.push(...noteRows.map((row) => margin + palette.dim(row)));
+  if (isCompact || notes.length === 0 || notes.join(NOTE_SEPARATOR).length <= roomBeside) {
+    const beside = fitNotes(notes, roomBeside);
+    if (beside !== "") rows[0] += GAP + palette.dim(NOTE_PREFIX + beside);
+  } else {
+    rows.push(margin + palette.dim(NOTE_PREFIX + fitNotes(notes, width - NOTE_PREFIX.length)));
   }
   for (const fact of line.facts) {
     const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
     rows.push(...factRows.map((row) => margin + palette.red(row)));
   }
   return rows;
+}
+
+/** Shortens the longest notes. If that is not enough, it drops the first: a message, which the story has too. */
+function fitNotes(notes: readonly string[], width: number): string {
+  if (notes.length === 0) return "";
+  for (let length = Math.max(width, MIN_NOTE_LENGTH); length >= MIN_NOTE_LENGTH; length--) {
+    const joined = notes.map((note) => truncate(note, length)).join(NOTE_SEPARATOR);
+    if (joined.length <= width) return joined;
+  }
+  return fitNotes(notes.slice(1), width);
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */

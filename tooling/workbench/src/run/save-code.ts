@@ -86,15 +86,27 @@ async function recordStory(
   if (steps.length === 0) return [];
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
   const until = isStorm ? storyEnd : storyEnd + GRACE;
-  const messages = new Set([
-    ...steps.flatMap((step) => listStepMessages(step, run)),
-    ...listIgnoredRequests(run),
-  ]);
+  const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
+  const messages = new Set([...cited, ...listIgnoredRequests(run)]);
+  const followed = new Set(
+    steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
+  );
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const request = { messages, visits, until, digest: digestRun(run.events, until) };
+  const request = { messages, followed, visits, until, digest: digestRun(run.events, until) };
   const job: RecordJob = { kind: "record", options, seed, request };
   const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
-  return (summary?.executions ?? []).map((execution) => markMissingReply(execution, run));
+  return (summary?.executions ?? []).map((execution) =>
+    markMissingReply(markWitness(execution, cited, run), run),
+  );
+}
+
+/** A report may tell the whole run in place of the story, and cannot then see which messages the finding cites. */
+function markWitness(execution: Execution, cited: ReadonlySet<number>, run: Run): Execution {
+  const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
+  const isWitness = ids.some(
+    (id) => id !== null && cited.has(id) && run.messages.get(id)?.dest === execution.node,
+  );
+  return { ...execution, isWitness };
 }
 
 /** Returns the first request of each type that no node has ever answered. */

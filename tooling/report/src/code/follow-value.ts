@@ -1,0 +1,89 @@
+/**
+ * Follows a wrong or missing value from the handler that sent it back to those that stored, merged or dropped it.
+ *
+ * Two kinds of evidence lead there. The finding cites the messages that brought the value, and the recording knows
+ * which lines last changed the state that the sender read.
+ */
+import { type ExecutedLine, type Execution, type Run, typeOf } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
+import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
+
+/** A value usually enters a node in two ways: from a client, and from a peer. */
+const MAX_SOURCES = 2;
+
+export interface Source {
+  readonly execution: Execution;
+  /** The store, or the condition that kept it from running. */
+  readonly anchor: ExecutedLine;
+  /** Whether the sender read what this line, in some execution, stores or skips. */
+  readonly isRead: boolean;
+}
+
+/** Returns one execution for each type of message, the one with the most evidence first. */
+export function findSources(sender: Execution, executions: readonly Execution[], run: Run): Source[] {
+  const originOrders = new Set(sender.lines.flatMap(({ origins }) => origins ?? []));
+  const isOrigin = ({ order }: ExecutedLine): boolean => order !== undefined && originOrders.has(order);
+  const originPlaces = new Set(executions.flatMap(({ lines }) => lines.filter(isOrigin).map(formatSource)));
+  const end = sender.lines.at(-1)?.order ?? 0;
+
+  const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
+  for (const execution of executions) {
+    if (execution === sender) continue;
+    const lines = listStatements(execution).filter(({ order = end }) => order < end);
+    const origin = lines.findLast(isOrigin);
+    if (origin === undefined && execution.isWitness !== true) continue;
+    const anchor =
+      origin ?? lines.findLast((line) => originPlaces.has(formatSource(line))) ?? findLastEffect(lines, run);
+    if (anchor === undefined) continue;
+    const isRead = originPlaces.has(formatSource(anchor));
+    // Another read of the story, say, would only repeat the sender's code.
+    if (!isRead && getType(execution, run) === getType(sender, run)) continue;
+    const evidence = [
+      execution.node === sender.node && !isSetup(execution, run),
+      execution.isWitness === true,
+      origin !== undefined && !isStore(origin),
+      origin !== undefined,
+      anchor.order,
+    ].map(Number);
+    candidates.push({ execution, anchor, isRead, evidence });
+  }
+
+  const byType = new Map<string | null, Source>();
+  for (const candidate of candidates.sort((a, b) => compareLists(b.evidence, a.evidence))) {
+    const type = getType(candidate.execution, run);
+    if (!byType.has(type)) byType.set(type, candidate);
+  }
+  return [...byType.values()].slice(0, MAX_SOURCES);
+}
+
+/** Whether a handler has only passed on what the source left in the state, so that the mistake cannot be its own. */
+export function onlyReveals(sender: Execution, source: Source, run: Run): boolean {
+  const shapesValue = (line: ExecutedLine): boolean =>
+    line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
+  return source.isRead && !listStatements(sender).some(shapesValue);
+}
+
+function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {
+  return (
+    lines.findLast(hasFact) ??
+    lines.findLast(isStore) ??
+    lines.find(isTurn) ??
+    lines.findLast((line) => callsServer(line, run)) ??
+    lines.at(-1)
+  );
+}
+
+function getType({ message }: Execution, run: Run): string | null {
+  const handled = message === null ? undefined : run.messages.get(message);
+  return handled === undefined ? null : typeOf(handled);
+}
+
+/** Nearly every handler reads the node's name or its peers. */
+function isSetup(execution: Execution, run: Run): boolean {
+  const type = getType(execution, run);
+  return type === "init" || type === "topology" || (type === null && execution.at === 0);
+}
+
+function compareLists(a: readonly number[], b: readonly number[]): number {
+  return a.map((item, index) => item - (b[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
+}

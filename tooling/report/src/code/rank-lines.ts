@@ -1,0 +1,95 @@
+/**
+ * Decides what a short listing leaves out first. A line is worth more the more it does to a value: copying one is
+ * worth little, and storing, sending or turning one away the most.
+ */
+import type { ExecutedLine, LineAction, Run, RunCode } from "@gossip-glomers/history";
+import { quoteSource } from "./describe-code.ts";
+import { callsServer, hasFact, isNamed, isStore, isTurn } from "./lines.ts";
+import type { Excerpt } from "./select-lines.ts";
+
+const WORTH_BY_ACTION: { readonly [action in LineAction]: number } = {
+  copy: 0,
+  check: 0,
+  jump: 1,
+  call: 1,
+  guard: 2,
+  pass: 2,
+  branch: 2,
+  loop: 3,
+  lock: 3,
+  compute: 3,
+};
+
+/** For a store, a message to a node or a service, and a turn. */
+const EFFECT_WORTH = 4;
+
+/** A row of values is worth this much less than its line. */
+const NOTES_DISCOUNT = 2;
+
+/** One row or more that a listing can do without: a line, or only the values beneath it. */
+export interface Cut {
+  readonly line: ExecutedLine;
+  readonly part: "line" | "notes";
+}
+
+/** Returns the most dispensable first. Among equals, that is the farthest from its anchor. */
+export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run): readonly Cut[] {
+  const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
+  for (const excerpt of excerpts) {
+    const { lines, anchor, remoteness } = excerpt;
+    const inputs = findInputs(excerpt, code);
+    const aftermath = findAftermath(excerpt, run);
+    for (const [index, line] of lines.entries()) {
+      let worth = line === anchor ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
+      if (excerpt.ofUnknownPass.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);
+      if (inputs.has(line)) worth += 1;
+      if (aftermath.has(line)) worth += NOTES_DISCOUNT;
+      worth -= remoteness;
+      const distance = Math.abs(index - lines.indexOf(anchor));
+      cuts.push({ line, part: "notes", worth: worth - NOTES_DISCOUNT, distance: lines.length + distance });
+      const isPinned = isNamed(line) || hasFact(line) || (line === anchor && remoteness === 0);
+      if (!isPinned) cuts.push({ line, part: "line", worth, distance });
+    }
+  }
+  return cuts.sort((a, b) => a.worth - b.worth || b.distance - a.distance);
+}
+
+function measureWorth(line: ExecutedLine, previous: ExecutedLine | undefined, run: Run): number {
+  if (isStore(line) || isTurn(line) || callsServer(line, run)) return EFFECT_WORTH;
+  // A turn says little without the place that it leads to.
+  const isInTurn =
+    previous !== undefined && previous.action !== "loop" && isTurn(previous) && !previous.isFalse;
+  if (isInTurn) return EFFECT_WORTH - 1;
+  const worth = line.action && WORTH_BY_ACTION[line.action];
+  return worth ?? Number(line.values.length > 0 || line.messages.length > 0);
+}
+
+/** Returns what the sender of a lost message did next, up to the jump by which it gave up or went on. */
+function findAftermath({ lines, anchor }: Excerpt, run: Run): ReadonlySet<ExecutedLine> {
+  const aftermath = new Set<ExecutedLine>();
+  if (!anchor.messages.some((id) => run.drops.has(id))) return aftermath;
+  for (const line of lines.slice(lines.indexOf(anchor) + 1)) {
+    if (line.thread !== anchor.thread || line.action === "copy") continue;
+    if (line.messages.length > 0) break;
+    aftermath.add(line);
+    if (line.action === "jump") break;
+  }
+  return aftermath;
+}
+
+/** A backward slice by names: the lines with a value for a variable that the anchor, or another such line, mentions. */
+function findInputs({ lines, anchor }: Excerpt, code: RunCode): ReadonlySet<ExecutedLine> {
+  const mentioned = new Set(listIdentifiers(quoteSource(code, anchor)));
+  const inputs = new Set<ExecutedLine>();
+  for (const line of lines.slice(0, lines.indexOf(anchor)).toReversed()) {
+    const variables = line.values.flatMap(({ name }) => listIdentifiers(name).slice(0, 1));
+    if (!variables.some((variable) => mentioned.has(variable))) continue;
+    inputs.add(line);
+    for (const name of listIdentifiers(quoteSource(code, line))) mentioned.add(name);
+  }
+  return inputs;
+}
+
+function listIdentifiers(text: string): readonly string[] {
+  return text.match(/[\p{L}_][\p{L}\p{N}_]*/gu) ?? [];
+}
