@@ -30,6 +30,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
     draft.lines.some(({ thread }) => thread !== MAIN_GOROUTINE) &&
     !draft.lines.some(({ thread, messages }) => thread === MAIN_GOROUTINE && messages.length > 0);
 
+  const recovering = findErrorHandling(draft, run);
   const lines = draft.lines.map((draftLine, index): ExecutedLine => {
     const { statement, thread, order, messages, visits, isFalse, origins = [] } = draftLine;
     const facts = listConstantFacts(draftLine, run, until);
@@ -38,10 +39,11 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       // Many programs decode a message twice: first its type, and then the rest.
       if (!decodings.some((other) => other?.decodedKeys.has(name))) facts.push({ kind: "not-decoded", name });
     }
+    const role = recovering.has(draftLine) ? chooseOwnRole(draftLine) : chooseRole(draftLine, run);
     return {
       file: statement.file,
       line: statement.line,
-      role: isMainOnlyReading && thread === MAIN_GOROUTINE ? "plumbing" : chooseRole(draftLine, run),
+      role: isMainOnlyReading && thread === MAIN_GOROUTINE ? "plumbing" : role,
       action: statement.action,
       thread,
       order,
@@ -64,10 +66,28 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
   };
 }
 
-export function chooseRole({ statement, draft, isFalse, values }: DraftLine, run: RunRecords): LineRole {
+/** Returns the lines from a helper's test for an error to its next jump. They decide whether to retry. */
+function findErrorHandling({ lines }: Draft, run: RunRecords): ReadonlySet<DraftLine> {
+  const handling = new Set<DraftLine>();
+  const failedThreads = new Set<number>();
+  for (const line of lines) {
+    const { statement, thread, isFalse } = line;
+    if (statement.action === "check" && !isFalse) failedThreads.add(thread);
+    if (!failedThreads.has(thread)) continue;
+    handling.add(line);
+    if (statement.action === "jump" || chooseRole(line, run) !== "plumbing") failedThreads.delete(thread);
+  }
+  return handling;
+}
+
+export function chooseRole(line: DraftLine, run: RunRecords): LineRole {
+  const isInHelper = [...run.helpers.values()].some((helper) => covers(helper, line.statement));
+  return isInHelper || run.plumbing.has(line.statement) ? "plumbing" : chooseOwnRole(line);
+}
+
+function chooseOwnRole({ statement, draft, isFalse, values }: DraftLine): LineRole {
   const { role, action, writes } = statement;
-  if (role === "plumbing" || run.plumbing.has(statement)) return "plumbing";
-  if ([...run.helpers.values()].some((helper) => covers(helper, statement))) return "plumbing";
+  if (role === "plumbing") return role;
   if (selectState(writes, draft).length > 0) return "major";
   // A test for an error is boilerplate only as long as there is none.
   return action === "check" && isFalse && values.length === 0 ? "minor" : role;
@@ -104,8 +124,9 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
       continue;
     }
     const { isFalse, ...first } = previous;
-    const saysMore = LINE_ROLES.indexOf(line.role) > LINE_ROLES.indexOf(first.role);
-    const action = first.action === "loop" || line.action === "compute" ? line.action : undefined;
+    const isDispatch = first.role === "plumbing" && line.action === "call" && line.role === "normal";
+    const saysMore = !isDispatch && LINE_ROLES.indexOf(line.role) > LINE_ROLES.indexOf(first.role);
+    const action = first.action === "loop" || line.action === "compute" || saysMore ? line.action : undefined;
     merged[merged.length - 1] = {
       ...first,
       ...(saysMore && { role: line.role }),

@@ -14,6 +14,8 @@ export class ProcessLog {
   readonly #drafts: Draft[] = [];
   /** The line that sent each request, by its `msg_id`. */
   readonly #requests = new Map<unknown, DraftLine>();
+  /** The execution that handles each request, by its sender and `msg_id`. */
+  readonly #handlers = new Map<string, Draft>();
   #hasReceived = false;
 
   constructor(node: string, run: RunRecords) {
@@ -46,6 +48,10 @@ export class ProcessLog {
     if (id !== null && !isReply) this.#requests.set(id, line);
   }
 
+  findHandlerOfRequest(reply: SendEvent): Draft | undefined {
+    return this.#handlers.get(`${reply.dest} ${bodyField(reply, "in_reply_to")}`);
+  }
+
   createDraft(message?: SendEvent): Draft {
     const type = message === undefined ? null : typeOf(message);
     const draft: Draft = {
@@ -62,6 +68,8 @@ export class ProcessLog {
       crashedAt: null,
       running: new Set(),
     };
+    const id = message && bodyField(message, "msg_id");
+    if (typeof id === "number") this.#handlers.set(`${message?.src} ${id}`, draft);
     this.#drafts.push(draft);
     this.run.drafts.push(draft);
     return draft;

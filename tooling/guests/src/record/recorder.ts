@@ -41,6 +41,10 @@ export class Recorder {
   /** The clock's time at the trace's time 0, which lasts until the nodes are set up. */
   #origin: Nanoseconds = 0;
 
+  get lineCount(): number {
+    return this.#records.lineCount;
+  }
+
   addProcess<Observer extends ProcessObserver>(
     system: { readonly node: string; now(): Nanoseconds },
     createObserver: (log: ProcessLog) => Observer,

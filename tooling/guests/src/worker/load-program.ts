@@ -15,8 +15,10 @@ const MAX_SEARCHED_FRAMES = 50;
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedProgram {
-  /** Called once per run. Only a Go program can be recorded. */
-  prepareRun(options: TestOptions, recorder?: Recorder, omitsSourceLines?: boolean): CreateGuest;
+  /** Called once per run. */
+  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateGuest;
+  /** Absent if each process has a thread of its own, which a recorder cannot follow. */
+  prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateGuest>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
 }
@@ -26,7 +28,8 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
   switch (program.language) {
     case "go":
       return {
-        prepareRun: ({ preemptMs }, recorder) =>
+        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        prepareRecording: async ({ preemptMs }, recorder) =>
           loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0, recorder)),
         describeStack: describeWebAssemblyStack,
       };
@@ -36,10 +39,10 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
           new ThreadedGuest(system, program, PROCESS_THREAD_URL);
         return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
       }
-      const { createGuest, describeStack } = loadJavaScript(program);
+      const { createGuest, prepareRecording, describeStack } = loadJavaScript(program);
       return {
-        prepareRun: (_options, _recorder, omitsSourceLines) => (system) =>
-          createGuest(system, omitsSourceLines),
+        prepareRun: (_options, omitsSourceLines) => (system) => createGuest(system, omitsSourceLines),
+        prepareRecording: (_options, recorder) => prepareRecording(recorder),
         describeStack,
       };
     }

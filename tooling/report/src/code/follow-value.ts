@@ -51,7 +51,12 @@ export function findSources(sender: Execution, executions: readonly Execution[],
   const byType = new Map<string | null, Source>();
   for (const candidate of candidates.sort((a, b) => compareLists(b.evidence, a.evidence))) {
     const type = getType(candidate.execution, run);
-    if (!byType.has(type)) byType.set(type, candidate);
+    const rival = byType.get(type);
+    if (
+      rival === undefined ||
+      (rival.execution.node === candidate.execution.node && showsMore(candidate.anchor, rival.anchor))
+    )
+      byType.set(type, candidate);
   }
   return [...byType.values()].slice(0, MAX_SOURCES);
 }
@@ -61,6 +66,12 @@ export function onlyReveals(sender: Execution, source: Source, run: Run): boolea
   const shapesValue = (line: ExecutedLine): boolean =>
     line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
   return source.isRead && !listStatements(sender).some(shapesValue);
+}
+
+/** Of two visits of a store, the one that changed its target says more. */
+function showsMore(a: ExecutedLine, b: ExecutedLine): boolean {
+  const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
+  return formatSource(a) === formatSource(b) && hasChanged(a) && !hasChanged(b);
 }
 
 function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {

@@ -166,8 +166,15 @@ function findPivot(
   const isRepeated = (line: ExecutedLine): boolean =>
     (linesBySource.get(formatSource(line))?.length ?? 0) > 1;
   if (isRepeated(anchor)) return anchor;
+  // The body of an `if` may have run in one pass only.
+  const isInLoop = (line: ExecutedLine, index: number): boolean => {
+    const previous = lines[index - 1];
+    return isRepeated(line) || (previous?.action === "branch" && !previous.isFalse && isRepeated(previous));
+  };
   return (
-    lines.findLast((line) => isRepeated(line) && line.messages.some((id) => cited.includes(id))) ?? anchor
+    lines.findLast(
+      (line, index) => line.messages.some((id) => cited.includes(id)) && isInLoop(line, index),
+    ) ?? anchor
   );
 }
 
