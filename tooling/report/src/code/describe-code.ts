@@ -29,8 +29,8 @@ export function describeExecution({ node, message, at }: Execution, run: Run | n
   return handled === undefined ? title : `${title} from ${handled.src}: ${summarizeBody(handled)}`;
 }
 
-/** Lists a line's messages, such as `→ lin-kv read {"key":0}`, and then the values that its code does not spell out. */
-export function listLineNotes(line: ExecutedLine, node: string, code: RunCode, run: Run | null): string[] {
+/** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
+export function listMessageNotes(line: ExecutedLine, node: string, run: Run | null): string[] {
   const notes: string[] = [];
   for (const id of line.messages) {
     const message = run?.messages.get(id);
@@ -38,6 +38,12 @@ export function listLineNotes(line: ExecutedLine, node: string, code: RunCode, r
     const direction = message.src === node ? `→ ${message.dest}` : "←";
     notes.push(`${direction} ${summarizeBody(message)}`);
   }
+  return notes;
+}
+
+/** Lists a line's values, without those that its code spells out. */
+export function listValueNotes(line: ExecutedLine, code: RunCode): string[] {
+  const notes: string[] = [];
   const source = quoteSource(code, line)
     .replace(":=", "=")
     .replace(/;?\s*(\/\/.*)?$/, "");

@@ -37,17 +37,27 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
   const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
   for (const excerpt of excerpts) {
     const { lines, anchor, remoteness } = excerpt;
+    // The story has the reply already, and with further handlers the rows are better spent on how it came about.
+    const isPlainReply =
+      excerpts.some((other) => other.remoteness > 0) &&
+      remoteness === 0 &&
+      anchor.messages.length > 0 &&
+      !callsServer(anchor, run) &&
+      anchor.action !== "compute" &&
+      !isStore(anchor);
+    const key = isPlainReply ? undefined : anchor;
     const inputs = findInputs(excerpt, code);
     const aftermath = findAftermath(excerpt, run);
     for (const [index, line] of lines.entries()) {
-      let worth = line === anchor ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
+      let worth = line === key ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
       if (excerpt.ofUnknownPass.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);
       if (inputs.has(line)) worth += 1;
       if (aftermath.has(line)) worth += NOTES_DISCOUNT;
       worth -= remoteness;
       const distance = Math.abs(index - lines.indexOf(anchor));
+      if (hasFact(line)) continue;
       cuts.push({ line, part: "notes", worth: worth - NOTES_DISCOUNT, distance: lines.length + distance });
-      const isPinned = isNamed(line) || hasFact(line) || (line === anchor && remoteness === 0);
+      const isPinned = isNamed(line) || (line === key && remoteness === 0);
       if (!isPinned) cuts.push({ line, part: "line", worth, distance });
     }
   }
@@ -77,13 +87,13 @@ function findAftermath({ lines, anchor }: Excerpt, run: Run): ReadonlySet<Execut
   return aftermath;
 }
 
-/** A backward slice by names: the lines with a value for a variable that the anchor, or another such line, mentions. */
+/** A backward slice by names: the lines with a value for a variable that the anchor, a turn or such a line mentions. */
 function findInputs({ lines, anchor }: Excerpt, code: RunCode): ReadonlySet<ExecutedLine> {
   const mentioned = new Set(listIdentifiers(quoteSource(code, anchor)));
   const inputs = new Set<ExecutedLine>();
   for (const line of lines.slice(0, lines.indexOf(anchor)).toReversed()) {
     const variables = line.values.flatMap(({ name }) => listIdentifiers(name).slice(0, 1));
-    if (!variables.some((variable) => mentioned.has(variable))) continue;
+    if (!isTurn(line) && !variables.some((variable) => mentioned.has(variable))) continue;
     inputs.add(line);
     for (const name of listIdentifiers(quoteSource(code, line))) mentioned.add(name);
   }

@@ -132,20 +132,22 @@ function foldLoops(
   const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
 
   const shown = new Set([anchor, pivot, ...lines.filter(isNamed)]);
+  const hasSiblings = lines.some((line) => formatSource(line) === formatSource(pivot) && line !== pivot);
+  const indexes = new Map(lines.map((line, index) => [line, index]));
+  const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
   const ofUnknownPass = new Set<ExecutedLine>();
   for (const visits of groupBy(lines, formatSource).values()) {
     if (visits.some((line) => shown.has(line))) continue;
     const inThread = visits.filter(({ thread }) => thread === pivot.thread);
     const repeats = inThread.length > 0 ? inThread : visits;
-    const before = repeats.findLast((line) => lines.indexOf(line) < pivotIndex);
-    const after = repeats.find((line) => lines.indexOf(line) > pivotIndex);
+    const before = repeats.findLast((line) => indexOf(line) < pivotIndex);
+    const after = repeats.find((line) => indexOf(line) > pivotIndex);
     // Lines keep their order in each pass, so the first pass tells on which side of the pivot a line belongs.
-    const precedesPivot = repeats.some((line) => lines.indexOf(line) < firstPassIndex);
+    const precedesPivot = repeats.some((line) => indexOf(line) < firstPassIndex);
     const nearest = precedesPivot ? (before ?? after) : (after ?? before);
     const picked = nearest !== undefined && hasFact(nearest) ? nearest : (repeats.find(hasFact) ?? nearest);
     if (picked === undefined) continue;
     shown.add(picked);
-    const hasSiblings = lines.some((line) => formatSource(line) === formatSource(pivot) && line !== pivot);
     if (hasSiblings && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
   }
   return [

@@ -1,7 +1,13 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
 import { listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
-import { describeExecution, describeFact, listLineNotes, quoteSource } from "../code/describe-code.ts";
+import {
+  describeExecution,
+  describeFact,
+  listMessageNotes,
+  listValueNotes,
+  quoteSource,
+} from "../code/describe-code.ts";
 import { listStatements } from "../code/lines.ts";
 import { rankCuts } from "../code/rank-lines.ts";
 import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
@@ -18,6 +24,8 @@ const NOTE_PREFIX = "// ";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
 const MIN_NOTE_LENGTH = 32;
+/** No row has room for more, and a loop on one line may send thousands. */
+const MAX_MESSAGE_NOTES = 8;
 const TRAILING_COMMENT = /\s+\/\/[^"'`]*$/;
 const MAX_QUOTED_LINES = 4;
 
@@ -69,6 +77,13 @@ export function renderExecutedLines(
   return [rows.join("\n")];
 }
 
+interface Notes {
+  readonly messages: readonly string[];
+  readonly values: readonly string[];
+}
+
+const NO_NOTES: Notes = { messages: [], values: [] };
+
 interface Layout {
   readonly code: RunCode;
   readonly run: Run;
@@ -94,29 +109,40 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
       const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
       const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
-      const notes = ofUnknownPass.has(line) ? [] : listLineNotes(line, execution.node, code, run);
-      rows.push(...renderLine(line, place, notes.map(clean), layout));
+      const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
+      const notes = { messages, values: listValueNotes(line, code).map(clean) };
+      rows.push(...renderLine(line, place, ofUnknownPass.has(line) ? NO_NOTES : notes, layout));
     }
   }
   return rows;
 }
 
 /** The notes stand beside the code if they fit, and otherwise beneath it. */
-function renderLine(line: ExecutedLine, place: string, notes: readonly string[], layout: Layout): string[] {
+function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Layout): string[] {
   const { columns, palette } = layout.style;
   const margin = " ".repeat(place.length) + INDENT;
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
-  const isCompact = layout.compact.has(line) && notes.length > 0;
+  const allNotes = [...notes.messages, ...notes.values].join(NOTE_SEPARATOR);
+  const isCompact = layout.compact.has(line) && allNotes !== "";
   const source = clean(quoteSource(layout.code, line));
   const text = truncate(isCompact ? source.replace(TRAILING_COMMENT, "") : source, width);
   const roomBeside = width - text.length - NOTE_PREFIX.length;
 
   const rows = [place + text];
-  if (isCompact || notes.length === 0 || notes.join(NOTE_SEPARATOR).length <= roomBeside) {
+  if (isCompact || allNotes === "" || allNotes.length <= roomBeside) {
     const beside = fitNotes(notes, roomBeside);
     if (beside !== "") rows[0] += GAP + palette.dim(NOTE_PREFIX + beside);
   } else {
-    rows.push(margin + palette.dim(NOTE_PREFIX + fitNotes(notes, width - NOTE_PREFIX.length)));
+    const room = width - NOTE_PREFIX.length;
+    const parts =
+      allNotes.length <= room
+        ? [notes]
+        : [
+            { ...notes, values: [] },
+            { ...notes, messages: [] },
+          ];
+    const noteRows = parts.map((part) => fitNotes(part, room)).filter((row) => row !== "");
+    rows.push(...noteRows.map((row) => margin + palette.dim(NOTE_PREFIX + row)));
   }
   for (const fact of line.facts) {
     const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
@@ -125,14 +151,16 @@ function renderLine(line: ExecutedLine, place: string, notes: readonly string[],
   return rows;
 }
 
-/** Shortens the longest notes. If that is not enough, it drops the first: a message, which the story has too. */
-function fitNotes(notes: readonly string[], width: number): string {
+/** Shortens the longest notes. If that is not enough, it drops the messages, and then the last values. */
+function fitNotes({ messages, values }: Notes, width: number): string {
+  const notes = [...messages, ...values];
   if (notes.length === 0) return "";
   for (let length = Math.max(width, MIN_NOTE_LENGTH); length >= MIN_NOTE_LENGTH; length--) {
     const joined = notes.map((note) => truncate(note, length)).join(NOTE_SEPARATOR);
     if (joined.length <= width) return joined;
   }
-  return fitNotes(notes.slice(1), width);
+  if (messages.length > 0) return fitNotes({ messages: messages.slice(0, -1), values }, width);
+  return fitNotes({ messages, values: values.slice(0, -1) }, width);
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */

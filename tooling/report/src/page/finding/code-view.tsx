@@ -2,7 +2,13 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Execution, Run, RunCode, SourceLocation } from "@gossip-glomers/history";
 import type { JSX } from "preact";
-import { describeExecution, describeFact, listLineNotes, listSourceLines } from "../../code/describe-code.ts";
+import {
+  describeExecution,
+  describeFact,
+  listMessageNotes,
+  listSourceLines,
+  listValueNotes,
+} from "../../code/describe-code.ts";
 import { findSources } from "../../code/follow-value.ts";
 import { findExecutions, isAboutValue } from "../../code/select-lines.ts";
 import { formatSource, pluralize } from "../../format.ts";
@@ -79,7 +85,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
                 <SourceLine code={code} location={line} keepsIndent={false} />
               </td>
               <td class="notes">
-                {listLineNotes(line, node, code, run).join("\n")}
+                {[...listMessageNotes(line, node, run), ...listValueNotes(line, code)].join("\n")}
                 {line.facts.map((fact, factIndex) => (
                   <p key={factIndex} class="bad">
                     {describeFact(fact)}
