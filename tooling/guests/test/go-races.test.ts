@@ -42,7 +42,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   async function run(variant: string, flags: string, recorder?: Recorder) {
     if (program === null) throw new Error("the program was not built as a guest");
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options, recorder));
+    const loaded = loadProgram({ ...program, args: [variant] });
+    const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
+    const environment = asGuests(recorded ?? loaded.prepareRun(options));
     const outcome = await runAndJudge({
       options,
       seed: 1,

@@ -47,7 +47,7 @@ export function listValueNotes(line: ExecutedLine, code: RunCode): string[] {
   const source = quoteSource(code, line)
     .replace(":=", "=")
     .replace(/;?\s*(\/\/.*)?$/, "");
-  if (line.isFalse === true) notes.push("false");
+  if (line.isFalse === true && line.action !== "check") notes.push("false");
   for (const { name, text, before } of line.values) {
     const note = `${name} = ${text}${typeof before === "string" ? ` (was ${before})` : ""}`;
     if (!source.endsWith(note)) notes.push(note);

@@ -24,6 +24,7 @@ export function findSources(sender: Execution, executions: readonly Execution[],
   const originOrders = new Set(sender.lines.flatMap(({ origins }) => origins ?? []));
   const isOrigin = ({ order }: ExecutedLine): boolean => order !== undefined && originOrders.has(order);
   const originPlaces = new Set(executions.flatMap(({ lines }) => lines.filter(isOrigin).map(formatSource)));
+  const senderPlaces = new Set(sender.lines.map(formatSource));
   const end = sender.lines.at(-1)?.order ?? 0;
 
   const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
@@ -33,11 +34,17 @@ export function findSources(sender: Execution, executions: readonly Execution[],
     const origin = lines.findLast(isOrigin);
     if (origin === undefined && execution.isWitness !== true) continue;
     const anchor =
-      origin ?? lines.findLast((line) => originPlaces.has(formatSource(line))) ?? findLastEffect(lines, run);
+      origin ??
+      lines.findLast((line) => originPlaces.has(formatSource(line))) ??
+      findLastEffect(
+        lines.filter((line) => !senderPlaces.has(formatSource(line))),
+        run,
+      );
     if (anchor === undefined) continue;
     const isRead = originPlaces.has(formatSource(anchor));
     // Another read of the story, say, would only repeat the sender's code.
-    if (!isRead && getType(execution, run) === getType(sender, run)) continue;
+    const isWriter = isStore(anchor) || callsServer(anchor, run);
+    if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
       execution.node === sender.node && !isSetup(execution, run),
       execution.isWitness === true,
@@ -78,8 +85,8 @@ function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine 
   return (
     lines.findLast(hasFact) ??
     lines.findLast(isStore) ??
-    lines.find(isTurn) ??
     lines.findLast((line) => callsServer(line, run)) ??
+    lines.find(isTurn) ??
     lines.at(-1)
   );
 }

@@ -35,17 +35,11 @@ export interface Cut {
 /** Returns the most dispensable first. Among equals, that is the farthest from its anchor. */
 export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run): readonly Cut[] {
   const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
+  const hasSources = excerpts.some(({ remoteness }) => remoteness > 0);
   for (const excerpt of excerpts) {
     const { lines, anchor, remoteness } = excerpt;
-    // The story has the reply already, and with further handlers the rows are better spent on how it came about.
-    const isPlainReply =
-      excerpts.some((other) => other.remoteness > 0) &&
-      remoteness === 0 &&
-      anchor.messages.length > 0 &&
-      !callsServer(anchor, run) &&
-      anchor.action !== "compute" &&
-      !isStore(anchor);
-    const key = isPlainReply ? undefined : anchor;
+    // The story has the reply already, so with several handlers, its row is better spent on how it came about.
+    const key = hasSources && remoteness === 0 && onlyReplies(anchor, run) ? undefined : anchor;
     const inputs = findInputs(excerpt, code);
     const aftermath = findAftermath(excerpt, run);
     for (const [index, line] of lines.entries()) {
@@ -62,6 +56,10 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
     }
   }
   return cuts.sort((a, b) => a.worth - b.worth || b.distance - a.distance);
+}
+
+function onlyReplies(line: ExecutedLine, run: Run): boolean {
+  return line.messages.length > 0 && !callsServer(line, run) && line.action !== "compute" && !isStore(line);
 }
 
 function measureWorth(line: ExecutedLine, previous: ExecutedLine | undefined, run: Run): number {
