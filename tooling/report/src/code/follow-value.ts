@@ -29,7 +29,7 @@ export function findSources(sender: Execution, executions: readonly Execution[],
 
   const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
   for (const execution of executions) {
-    if (execution === sender) continue;
+    if (execution === sender || (isSetup(execution, run) && !hasLeftEmpty(execution, sender))) continue;
     const lines = listStatements(execution).filter(({ order = end }) => order < end);
     const origin = lines.findLast(isOrigin);
     if (origin === undefined && execution.isWitness !== true) continue;
@@ -46,7 +46,7 @@ export function findSources(sender: Execution, executions: readonly Execution[],
     const isWriter = isStore(anchor) || callsServer(anchor, run);
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
-      execution.node === sender.node && !isSetup(execution, run),
+      execution.node === sender.node,
       execution.isWitness === true,
       origin !== undefined && !isStore(origin),
       origin !== undefined,
@@ -100,6 +100,12 @@ function getType({ message }: Execution, run: Run): string | null {
 function isSetup(execution: Execution, run: Run): boolean {
   const type = getType(execution, run);
   return type === "init" || type === "topology" || (type === null && execution.at === 0);
+}
+
+/** Whether the sender looped in vain over something that the execution had stored, such as a list of neighbours. */
+function hasLeftEmpty({ lines }: Execution, sender: Execution): boolean {
+  const origins = sender.lines.flatMap(({ action, origins }) => (action === "loop" ? (origins ?? []) : []));
+  return lines.some(({ order }) => order !== undefined && origins.includes(order));
 }
 
 function compareLists(a: readonly number[], b: readonly number[]): number {

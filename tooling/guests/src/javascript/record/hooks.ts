@@ -8,6 +8,7 @@
 import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
 import {
   covers,
+  createSendStatement,
   type Draft,
   type DraftLine,
   MAIN_GOROUTINE,
@@ -31,6 +32,7 @@ export interface ScriptStatement extends Statement {
   readonly offset: number;
   readonly functionOffset: number;
   readonly functionLine: number;
+  readonly isReturn: boolean;
 }
 
 /** Returns the value of `HOOKS_GLOBAL`. Code that runs outside of any process is not recorded. */
@@ -181,25 +183,26 @@ export class ScriptRecorder implements ProcessObserver {
     const { source } = message;
     const request = this.#log.findHandlerOfRequest(message);
     const drafts = [request, this.#current].filter((draft) => draft !== undefined);
-    for (const draft of drafts) {
-      const line = source === undefined ? draft.lines.at(-1) : this.#findSender(draft, source);
-      if (line === undefined) continue;
-      this.#log.noteSend(line, message);
-      this.#noteHelpers(line);
-      return;
-    }
+    // Another handler may answer a request, as when a log's entry is committed.
+    const exact = drafts.flatMap(
+      ({ lines }) =>
+        lines.findLast(({ statement }) => source !== undefined && covers(statement, source)) ?? [],
+    );
+    const [draft] = drafts;
+    const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, source));
+    if (line === undefined) return;
+    this.#log.noteSend(line, message);
+    this.#noteHelpers(line);
   }
 
-  #findSender(draft: Draft, source: SourceLocation): DraftLine | undefined {
+  #findEndOfHandler(draft: Draft, source: SourceLocation | undefined): DraftLine | undefined {
     const { lines } = draft;
-    const exact = lines.findLast(({ statement }) => covers(statement, source));
-    if (exact !== undefined) return exact;
+    if (source === undefined) return undefined;
     // A reply that a handler returns has the line on which the handler begins.
-    const last = lines.findLast(
-      ({ statement }) =>
-        statement.file === source.file && Reflect.get(statement, "functionLine") === source.line,
-    );
-    return last ?? lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    const last = lines.findLast(({ statement }) => isInFunctionAt(statement, source));
+    if (last === undefined) return lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    if (isInFunctionAt(last.statement, source) && last.statement.isReturn) return last;
+    return this.#log.addLine(draft, createSendStatement(source), last.thread);
   }
 
   /** Called within the write, when the functions between it and the sender are on the stack. */
@@ -227,6 +230,10 @@ export class ScriptRecorder implements ProcessObserver {
   #markIfInHelper(statement: ScriptStatement): void {
     if (this.#helpers.has(toFunctionKey(statement))) this.#log.run.plumbing.add(statement);
   }
+}
+
+function isInFunctionAt(statement: Statement, { file, line }: SourceLocation): statement is ScriptStatement {
+  return statement.file === file && "functionLine" in statement && statement.functionLine === line;
 }
 
 function toFunctionKey({ file, functionOffset }: ScriptStatement): string {

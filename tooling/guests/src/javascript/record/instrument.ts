@@ -185,6 +185,7 @@ class Instrumenter {
       ...(isPass && { action: "pass" }),
       line,
       lastLine: listHead(node).at(-1)?.loc?.end.line ?? line,
+      isReturn: node.type === "ReturnStatement" || node === scope.node.body,
       offset: node.start,
       functionOffset: scope.node.start,
       functionLine: scope.node.loc?.start.line ?? 1,
