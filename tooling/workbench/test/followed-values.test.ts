@@ -31,6 +31,7 @@ const CASES = [
   { file: "merges.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4" },
   { file: "shares.mjs", mistake: "drop", args: DESCENDING, note: "value = 4" },
   { file: "shares.mjs", mistake: "give-up", args: CUT_OFF, note: '"timeout"' },
+  { file: "retries-late.mjs", mistake: "give-up", args: CUT_OFF, note: "n1 runs at 2.1 s" },
   { file: "miscounts.mjs", mistake: "miscount", args: TWO_ADDS, note: '{"value":2}' },
   { file: "server.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4 (was " },
 ];

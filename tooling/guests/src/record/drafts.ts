@@ -45,6 +45,7 @@ export interface DraftLine {
   /** The functions that compute the arguments of a send run after its line has begun, up to this `order`. */
   sentAtOrder?: number;
   origins?: readonly DraftLine[];
+  retry?: DraftLine | undefined;
   isFalse?: true;
   hasFailedCall?: boolean;
   decoding?: { readonly shape: string; readonly input: string };
@@ -73,6 +74,13 @@ export interface Draft {
 
 export function toLineKey({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
+}
+
+/** Whether two printed values are equal. Go prints the entries of a map in a random order. */
+export function isSameText(a: string, b: string): boolean {
+  const normalize = (text: string): string =>
+    text.replace(/\{([^{}[\],]*)\}/g, (_, entries: string) => `{${entries.split(" ").sort()}}`);
+  return a === b || (a.length === b.length && normalize(a) === normalize(b));
 }
 
 export function covers({ file, line, lastLine }: LineRange, location: SourceLocation): boolean {

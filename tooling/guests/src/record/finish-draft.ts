@@ -7,7 +7,15 @@ import {
   type LineRole,
   type Nanoseconds,
 } from "@gossip-glomers/history";
-import { covers, type Draft, type DraftLine, MAIN_GOROUTINE, type RunRecords, toLineKey } from "./drafts.ts";
+import {
+  covers,
+  type Draft,
+  type DraftLine,
+  isSameText,
+  MAIN_GOROUTINE,
+  type RunRecords,
+  toLineKey,
+} from "./drafts.ts";
 import { compareDecoding } from "./dropped-keys.ts";
 import { selectState } from "./origins.ts";
 
@@ -52,6 +60,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       facts,
       visits,
       origins: origins.map(findMergedOrder),
+      ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(isFalse && { isFalse }),
     };
   });
@@ -95,7 +104,9 @@ function chooseOwnRole({ statement, draft, isFalse, values }: DraftLine): LineRo
 
 function listValues({ values, before }: DraftLine): ExecutedLine["values"] {
   return values.map((value) =>
-    value.name === before?.name && value.text !== before.text ? { ...value, before: before.text } : value,
+    value.name === before?.name && !isSameText(value.text, before.text)
+      ? { ...value, before: before.text }
+      : value,
   );
 }
 
@@ -123,6 +134,11 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
       merged.push(line);
       continue;
     }
+    // Each pass of a loop on one line that sends has its own values.
+    if (line.action === "pass" && previous.messages.length > 0) {
+      merged.push(line);
+      continue;
+    }
     const { isFalse, ...first } = previous;
     const isDispatch = first.role === "plumbing" && line.action === "call" && line.role === "normal";
     const saysMore = !isDispatch && LINE_ROLES.indexOf(line.role) > LINE_ROLES.indexOf(first.role);
@@ -130,6 +146,7 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
     merged[merged.length - 1] = {
       ...first,
       ...(saysMore && { role: line.role }),
+      ...(line.retry !== undefined && { retry: line.retry }),
       ...(action && { action }),
       ...(isFalse && line.isFalse && { isFalse }),
       values: keepLatest([...first.values, ...line.values], ({ name }) => name),

@@ -6,7 +6,7 @@
  * the potential dependences of Agrawal, Horgan, Krauser and London, "Incremental Regression Testing", 1993.
  */
 import { getOrAdd } from "@gossip-glomers/history";
-import type { Draft, DraftLine, Statement } from "./drafts.ts";
+import { type Draft, type DraftLine, isSameText, type Statement } from "./drafts.ts";
 
 /** The visits of the statements that write each name, in the order in which they ran. */
 type Stores = ReadonlyMap<string, ReadonlyMap<Statement, readonly DraftLine[]>>;
@@ -30,6 +30,26 @@ export class Origins {
   }
 }
 
+/**
+ * Many nodes leave retries to a timer, which reads a queue that the sender has filled. Returns its first such read
+ * after the send or, if it never ran again, its last one before.
+ */
+export function findRetry(sender: DraftLine, isOwn: (line: DraftLine) => boolean): DraftLine | undefined {
+  const { draft } = sender;
+  if (draft.message === null) return undefined;
+  const stored = new Set(
+    draft.lines.filter(isOwn).flatMap(({ statement }) => selectState(statement.writes, draft)),
+  );
+  const readsStored = (line: DraftLine): boolean =>
+    line.statement.writes.length === 0 &&
+    line.statement.reads.some((name) => stored.has(name)) &&
+    isOwn(line);
+  const readers = draft.siblings.flatMap(({ message, lines }) =>
+    message === null ? (lines.find(readsStored) ?? []) : [],
+  );
+  return readers.find(({ order }) => order > sender.order) ?? readers.at(-1);
+}
+
 /** Leaves out the variables that a handler has declared, which are its own even if its closures share them. */
 export function selectState(names: readonly string[], draft: Draft): readonly string[] {
   if (names.length === 0 || draft.isSetup) return names;
@@ -51,7 +71,7 @@ function indexStores(drafts: readonly Draft[]): Stores {
 
 /** Gossip repeats a merge long after the one that mattered. */
 function isIdle({ before, values }: DraftLine): boolean {
-  return values.some(({ name, text }) => name === before?.name && text === before.text);
+  return values.some(({ name, text }) => name === before?.name && isSameText(text, before.text));
 }
 
 /** Returns the condition at which the latest message of the same type turned away from the store, if one did. */

@@ -6,7 +6,7 @@
 import type { Execution, Nanoseconds, SendEvent, TraceEvent, Visit } from "@gossip-glomers/history";
 import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey } from "./drafts.ts";
 import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
-import { Origins } from "./origins.ts";
+import { findRetry, Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
 
 /** The hooks round times to whole nanoseconds. */
@@ -100,14 +100,15 @@ export class Recorder {
       .map((draft) => ({ ...finishDraft(draft, this.#records, until), at: this.#toTraceTime(draft.at) }));
   }
 
-  /** Gives origins to the latest visit of each statement on the way to a send, and returns them all. */
+  /** Links a send, and the statements on the way to it, to lines of other executions. Returns those. */
   #follow(sender: DraftLine, origins: Origins): DraftLine[] {
     const isOwn = (line: DraftLine): boolean => chooseRole(line, this.#records) !== "plumbing";
     const end = sender.sentAtOrder ?? sender.order;
     const earlier = sender.draft.lines.filter((line) => line.order <= end && isOwn(line));
     const latestVisits = [...new Map(earlier.map((line) => [line.statement, line])).values()];
     for (const line of latestVisits) line.origins = origins.find(line).filter(isOwn);
-    return latestVisits.flatMap((line) => line.origins ?? []);
+    sender.retry = findRetry(sender, isOwn);
+    return [...latestVisits.flatMap((line) => line.origins ?? []), ...(sender.retry ? [sender.retry] : [])];
   }
 
   #findLine(visit: Visit): DraftLine | undefined {

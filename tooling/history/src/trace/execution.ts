@@ -70,6 +70,8 @@ export type ExecutedLine = SourceLocation & {
   readonly order?: number;
   /** The `order` of the lines in other executions that stored what this line reads, or that skipped such a store. */
   readonly origins?: readonly number[];
+  /** For a send, the `order` of the line at which a timer looked at what the sender had stored. */
+  readonly retry?: number;
   /** `before` is the value that a store has replaced. */
   readonly values: readonly { readonly name: string; readonly text: string; readonly before?: string }[];
   /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */

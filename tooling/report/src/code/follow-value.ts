@@ -68,6 +68,19 @@ export function findSources(sender: Execution, executions: readonly Execution[],
   return [...byType.values()].slice(0, MAX_SOURCES);
 }
 
+/** Returns the timer's work that looked at what the sender of a lost message had stored, and so might have resent it. */
+export function findRetry(
+  { retry }: ExecutedLine,
+  executions: readonly Execution[],
+): Omit<Source, "isRead"> | undefined {
+  if (retry === undefined) return undefined;
+  for (const execution of executions) {
+    const anchor = listStatements(execution).find(({ order }) => order === retry);
+    if (anchor !== undefined) return { execution, anchor };
+  }
+  return undefined;
+}
+
 /** Whether a handler has only passed on what the source left in the state, so that the mistake cannot be its own. */
 export function onlyReveals(sender: Execution, source: Source, run: Run): boolean {
   const shapesValue = (line: ExecutedLine): boolean =>

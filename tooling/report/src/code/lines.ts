@@ -1,5 +1,11 @@
 /** Classifies the lines of an execution. */
-import { type ExecutedLine, type Execution, involvesClient, type Run } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type ExecutedLine,
+  type Execution,
+  involvesClient,
+  type Run,
+} from "@gossip-glomers/history";
 
 /** Returns the lines of an execution without the boilerplate that succeeded. */
 export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
@@ -30,10 +36,10 @@ export function isTurn({ action, isFalse }: ExecutedLine): boolean {
   return action === "loop" || (action === "branch" && isFalse === true);
 }
 
-/** Whether the line sent a message to a node or a service. */
+/** Whether the line sent a node or a service anything but a reply. */
 export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
   return messages.some((id) => {
     const message = run.messages.get(id);
-    return message !== undefined && !involvesClient(message);
+    return message !== undefined && !involvesClient(message) && !bodyField(message, "in_reply_to");
   });
 }

@@ -20,7 +20,7 @@ const WORTH_BY_ACTION: { readonly [action in LineAction]: number } = {
   compute: 3,
 };
 
-/** For a store, a message to a node or a service, and a turn. */
+/** For a store, a message to a node or a service, an early exit, and a loop without a pass. */
 const EFFECT_WORTH = 4;
 
 /** A row of values is worth this much less than its line. */
@@ -35,23 +35,24 @@ export interface Cut {
 /** Returns the most dispensable first. Among equals, that is the farthest from its anchor. */
 export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run): readonly Cut[] {
   const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
-  const hasSources = excerpts.some(({ remoteness }) => remoteness > 0);
   for (const excerpt of excerpts) {
     const { lines, anchor, remoteness } = excerpt;
-    // The story has the reply already, so with several handlers, its row is better spent on how it came about.
-    const key = hasSources && remoteness === 0 && onlyReplies(anchor, run) ? undefined : anchor;
+    // The story has the wrong reply already, so its row is better spent on how the value came about.
+    const key = excerpt.isFollowed && onlyReplies(anchor, run) ? undefined : anchor;
     const inputs = findInputs(excerpt, code);
     const aftermath = findAftermath(excerpt, run);
     for (const [index, line] of lines.entries()) {
       let worth = line === key ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
+      // A loop picks a value from a collection, as an index does.
+      if (line.action === "pass" && inputs.has(line)) worth = Math.max(worth, WORTH_BY_ACTION.compute);
       if (excerpt.ofUnknownPass.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);
-      if (inputs.has(line)) worth += 1;
+      if (inputs.has(line) || (line !== anchor && excerpt.cited.has(line) && callsServer(line, run)))
+        worth += 1;
       if (aftermath.has(line)) worth += NOTES_DISCOUNT;
       worth -= remoteness;
       const distance = Math.abs(index - lines.indexOf(anchor));
-      if (hasFact(line)) continue;
       cuts.push({ line, part: "notes", worth: worth - NOTES_DISCOUNT, distance: lines.length + distance });
-      const isPinned = isNamed(line) || (line === key && remoteness === 0);
+      const isPinned = isNamed(line) || hasFact(line) || (line === key && remoteness === 0);
       if (!isPinned) cuts.push({ line, part: "line", worth, distance });
     }
   }
@@ -59,17 +60,23 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
 }
 
 function onlyReplies(line: ExecutedLine, run: Run): boolean {
-  return line.messages.length > 0 && !callsServer(line, run) && line.action !== "compute" && !isStore(line);
+  const isPlain = line.action !== undefined && line.action !== "compute" && !isStore(line);
+  return isPlain && line.messages.length > 0 && !callsServer(line, run);
 }
 
 function measureWorth(line: ExecutedLine, previous: ExecutedLine | undefined, run: Run): number {
-  if (isStore(line) || isTurn(line) || callsServer(line, run)) return EFFECT_WORTH;
-  // A turn says little without the place that it leads to.
-  const isInTurn =
-    previous !== undefined && previous.action !== "loop" && isTurn(previous) && !previous.isFalse;
-  if (isInTurn) return EFFECT_WORTH - 1;
+  if (isStore(line) || callsServer(line, run) || line.action === "loop" || isExit(line, "guard"))
+    return EFFECT_WORTH;
+  // `if err != nil` says little, and the line that it leads to says much.
+  const isExitBody = previous !== undefined && (isExit(previous, "guard") || isExit(previous, "check"));
+  if (isExitBody && line.action !== "check") return EFFECT_WORTH;
+  if (isTurn(line)) return EFFECT_WORTH - 1;
   const worth = line.action && WORTH_BY_ACTION[line.action];
   return worth ?? Number(line.values.length > 0 || line.messages.length > 0);
+}
+
+function isExit(line: ExecutedLine, action: "guard" | "check"): boolean {
+  return line.action === action && isTurn(line);
 }
 
 /** Returns what the sender of a lost message did next, up to the jump by which it gave up or went on. */
@@ -91,8 +98,9 @@ function findInputs({ lines, anchor }: Excerpt, code: RunCode): ReadonlySet<Exec
   const inputs = new Set<ExecutedLine>();
   for (const line of lines.slice(0, lines.indexOf(anchor)).toReversed()) {
     const variables = line.values.flatMap(({ name }) => listIdentifiers(name).slice(0, 1));
-    if (!isTurn(line) && !variables.some((variable) => mentioned.has(variable))) continue;
-    inputs.add(line);
+    const isInput = variables.some((variable) => mentioned.has(variable));
+    if (isInput && line.action !== "check") inputs.add(line);
+    if (!isInput && !isTurn(line)) continue;
     for (const name of listIdentifiers(quoteSource(code, line))) mentioned.add(name);
   }
   return inputs;

@@ -7,7 +7,7 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
-import { findSources, onlyReveals } from "./follow-value.ts";
+import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
 import { hasFact, isNamed, listStatements } from "./lines.ts";
 
 export interface Excerpt {
@@ -18,6 +18,10 @@ export interface Excerpt {
   readonly anchor: ExecutedLine;
   /** 0 for the handlers that matter most, and more for each further one that the value leads to. */
   readonly remoteness: number;
+  /** Whether the story is about the value that the anchor sends. */
+  readonly isFollowed?: boolean;
+  /** The lines with a message of the story. */
+  readonly cited: ReadonlySet<ExecutedLine>;
   /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
   readonly ofUnknownPass: ReadonlySet<ExecutedLine>;
 }
@@ -77,6 +81,12 @@ export function selectExcerpts(
   const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
   if (step !== undefined && sender !== undefined && !namesLines && isAboutValue(step, run))
     excerpts = addSources(sender, executions, cited, run);
+  const retry =
+    step?.role === "lost" && sender !== undefined ? findRetry(sender.anchor, executions) : undefined;
+  if (retry !== undefined) {
+    const folded = foldLoops(retry.execution, listStatements(retry.execution), cited, retry.anchor);
+    excerpts.push(...folded.map((excerpt) => ({ ...excerpt, remoteness: 1 })));
+  }
   if (excerpts.some(({ execution }) => hasFacts(execution))) return excerpts;
 
   // A fact is about every execution of its line, so it matters even if the story does not lead there.
@@ -102,7 +112,8 @@ function addSources(
 ): Excerpt[] {
   const sources = findSources(sender.execution, executions, run);
   const [first] = sources;
-  const excerpts = first !== undefined && onlyReveals(sender.execution, first, run) ? [] : [sender];
+  const excerpts: Excerpt[] =
+    first !== undefined && onlyReveals(sender.execution, first, run) ? [] : [{ ...sender, isFollowed: true }];
   for (const { execution, anchor } of sources) {
     const listed = new Set(excerpts.flatMap(({ lines }) => lines.map(formatSource)));
     if (listed.has(formatSource(anchor))) continue;
@@ -151,7 +162,14 @@ function foldLoops(
     if (hasSiblings && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
   }
   return [
-    { execution, lines: lines.filter((line) => shown.has(line)), anchor, remoteness: 0, ofUnknownPass },
+    {
+      execution,
+      lines: lines.filter((line) => shown.has(line)),
+      anchor,
+      remoteness: 0,
+      cited: new Set(lines.filter(({ messages }) => messages.some((id) => cited.includes(id)))),
+      ofUnknownPass,
+    },
   ];
 }
 

@@ -8,7 +8,7 @@ import {
   listValueNotes,
   quoteSource,
 } from "../code/describe-code.ts";
-import { listStatements } from "../code/lines.ts";
+import { hasFact, listStatements } from "../code/lines.ts";
 import { rankCuts } from "../code/rank-lines.ts";
 import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
@@ -110,7 +110,9 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
       const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
       const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
-      const notes = { messages, values: listValueNotes(line, code).map(clean) };
+      // A fact is about the values, so its line gives up only its messages.
+      const isBrief = hasFact(line) && layout.compact.has(line);
+      const notes = { messages: isBrief ? [] : messages, values: listValueNotes(line, code).map(clean) };
       rows.push(...renderLine(line, place, ofUnknownPass.has(line) ? NO_NOTES : notes, layout));
     }
   }
@@ -123,7 +125,7 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Lay
   const margin = " ".repeat(place.length) + INDENT;
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
   const allNotes = [...notes.messages, ...notes.values].join(NOTE_SEPARATOR);
-  const isCompact = layout.compact.has(line) && allNotes !== "";
+  const isCompact = layout.compact.has(line) && !hasFact(line) && allNotes !== "";
   const source = clean(quoteSource(layout.code, line));
   const text = truncate(isCompact ? source.replace(TRAILING_COMMENT, "") : source, width);
   const roomBeside = width - text.length - NOTE_PREFIX.length;
