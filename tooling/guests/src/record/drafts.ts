@@ -33,6 +33,8 @@ export interface DraftLine {
   readonly draft: Draft;
   readonly thread: number;
   readonly order: number;
+  /** Whether the statement has run so often that the next visit replaces this one. */
+  readonly isSurplus: boolean;
   /** On the simulator's clock, like all times of a draft. The trace's time begins after the setup. */
   readonly at: Nanoseconds;
   readonly values: ExecutedLine["values"][number][];

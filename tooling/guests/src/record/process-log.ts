@@ -76,21 +76,22 @@ export class ProcessLog {
   }
 
   addLine(draft: Draft, statement: Statement, thread: number): DraftLine {
+    const count = (draft.counts.get(statement) ?? 0) + 1;
+    draft.counts.set(statement, count);
     const line: DraftLine = {
       statement,
       draft,
       thread,
       order: ++this.run.lineCount,
       at: this.run.now(),
+      isSurplus: count > MAX_VISITS_PER_LINE,
       values: [],
       messages: [],
       facts: [],
       visits: [],
     };
     draft.lines.push(line);
-    const count = (draft.counts.get(statement) ?? 0) + 1;
-    draft.counts.set(statement, count);
-    if (count > MAX_VISITS_PER_LINE) replaceSurplusVisit(line);
+    if (line.isSurplus) replaceSurplusVisit(line);
     return line;
   }
 }

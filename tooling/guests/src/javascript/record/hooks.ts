@@ -83,22 +83,24 @@ class Call {
   }
 
   before(name: string, read: () => unknown): void {
-    const text = tryToPrint(read);
+    const text = this.#print(read);
     if (text !== null && this.#line !== undefined) this.#line.before = { name, text };
   }
 
   value(name: string, read: () => unknown): void {
-    const text = tryToPrint(read);
+    const text = this.#print(read);
     if (text !== null) this.#line?.values.push({ name, text });
   }
-}
 
-function tryToPrint(read: () => unknown): string | null {
-  try {
-    return printValue(read());
-  } catch {
-    // The variable does not exist yet. Whether that is an error is up to the statement itself.
-    return null;
+  #print(read: () => unknown): string | null {
+    try {
+      const value = read();
+      // Printing a collection in each pass of a long loop would take most of a recording's time.
+      return typeof value === "object" && this.#line?.isSurplus ? null : printValue(value);
+    } catch {
+      // The variable does not exist yet. Whether that is an error is up to the statement itself.
+      return null;
+    }
   }
 }
 

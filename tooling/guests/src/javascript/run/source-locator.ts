@@ -104,7 +104,10 @@ export class SourceLocator {
     const caller = speller ?? findCaller(frames, shared, requestType);
     // The text is asked only for a handler that has returned its reply, and so has left the stack.
     const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
-    if (caller === undefined && handler) return handler;
+    const isOnlyLibrary = frames.every(
+      ({ module }) => module === frames[0]?.module && module.userPath !== handler?.file,
+    );
+    if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ module }) => !module.isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
