@@ -20,7 +20,7 @@ function script(workload: string, nodeCount: number, ...lines: readonly string[]
 
 const TWO_ADDS = script("g-counter", 1, "1s n0 add 3", "2s n0 add 4");
 const ADDS_AT_TWO_NODES = script("g-counter", 2, "0.1s n0 add 3", "0.2s n1 add 4");
-const DESCENDING = script("broadcast", 2, "1s n0 broadcast 9", "2s n0 broadcast 4");
+const DESCENDING = script("broadcast", 2, "1s n0 broadcast 9", "2s n0 broadcast 4", "3s n0 broadcast 12");
 const CUT_OFF = script("broadcast", 3, "0s n1 broadcast 1", "1-3s cut n0", "2s n1 broadcast 4");
 
 const CASES = [

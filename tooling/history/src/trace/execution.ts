@@ -30,8 +30,10 @@ export type Execution = {
   readonly hasEnded: boolean;
   /** When the node exited, if this execution was the last to run. */
   readonly crashedAt: Nanoseconds | null;
-  /** Whether it received a message that the finding cites, such as the one with the missing value. */
+  /** Whether it received a message that the finding cites. */
   readonly isWitness?: boolean;
+  /** Whether that message is known to have brought the value that the story follows. */
+  readonly wasGivenValue?: boolean;
 };
 
 /** How much a line says about its handler. Plumbing passes messages on, logging is minor, and a store major. */

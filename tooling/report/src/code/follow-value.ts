@@ -47,6 +47,7 @@ export function findSources(sender: Execution, executions: readonly Execution[],
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
       execution.node === sender.node,
+      execution.wasGivenValue === true,
       execution.isWitness === true,
       origin !== undefined && !isStore(origin),
       origin !== undefined,
@@ -91,7 +92,7 @@ export function onlyReveals(sender: Execution, source: Source, run: Run): boolea
 /** Of two visits of a store, the one that changed its target says more. */
 function showsMore(a: ExecutedLine, b: ExecutedLine): boolean {
   const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
-  return formatSource(a) === formatSource(b) && hasChanged(a) && !hasChanged(b);
+  return formatSource(a) === formatSource(b) && isStore(b) && hasChanged(a) && !hasChanged(b);
 }
 
 function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {

@@ -99,7 +99,7 @@ async function recordStory(
   const request = { messages, followed, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(completed, request, signal).catch((): Execution[] => []);
-  return executions.map((execution) => markMissingReply(markWitness(execution, cited, run), run));
+  return executions.map((execution) => markMissingReply(markWitness(execution, steps, run), run));
 }
 
 async function record(
@@ -117,12 +117,12 @@ async function record(
 }
 
 /** A report may tell the whole run in place of the story, and cannot then see which messages the finding cites. */
-function markWitness(execution: Execution, cited: ReadonlySet<number>, run: Run): Execution {
+function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
   const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
-  const isWitness = ids.some(
-    (id) => id !== null && cited.has(id) && run.messages.get(id)?.dest === execution.node,
-  );
-  return { ...execution, isWitness };
+  const received = new Set(ids.filter((id) => id !== null && run.messages.get(id)?.dest === execution.node));
+  const arrivals = steps.filter((step) => listStepMessages(step, run).some((id) => received.has(id)));
+  const wasGivenValue = arrivals.some(({ gives }) => gives?.includes(execution.node));
+  return { ...execution, isWitness: arrivals.length > 0, wasGivenValue };
 }
 
 /** Returns the first request of each type that no node has ever answered. */

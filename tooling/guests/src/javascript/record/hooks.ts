@@ -142,6 +142,10 @@ export class ScriptRecorder implements ProcessObserver {
     const id = peek(value, "id");
     const body = peek(value, "body");
     if (typeof body !== "object" || body === null || !this.#unread.delete(id)) return;
+    // The statements that led to the first message read stdin. They also run between two messages of one chunk.
+    if (this.#initialization === undefined) {
+      for (const statement of this.#current?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
+    }
     this.#current = this.#log.receive(Number(id));
     // A callback may yet continue it, so nobody knows that it has ended.
     this.#current.running.add(FIRST_THREAD);
