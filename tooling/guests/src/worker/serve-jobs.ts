@@ -17,12 +17,11 @@ import {
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
 import { isFolder } from "../files.ts";
+import { Recorder } from "../go/record/recorder.ts";
 import { asGuests } from "../host/environment.ts";
-import type { CreateGuest } from "../host/guest.ts";
 import type { GuestHost } from "../host/guest-host.ts";
-import { Recorder } from "../record/recorder.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
-import { type RecordingRequest, recordExecutions } from "./record-run.ts";
+import { digestRun, type RecordingRequest } from "./record-run.ts";
 import { getThreadId } from "./thread-timer.ts";
 import {
   decodeBatch,
@@ -101,13 +100,13 @@ function createNotifier(): (note: unknown) => void {
   };
 }
 
-function simulate(config: SimulationConfig, recordedGuest?: CreateGuest): Promise<SimulatedRun> {
+function simulate(config: SimulationConfig, recorder?: Recorder): Promise<SimulatedRun> {
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const write = (event: TraceEvent): void => {
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runGuests({ ...config, trace: { write } }, recordRun, recordedGuest);
+  return runGuests({ ...config, trace: { write } }, recordRun, recorder);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -124,7 +123,7 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
 async function runGuests<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
-  recordedGuest?: CreateGuest,
+  recorder?: Recorder,
 ): Promise<End & TestCase & Pick<RunEnd, "files">> {
   if (loaded === null) throw new Error("runGuests: the worker has no program");
   const { options, seed } = config;
@@ -134,7 +133,7 @@ async function runGuests<End>(
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
-  const createGuest = recordedGuest ?? loaded.prepareRun(options, config.omitsSourceLines);
+  const createGuest = loaded.prepareRun(options, recorder, config.omitsSourceLines);
   const createEnvironment = asGuests(createGuest, noteStep, isFolder);
   const hosts: GuestHost[] = [];
   const environment: CreateEnvironment = (environmentOptions) => {
@@ -153,12 +152,16 @@ async function runGuests<End>(
 }
 
 async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
+  const { until, digest } = request;
   const recorder = new Recorder();
-  const createGuest = await loaded?.prepareRecording?.(config.options, recorder);
-  if (createGuest === undefined) return [];
-  return recordExecutions(recorder, request, ({ signal, trace }) =>
-    simulate({ ...config, signal: AbortSignal.any([signal, controller.signal]), trace }, createGuest),
-  );
+  const end = new AbortController();
+  const write = (event: TraceEvent): void => {
+    recorder.write(event);
+    if (event.at > until) end.abort();
+  };
+  const signal = AbortSignal.any([end.signal, controller.signal]);
+  const { events } = await simulate({ ...config, signal, trace: { write } }, recorder);
+  return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];
 }
 
 function endRun({ options, seed, crash, files, stopReason }: RunEnd): RunEnd {
