@@ -140,6 +140,10 @@ describe.concurrent("in real time", () => {
     expect(code).toBe(NOT_JUDGED);
   });
 
+  it("a file that the failed run has created excuses nothing", async () => {
+    expect((await runWithTemporaryFile("garbles-journal")).code).toBe(FAILED);
+  });
+
   it("a log that no node reads excuses nothing", async () => {
     expect((await runWithTemporaryFile("only-logs")).code).toBe(FAILED);
   });

@@ -46,11 +46,15 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     company: "none",
     store: "store",
     storesPasses: false,
-    shrinksFailure: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
   };
   const server = loadServer(compiled.code, NULL_OBSERVER);
-  const context = { directory, interruption: new Interruption(() => {}), version: "0" };
+  const context = {
+    directory,
+    interruption: new Interruption(() => {}),
+    version: "0",
+    getsScreen: async () => false,
+  };
   const result = await runChallenge(task, context, () => {}, { built: { kind: "module", server } });
   if (result.kind !== "decided") throw new Error("the row has no verdict");
   return result.verdict.outcome === "passed" ? null : result.verdict.run;

@@ -84,11 +84,12 @@ export function createExecutor(
     onTurn,
     hasRoom: hasIdleCore,
     listWrittenFiles: () => listWrittenFiles(subject, startedAtMs, storeConfig.root),
-    listCandidateFiles: () =>
+    listCandidateFiles: (isFirstRun) =>
       listCandidateFiles({
         folders: subject.kind === "bin" ? [subject.cwd ?? dirname(subject.file), tmpdir(), "/tmp"] : [],
         nodes: listNodes(task.row),
         sinceMs: startedAtMs,
+        isFirstRun,
         store: storeConfig.root,
       }),
   };

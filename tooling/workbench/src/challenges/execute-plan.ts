@@ -43,7 +43,7 @@ export interface Executor {
   hasRoom(): Promise<boolean>;
   listWrittenFiles(): readonly string[];
   /** The files that may hold the nodes' state, wherever the nodes run. */
-  listCandidateFiles(): readonly string[];
+  listCandidateFiles(isFirstRun: boolean): readonly string[];
 }
 
 export interface ExecutedRun extends UnsavedRun {
@@ -139,7 +139,7 @@ export async function executePlan(
     const [first] = plan;
     const { problem, hasOverlapped } = run.evidence;
     if (problem === null || hasOverlapped || first?.kind !== "hard" || signal.aborted) return run;
-    const sharedFile = await findCarriedFile(executor.listCandidateFiles(), async () => {
+    const sharedFile = await findCarriedFile(executor.listCandidateFiles(executed.length === 0), async () => {
       const probe = await attemptRun(first);
       probe.close();
       return probe.evidence.problem !== null && !signal.aborted;

@@ -76,7 +76,8 @@ export async function runSolutions(
       onProgress(progress);
     };
     try {
-      if (isParallel || solution.own?.needsOwnProcess) return await runChallengeInChild(task, rowContext, listener);
+      if (isParallel || solution.own?.needsOwnProcess)
+        return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await getsScreen(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;

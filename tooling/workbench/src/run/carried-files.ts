@@ -21,12 +21,20 @@ interface Search {
   readonly folders: readonly string[];
   readonly nodes: readonly string[];
   readonly sinceMs: number;
+  /** Whether the failed run is the only one since then, so that no earlier run can have left a newer file. */
+  readonly isFirstRun: boolean;
   /** The absolute path of the folder of runs, which is left out. */
   readonly store: string;
 }
 
 /** Returns the files that were read and written since a time. In a cluster, a node's own file has its id in the path. */
-export function listCandidateFiles({ folders, nodes, sinceMs, store }: Search): readonly string[] {
+export function listCandidateFiles({
+  folders,
+  nodes,
+  sinceMs,
+  isFirstRun,
+  store,
+}: Search): readonly string[] {
   const found = new Set<string>();
 
   function search(folder: string, depth: number, isNodeFolder: boolean): void {
@@ -37,7 +45,8 @@ export function listCandidateFiles({ folders, nodes, sinceMs, store }: Search): 
       if (entry.isDirectory() && (namesNode || depth < MAX_DEPTH)) search(path, depth + 1, namesNode);
       if (!entry.isFile() || (!namesNode && nodes.length > 1)) continue;
       const stats = tryOrNull(() => lstatSync(path));
-      if (stats !== null && Math.min(stats.atimeMs, stats.mtimeMs, stats.ctimeMs) > sinceMs) found.add(path);
+      if (stats === null || (isFirstRun && stats.birthtimeMs > sinceMs)) continue;
+      if (Math.min(stats.atimeMs, stats.mtimeMs, stats.ctimeMs) > sinceMs) found.add(path);
     }
   }
 
