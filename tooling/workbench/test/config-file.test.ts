@@ -130,6 +130,13 @@ describe("--changed", () => {
     expect(await runChanged(folder)).toBe("failed");
   });
 
+  it("a report in the folder leaves a pass listed", async () => {
+    const folder = createRepository({ 1: MODULE });
+    expect(await runChanged(folder)).toBe("passed");
+    writeFileSync(join(folder, "report.xml"), "<testsuites/>");
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("echo: passed");
+  });
+
   it("does not rely on a pass of an older release, which is still listed", async () => {
     const folder = createRepository({ 1: MODULE }, { "store/passed.json": '{"../echo.mjs":["1"]}' });
     expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("echo: passed");

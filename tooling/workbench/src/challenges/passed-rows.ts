@@ -26,6 +26,7 @@ export interface ProgramVersion {
   readonly env?: Subject["env"];
   /** The digest of all its inputs. Absent if they are not known. */
   readonly inputs?: string | undefined;
+  readonly namedInputs?: string | undefined;
 }
 
 interface Pass {
@@ -38,6 +39,7 @@ interface Pass {
   readonly env?: Subject["env"];
   /** Absent if the inputs were not known, as in older releases. Such a pass is listed, but spares no run. */
   readonly inputs?: string | undefined;
+  readonly namedInputs?: string | undefined;
   readonly msgsPerOp: number | null;
 }
 
@@ -67,8 +69,12 @@ export function listPassedRows(store: string, version: ProgramVersion): PassedRo
   return { current, outdated: listRows(passes).filter((id) => !current.includes(id)) };
 }
 
+/** Any new file makes `--changed` run again, but only one that the program names takes the mark of a pass away. */
 function isCurrent(pass: Pass, version: ProgramVersion): boolean {
-  if (pass.inputs !== undefined && version.inputs !== undefined) return pass.inputs === version.inputs;
+  if (pass.inputs !== undefined && version.inputs !== undefined) {
+    if (pass.inputs === version.inputs) return true;
+    if (pass.namedInputs !== version.namedInputs) return false;
+  }
   return pass.code === null || version.digests.size === 0 || hasSameCode(pass, version);
 }
 
@@ -80,7 +86,7 @@ export function listValidRows(store: string, path: string, inputs: string): read
 
 /** A failure undoes a pass of the same version. It leaves others alone: the node for 3e rightly fails 3d. */
 export function recordResults(store: string, version: ProgramVersion, results: readonly RowResult[]): void {
-  const { digests, args, env, inputs } = version;
+  const { digests, args, env, inputs, namedInputs } = version;
   const digestMethod = CURRENT_DIGEST_METHOD.name;
   const code = digests.get(digestMethod) ?? null;
   const passesByProgram = new Map(readPasses(store));
@@ -104,6 +110,7 @@ export function recordResults(store: string, version: ProgramVersion, results: r
         args,
         env,
         inputs,
+        namedInputs,
         msgsPerOp: result.measures.get("msgs/op") ?? null,
       });
     }
@@ -152,7 +159,9 @@ export function readPasses(store: string): ReadonlyMap<string, readonly Pass[]> 
 
 function parsePass(entry: unknown): Pass {
   const fields = typeof entry === "object" && entry !== null ? entry : { row: entry };
-  const { row, code, digestMethod, args, env, inputs, msgsPerOp }: Record<string, unknown> = { ...fields };
+  const { row, code, digestMethod, args, env, inputs, namedInputs, msgsPerOp }: Record<string, unknown> = {
+    ...fields,
+  };
   return {
     row: String(row),
     code: typeof code === "string" ? code : null,
@@ -160,6 +169,7 @@ function parsePass(entry: unknown): Pass {
     args: Array.isArray(args) ? args.map(String) : [],
     env: env === undefined ? undefined : Object(env),
     inputs: typeof inputs === "string" ? inputs : undefined,
+    namedInputs: typeof namedInputs === "string" ? namedInputs : undefined,
     msgsPerOp: typeof msgsPerOp === "number" ? msgsPerOp : null,
   };
 }

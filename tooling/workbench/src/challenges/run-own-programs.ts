@@ -139,7 +139,7 @@ function tabulateProgram(
   if (!options.official && options.testArguments.length === 0) {
     // After an edit during the run, it is unclear which version the nodes have read.
     const digest = inputs !== null && isUnedited(inputs) ? inputs.digest : undefined;
-    recordResults(store, { ...version, inputs: digest }, results);
+    recordResults(store, { ...version, inputs: digest, namedInputs: inputs?.namedDigest }, results);
   }
   return { ...assignment, results, attempts, falseStart };
 }

@@ -248,7 +248,11 @@ async function printTable(
   for (const { program, rows } of listAssignments(table)) {
     const version = await readProgramVersion(program.subject, directory);
     const inputs = await snapshotInputs(program.subject, store, context, disk);
-    const { current, outdated } = listPassedRows(store, { ...version, inputs: inputs?.digest });
+    const { current, outdated } = listPassedRows(store, {
+      ...version,
+      inputs: inputs?.digest,
+      namedInputs: inputs?.namedDigest,
+    });
     const ids = rows.map(({ id }) => id);
     passed.push(...current.filter((id) => ids.includes(id)));
     changed.push(...outdated.filter((id) => ids.includes(id)));

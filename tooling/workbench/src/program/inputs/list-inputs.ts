@@ -52,6 +52,8 @@ export interface InputScope {
 
 export interface Inputs {
   readonly files: readonly string[];
+  /** The files that the code or the command names, apart from logs. */
+  readonly namedFiles: readonly string[];
   /** Those of the command and of each file with code. */
   readonly mentions: readonly Mentions[];
 }
@@ -111,7 +113,9 @@ class InputSearch {
     }
     if (!this.#isComplete) return null;
     const mentions = [...this.#texts].map((text) => this.#disk.readMentions(text));
-    return { files: [...this.#files].sort(), mentions: [command, ...mentions] };
+    const files = [...this.#files].sort();
+    const namedFiles = files.filter((file) => this.#namedPaths.has(file) && !NOTES.test(file));
+    return { files, namedFiles, mentions: [command, ...mentions] };
   }
 
   #addSetting(path: string): void {

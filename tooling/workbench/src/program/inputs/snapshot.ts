@@ -21,6 +21,8 @@ const TOOL_VARIABLES =
 export interface InputSnapshot {
   /** Survives a move of the folder. */
   readonly digest: string;
+  /** Covers only the named files, so that a report or a log in the folder leaves it alone. */
+  readonly namedDigest: string;
   /** By absolute path. */
   readonly hashes: ReadonlyMap<string, string>;
 }
@@ -50,7 +52,12 @@ export async function snapshotInputs(
   const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && mayBeRead(name));
   const variables = Object.entries(subject.env ?? {});
   const facts = [subject.kind, subject.build, subject.args, variables.sort(), inherited.sort(), files.sort()];
-  return { digest: createHash("sha256").update(JSON.stringify(facts)).digest("hex"), hashes };
+  const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
+  return { digest: hashJson(facts), namedDigest: hashJson(namedHashes), hashes };
+}
+
+function hashJson(value: unknown): string {
+  return createHash("sha256").update(JSON.stringify(value)).digest("hex");
 }
 
 /** Whether each file is still as it was. A new file, such as a build's lockfile, is no edit. */
