@@ -228,9 +228,9 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ["local-locks.mjs", lockTwice, exitCode.invalid],
 ];
 
-/** Whether the verdict needs a fault, or a node's own timer, to come in time. */
+/** Whether the verdict needs a fault, a node's own timer or dozens of replies to come in time. */
 function isTimed([command, { script }]: FixtureCase): boolean {
-  return script.some((line) => !line.startsWith("0s ")) || command.endsWith("waits-in-init");
+  return script.some((line) => !line.startsWith("0s ")) || /(waits-in-init|pads-history)$/.test(command);
 }
 
 describe("the test node", () => {
