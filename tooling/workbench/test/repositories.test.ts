@@ -1,4 +1,4 @@
-/** What `challenges` runs in a whole repository, what it leaves alone, and what its last screen says. */
+/** Tests `challenges` in a whole repository: the programs that it runs or skips, and its last screen. */
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

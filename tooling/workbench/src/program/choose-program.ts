@@ -84,7 +84,7 @@ export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): 
   const config = flags.named === null ? folder.config : null;
   const ids = config === null ? [] : listGoalRows(goal).map(({ id }) => id);
   if (config === null || ids.length === 0) return chooseWithoutConfig(flags, goal, folder);
-  // Of a workload's parts, the last has the most capable program.
+  // A workload's last part has the most capable program.
   const entry = ids.map((id) => findEntry(config, id)).findLast((found) => found !== undefined);
   if (entry !== undefined) return chooseEntry(entry, flags, folder);
   const remembered = folder.remembered.find(({ row }) => ids.includes(row));

@@ -14,7 +14,7 @@ const PLAIN_VALUE = /^[\w=.,:+ -]*$/;
 /** These make a runtime load other code, and a line in a README must not run any. */
 const LOADER_VARIABLE = /^(LD_|DYLD_|(BASH_)?ENV$)|(PATH|HOME|LIB|OPTS?|OPTIONS)$/;
 
-/** Of several words that assign one variable, the last wins. Other words are skipped. */
+/** The last assignment to a variable wins. Other words are skipped. */
 export function readOwnerVariables(words: readonly string[]): OwnerVariables {
   const values = new Map<string, string>();
   for (const word of words) {

@@ -207,7 +207,7 @@ class InputSearch {
       SETTINGS.test(basename(file)) &&
       [...this.#disk.listNames(path)].some((name) => PACKAGE_MANIFESTS.test(name));
     if (isDependency && !TOOL_FOLDERS.test(path)) this.#addFolder(path);
-    // Of the machine's paths, a file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
+    // A system file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
     const isOfMachine = mention.startsWith("/") && !this.#isOwn(path);
     if (isOfMachine && (isFolder || extname(path) === "" || NOTES.test(path))) return;
     if (isFolder && (isWithin(file, path) || !this.#isOwn(file))) return;
