@@ -5,50 +5,34 @@
  * project, and grows by whatever its command and its code name, be that ignored, hidden or outside. Only notes,
  * the products of its build and the entries of other nodes are left out.
  */
-import { realpathSync } from "node:fs";
 import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
-import { type Subject, splitShellWords } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
-import { listAncestors, readHead } from "../../files.ts";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { listAncestors } from "../../files.ts";
 import { CONFIG_FILE } from "../config/config.ts";
-import { findRepository, isWithin } from "../project-files.ts";
-import { hasExecuteBit, isSource } from "../source-tree.ts";
+import { isWithin } from "../project-files.ts";
+import { isSource } from "../source-tree.ts";
 import { type DiskCache, statIfPresent } from "./disk-cache.ts";
+import {
+  isCompiled,
+  KERNEL_FOLDERS,
+  MANIFESTS,
+  NOTES,
+  OUTPUT_FOLDERS,
+  PACKAGE_MANIFESTS,
+  SETTINGS,
+  TASK_FILES,
+  TOOL_FOLDERS,
+  VENDORED,
+} from "./file-kinds.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
-
-/** Tools look for these in a program's folder and above it, although no code names them. */
-const SETTINGS =
-  /^(\.env(\..+)?|\.cargo|\.mvn|\.tool-versions|\.\w+-version|go\.(mod|sum|work)|Cargo\.(toml|lock)|package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|tsconfig\.json)$/;
-
-const MANIFESTS = /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/;
-const PACKAGE_MANIFESTS = /^(go\.mod|Cargo\.toml|package\.json)$/;
-const NOTES = /(\.md|\.log|~)$/;
-const OUTPUT_FOLDERS = /(^|\/)(target|dist|dist-newstyle|_?build|out|obj|bin|zig-out)(\/|$)/;
-const TOOL_FOLDERS = /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
-
-const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
-
-/** Other people's libraries are large, and know nothing of this project's files. */
-const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
-
-/** These name every program of a repository, and matter only to a build. */
-const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
+import { listOtherEntries, mayImport } from "./other-entries.ts";
+import { findReferences } from "./references.ts";
+import { type InputScope, isInProject } from "./scope.ts";
 
 /** Bounds the work, because the working directory may be any folder. */
 const MAX_FILES = 10_000;
 const MAX_SOURCES = 1_000;
-
-/** All paths are absolute. */
-export interface InputScope {
-  readonly subject: Subject;
-  readonly directory: string;
-  readonly store: string;
-  /** The program's entry, Go package or executable. */
-  readonly path: string;
-  /** The folder of its project. */
-  readonly root: string;
-}
 
 export interface Inputs {
   readonly files: readonly string[];
@@ -138,7 +122,7 @@ class InputSearch {
       if (isStored || NOTES.test(path)) continue;
       const isCode = isSource(path) || MANIFESTS.test(path);
       const isRelevant = TASK_FILES.test(path) ? this.#isBuilt : isCode;
-      this.#addFile(path, this.#isOwn(path) ? isRelevant : PACKAGE_MANIFESTS.test(name));
+      this.#addFile(path, isInProject(path, this.#scope) ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
   }
 
@@ -179,101 +163,16 @@ class InputSearch {
   }
 
   #followMentions(file: string): void {
-    const { directory, root, subject } = this.#scope;
     const mentions = this.#disk.readMentions(file);
     for (const entry of this.#otherEntries) {
       if (!mayImport(file, mentions, entry)) continue;
       this.#otherEntries.delete(entry);
       this.#addFile(entry, true);
     }
-    if (mentions.reachesUp && subject.kind === "bin") this.#addFolder(findRepository(root) ?? root);
-
-    // An import is relative to the file that a link leads to.
-    const ancestors = listAncestors(dirname(toRealPath(file)));
-    const bases = ancestors.filter((folder, index) => index === 0 || isWithin(folder, root));
-    for (const mention of mentions.paths) {
-      for (const base of subject.kind === "bin" ? [...bases, directory] : bases) {
-        const path = this.#disk.resolveMention(base, mention);
-        if (path !== null) this.#addMentioned(path, mention, file);
-      }
-      if (/\.[cm]?[jt]s$/.test(file) && /^[@\w]/.test(mention)) this.#addPackage(mention, ancestors);
+    for (const { kind, path } of findReferences(file, this.#scope, this.#disk)) {
+      if (kind === "project") this.#addFolder(path);
+      else if (kind === "version") this.#addFile(path, false);
+      else this.#addNamed(path);
     }
-  }
-
-  #addMentioned(path: string, mention: string, file: string): void {
-    const isFolder = statIfPresent(path)?.isDirectory() === true;
-    const isDependency =
-      isFolder &&
-      SETTINGS.test(basename(file)) &&
-      [...this.#disk.listNames(path)].some((name) => PACKAGE_MANIFESTS.test(name));
-    if (isDependency && !TOOL_FOLDERS.test(path)) this.#addFolder(path);
-    // A system file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not.
-    const isOfMachine = mention.startsWith("/") && !this.#isOwn(path);
-    if (isOfMachine && (isFolder || extname(path) === "" || NOTES.test(path))) return;
-    if (isFolder && (isWithin(file, path) || !this.#isOwn(file))) return;
-    this.#addNamed(path);
-    if (/^\.\.?\/.*\w/.test(mention)) this.#addModuleFiles(path);
-  }
-
-  /** Elsewhere, only manifests and named files lead further, or the search would wander over the whole disk. */
-  #isOwn(path: string): boolean {
-    return isWithin(path, this.#scope.root) || isWithin(path, this.#scope.directory);
-  }
-
-  /** An import may omit the extension, or say `.js` for `.ts`. */
-  #addModuleFiles(path: string): void {
-    for (const name of this.#disk.listNames(dirname(path))) {
-      if (getStem(name) === getStem(path)) this.#addNamed(join(dirname(path), name));
-    }
-  }
-
-  /** A workspace links its own packages into `node_modules`. Any other is told by its version. */
-  #addPackage(specifier: string, ancestors: readonly string[]): void {
-    const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
-    for (const ancestor of ancestors) {
-      const link = this.#disk.resolveMention(join(ancestor, "node_modules"), name);
-      if (link === null) continue;
-      this.#addFile(join(link, "package.json"), false);
-      this.#addNamed(toRealPath(link));
-      return;
-    }
-  }
-}
-
-/** If the program is none of the project's nodes, or has a build of its owner's, it may be made from any of them. */
-function listOtherEntries({ subject, root, path }: InputScope, disk: DiskCache): readonly string[] {
-  const nodes = disk.listNodes(root);
-  const own = nodes.find(({ entry, launch: { start, build } }) => {
-    if (subject.build !== undefined) return build !== null && start.file === subject.file;
-    return join(root, entry) === path || (resolve(root, start.file) === path && isGoProgram(path));
-  });
-  if (own === undefined) return [];
-  // A second `main` in a Go package breaks its build.
-  const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));
-  return entries.filter((entry) => dirname(entry) !== path);
-}
-
-/** An import names the file and, unless that is beside or above the importer, its folder. Go cannot import a `main`. */
-function mayImport(importer: string, { words }: Mentions, entry: string): boolean {
-  if (entry.endsWith(".go") || !isSource(importer)) return false;
-  const isNamed = (name: string): boolean => (name.match(/\w+/g) ?? []).every((word) => words.has(word));
-  const isFileNamed = /^(index|__init__|mod)$/.test(getStem(entry)) || isNamed(getStem(entry));
-  return isFileNamed && (isWithin(importer, dirname(entry)) || isNamed(basename(dirname(entry))));
-}
-
-function isCompiled(path: string): boolean {
-  if (extname(path) !== "") return /\.(o|hi|class|beam)$/.test(path);
-  return hasExecuteBit(path) && readHead(path, 16).includes("\0");
-}
-
-function getStem(path: string): string {
-  return basename(path, extname(path));
-}
-
-function toRealPath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
   }
 }

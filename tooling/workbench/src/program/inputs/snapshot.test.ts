@@ -51,8 +51,13 @@ const SUBJECTS = {
   C: { kind: "bin", file: "build/node", build: "make", args: [] },
 } as const;
 
-async function digest(subject: Subject, directory: string, env = {}): Promise<string | undefined> {
-  const snapshot = await snapshotInputs(subject, join(directory, "store"), { directory, env });
+async function digest(
+  subject: Subject,
+  directory: string,
+  env = {},
+  version = "1.0.0",
+): Promise<string | undefined> {
+  const snapshot = await snapshotInputs(subject, join(directory, "store"), { directory, env, version });
   expect(snapshot).not.toBeNull();
   return snapshot?.digest;
 }
@@ -80,10 +85,11 @@ it.each([
   expect(noticed.join(" ")).toBe(covered);
 });
 
-it("the digest covers arguments and the variables that a node may read, but not its folder's path", async () => {
+it("the digest covers our version, arguments and the variables that a node may read, but not its folder's path", async () => {
   const directory = createProject(FILES);
   const { Python } = SUBJECTS;
   const plain = await digest(Python, directory);
+  expect(await digest(Python, directory, {}, "1.1.0")).not.toBe(plain);
   expect(await digest({ ...Python, args: ["-v"] }, directory)).not.toBe(plain);
   expect(await digest({ ...Python, env: { A: "1" } }, directory)).not.toBe(plain);
   expect(await digest(Python, directory, { INTERVAL: "5" })).not.toBe(plain);
@@ -92,7 +98,11 @@ it("the digest covers arguments and the variables that a node may read, but not 
 
 it("the machine's own files are no inputs, although code names them", async () => {
   const directory = createProject({ "second.py": '#!/bin/sh\n"/proc/self/stat" "/usr" "/dev/stdin"' });
-  const snapshot = await snapshotInputs(SUBJECTS.Python, join(directory, "store"), { directory, env: {} });
+  const snapshot = await snapshotInputs(SUBJECTS.Python, join(directory, "store"), {
+    directory,
+    env: {},
+    version: "1.0.0",
+  });
   const paths = [...(snapshot?.hashes.keys() ?? [])];
   expect(paths).toContain(join(directory, "second.py"));
   expect(paths.filter((path) => /^\/(proc|usr|dev|bin)\//.test(path))).toEqual([]);
@@ -104,6 +114,7 @@ it("a library outside the folder is an input, but the folders that its code name
   const snapshot = await snapshotInputs({ ...SUBJECTS.Go, file: "a" }, join(directory, "store"), {
     directory,
     env: {},
+    version: "1.0.0",
   });
   expect(snapshot?.hashes.has(join(parent, "shared/shared.go"))).toBe(true);
   expect(snapshot?.hashes.has(join(parent, "js/node.mjs"))).toBe(false);

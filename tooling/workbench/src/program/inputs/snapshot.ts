@@ -9,7 +9,8 @@ import { isWithin } from "../project-files.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
 import { findWatchedPath } from "../watched-path.ts";
 import { DiskCache, hashFile, statIfPresent } from "./disk-cache.ts";
-import { type InputScope, listInputs } from "./list-inputs.ts";
+import { listInputs } from "./list-inputs.ts";
+import type { InputScope } from "./scope.ts";
 
 /** A shell changes these by itself. */
 const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
@@ -35,7 +36,7 @@ export interface InputSnapshot {
 export async function snapshotInputs(
   subject: Subject,
   store: string,
-  { directory, env }: Pick<Context, "directory" | "env">,
+  { directory, env, version }: Pick<Context, "directory" | "env" | "version">,
   disk: DiskCache = new DiskCache(),
 ): Promise<InputSnapshot | null> {
   const location = await locateProject(subject, directory);
@@ -51,7 +52,16 @@ export async function snapshotInputs(
     TOOL_VARIABLES.test(name) || inputs.mentions.some(({ words }) => words.has(name));
   const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && mayBeRead(name));
   const variables = Object.entries(subject.env ?? {});
-  const facts = [subject.kind, subject.build, subject.args, variables.sort(), inherited.sort(), files.sort()];
+  // Another version of glomers may judge more strictly.
+  const facts = [
+    version,
+    subject.kind,
+    subject.build,
+    subject.args,
+    variables.sort(),
+    inherited.sort(),
+    files.sort(),
+  ];
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
   return { digest: hashJson(facts), namedDigest: hashJson(namedHashes), hashes };
 }

@@ -1,0 +1,31 @@
+/** Classifies the files around a program. */
+import { basename, extname } from "node:path";
+import { readHead } from "../../files.ts";
+import { hasExecuteBit } from "../source-tree.ts";
+
+/** Tools look for these in a program's folder and above it, although no code names them. */
+export const SETTINGS =
+  /^(\.env(\..+)?|\.cargo|\.mvn|\.tool-versions|\.\w+-version|go\.(mod|sum|work)|Cargo\.(toml|lock)|package(-lock)?\.json|pnpm-lock\.yaml|yarn\.lock|tsconfig\.json)$/;
+
+export const MANIFESTS = /(\.mod|\.toml|\.gradle|\.kts|proj|\/pom\.xml|\/CMakeLists\.txt|\/package\.json)$/;
+export const PACKAGE_MANIFESTS = /^(go\.mod|Cargo\.toml|package\.json)$/;
+export const NOTES = /(\.md|\.log|~)$/;
+export const OUTPUT_FOLDERS = /(^|\/)(target|dist|dist-newstyle|_?build|out|obj|bin|zig-out)(\/|$)/;
+export const TOOL_FOLDERS =
+  /\/(\.git|node_modules|\.?venv|\.gradle|\.?zig-cache|\.stack-work|__pycache__)(\/|$)/;
+export const KERNEL_FOLDERS = /^\/(proc|sys|dev)(\/|$)/;
+
+/** Other people's libraries are large, and know nothing of this project's files. */
+export const VENDORED = /(^|\/)(vendor|third[_-]party|deps)\//;
+
+/** These name every program of a repository, and matter only to a build. */
+export const TASK_FILES = /(\.sh|\.bash|\/[Mm]akefile|\/[Jj]ustfile)$/;
+
+export function isCompiled(path: string): boolean {
+  if (extname(path) !== "") return /\.(o|hi|class|beam)$/.test(path);
+  return hasExecuteBit(path) && readHead(path, 16).includes("\0");
+}
+
+export function getStem(path: string): string {
+  return basename(path, extname(path));
+}

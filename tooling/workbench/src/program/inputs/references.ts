@@ -1,0 +1,76 @@
+/** Resolves the paths and imports in one file of a program to places on the disk. */
+import { realpathSync } from "node:fs";
+import { basename, dirname, extname, join } from "node:path";
+import { listAncestors } from "../../files.ts";
+import { findRepository, isWithin } from "../project-files.ts";
+import { type DiskCache, statIfPresent } from "./disk-cache.ts";
+import { getStem, NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { type InputScope, isInProject } from "./scope.ts";
+
+export interface Reference {
+  /** A `project` counts as a whole, and a `version` is a manifest that stands for an installed package. */
+  readonly kind: "named" | "project" | "version";
+  readonly path: string;
+}
+
+export function* findReferences(file: string, scope: InputScope, disk: DiskCache): Iterable<Reference> {
+  const { directory, root, subject } = scope;
+  const { paths, reachesUp } = disk.readMentions(file);
+  if (reachesUp && subject.kind === "bin") yield { kind: "project", path: findRepository(root) ?? root };
+
+  // An import is relative to the file that a link leads to.
+  const ancestors = listAncestors(dirname(toRealPath(file)));
+  const bases = ancestors.filter((folder, index) => index === 0 || isWithin(folder, root));
+  if (subject.kind === "bin") bases.push(directory);
+  for (const mention of paths) {
+    for (const base of bases) {
+      const path = disk.resolveMention(base, mention);
+      if (path === null) continue;
+      if (SETTINGS.test(basename(file)) && isLocalPackage(path, disk)) yield { kind: "project", path };
+      if (!mayBeRead(path, mention, file, scope)) continue;
+      yield { kind: "named", path };
+      if (/^\.\.?\/.*\w/.test(mention)) yield* findModuleFiles(path, disk);
+    }
+    if (/\.[cm]?[jt]s$/.test(file) && /^[@\w]/.test(mention)) yield* findPackage(mention, ancestors, disk);
+  }
+}
+
+function isLocalPackage(path: string, disk: DiskCache): boolean {
+  if (!statIfPresent(path)?.isDirectory() || TOOL_FOLDERS.test(path)) return false;
+  return [...disk.listNames(path)].some((name) => PACKAGE_MANIFESTS.test(name));
+}
+
+/** A system file such as /etc/node.json may be data, but /tmp and /usr/bin/env are not. */
+function mayBeRead(path: string, mention: string, file: string, scope: InputScope): boolean {
+  const isSystemPath = mention.startsWith("/") && !isInProject(path, scope);
+  if (statIfPresent(path)?.isDirectory())
+    return !isSystemPath && !isWithin(file, path) && isInProject(file, scope);
+  return !isSystemPath || (extname(path) !== "" && !NOTES.test(path));
+}
+
+/** An import may omit the extension, or say `.js` for `.ts`. */
+function* findModuleFiles(path: string, disk: DiskCache): Iterable<Reference> {
+  for (const name of disk.listNames(dirname(path))) {
+    if (getStem(name) === getStem(path)) yield { kind: "named", path: join(dirname(path), name) };
+  }
+}
+
+/** A workspace links its own packages into `node_modules`. */
+function* findPackage(specifier: string, ancestors: readonly string[], disk: DiskCache): Iterable<Reference> {
+  const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
+  for (const ancestor of ancestors) {
+    const link = disk.resolveMention(join(ancestor, "node_modules"), name);
+    if (link === null) continue;
+    yield { kind: "version", path: join(link, "package.json") };
+    yield { kind: "named", path: toRealPath(link) };
+    return;
+  }
+}
+
+function toRealPath(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
+  }
+}
