@@ -79,7 +79,10 @@ export async function reportOwnPrograms(
     output.print(
       `\n${renderVerdicts(table, results, unstartedIds, { hasNotes: shown === undefined }, output)}`,
     );
-  } else if (!isBrief && results.length > 0) printResults(results, true, context);
+  } else if (!isBrief && results.length > 0) {
+    const attempts = judged.flatMap((row) => findAttempt(row) ?? []);
+    printResults(results, attempts, true, context);
+  }
 
   const note = warnOfLargeStore(resolve(directory, options.store), options.store);
   if (note !== null) output.printError(note);

@@ -40,7 +40,7 @@ export async function runWorkspace(options: ChallengesOptions, context: Context)
     context.results?.add(() => describeChallenge(result, attempt, resolveLocation), attempt?.tookMs ?? 0);
   }
 
-  printResults(results, false, context);
+  printResults(results, attempts.values(), false, context);
   const code = interruption.cause?.code ?? exitCodeForResults(results);
   if (code === exitCode.valid) notePartialPass(options, context);
   // Passing runs in virtual time are not stored, so this line is the only record of the seed.
