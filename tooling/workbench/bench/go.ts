@@ -1,8 +1,9 @@
 /**
  * Measures official challenges on Go programs, in virtual time and with `--bin`:
  *
- *     node bench/go.ts 3c=path/to/broadcast 4=path/to/counter
+ *     node bench/go.ts [3c=path/to/broadcast 4=path/to/counter]
  *
+ * Without arguments, it measures the nodes in `nodes/`.
  * Each time is that of a whole `glomers test`, from its start to its stored report, with the build cached.
  * A run in real time lasts as long as its challenge says, so `--skip-bin` leaves it out while you tune.
  */
@@ -13,6 +14,9 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { CHALLENGES } from "@gossip-glomers/engine/data";
+import { createProject } from "./node-project.ts";
+
+const DEFAULT_NODES = { "3b": "star.go", "3d": "star.go", "5b": "shared-log.go", "6c": "last-write-wins.go" };
 
 const VERDICTS: Readonly<Record<number, string>> = { 0: "valid", 1: "invalid", 2: "unknown" };
 
@@ -67,7 +71,8 @@ const { values, positionals } = parseArgs({
   options: { "skip-bin": { type: "boolean" } },
 });
 printRow(["challenge", "--module", "--bin", "speed-up"]);
-for (const pair of positionals) {
+const defaults = Object.entries(DEFAULT_NODES).map(([row, node]) => `${row}=${createProject(node, folder)}`);
+for (const pair of positionals.length > 0 ? positionals : defaults) {
   const [row, path] = pair.split("=");
   const challenge = CHALLENGES.find(({ id }) => id === row);
   if (challenge === undefined || path === undefined)

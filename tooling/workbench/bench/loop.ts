@@ -9,19 +9,18 @@
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildCommit } from "./build-commit.ts";
+import { createProject } from "./node-project.ts";
 
 const BASELINE = "97e378c";
 
 const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
-const NODES = fileURLToPath(new URL("nodes", import.meta.url));
-const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
 
 const COLUMN_WIDTH = 30;
 
@@ -55,20 +54,6 @@ function getId(row: Row): string {
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
-
-/** Lays out a project as `glomers new` does. */
-function createProject(row: Row): string {
-  const project = mkdtempSync(join(scratch, "project-"));
-  copyFileSync(join(NODES, row.node), join(project, row.node));
-  if (isPython(row)) {
-    copyFileSync(join(TEMPLATES, "python/maelstrom.py"), join(project, "maelstrom.py"));
-    return project;
-  }
-  cpSync(join(TEMPLATES, "go/maelstrom"), join(project, "maelstrom"), { recursive: true });
-  copyFileSync(join(TEMPLATES, "go/go.mod"), join(project, "go.mod"));
-  copyFileSync(join(NODES, "main.go"), join(project, "main.go"));
-  return project;
-}
 
 function listArguments(bin: string, row: Row): string[] {
   const program = isPython(row) ? ["--bin", row.node] : ["--module", "."];
@@ -153,7 +138,7 @@ const otherBin =
 printRow([`best of ${rounds}`, values.against === undefined ? BASELINE : "other", "this build", "ratio"]);
 for (const row of rows) {
   const { name, measure } = row;
-  const project = createProject(row);
+  const project = createProject(row.node, scratch);
   let otherSeconds = Number.POSITIVE_INFINITY;
   let ownSeconds = Number.POSITIVE_INFINITY;
   // The builds take turns, so that other load slows them equally.

@@ -1,0 +1,20 @@
+import { copyFileSync, cpSync, mkdtempSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+
+const NODES = fileURLToPath(new URL("nodes", import.meta.url));
+const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
+
+/** Lays out a project as `glomers new` does, for a file in `nodes/`. Returns its new folder in `parent`. */
+export function createProject(node: string, parent: string): string {
+  const project = mkdtempSync(join(parent, "project-"));
+  copyFileSync(join(NODES, node), join(project, node));
+  if (node.endsWith(".py")) {
+    copyFileSync(join(TEMPLATES, "python/maelstrom.py"), join(project, "maelstrom.py"));
+    return project;
+  }
+  cpSync(join(TEMPLATES, "go/maelstrom"), join(project, "maelstrom"), { recursive: true });
+  copyFileSync(join(TEMPLATES, "go/go.mod"), join(project, "go.mod"));
+  copyFileSync(join(NODES, "main.go"), join(project, "main.go"));
+  return project;
+}
