@@ -37,6 +37,13 @@ describe("only a node runs unasked:", () => {
     },
   );
 
+  it("a script that names a part's messages, but cannot reply, is asked about", async () => {
+    const path = createProject({ "echo.mjs": ECHO, "count.py": 'open("ran", "w")\n"poll_ok"' });
+    const { code, out } = await glomers(path, "challenges");
+    expect(out).toContain("glomers challenges 5a --bin 'python3 count.py'");
+    expect([code, existsSync(join(path, "ran"))]).toEqual([254, false]);
+  });
+
   it.each(["logs.py", "count.py"])(
     "%s, which cannot reply, does not run for a part that is asked for",
     async (name) => {
@@ -131,7 +138,7 @@ it("each later failure has its headline, and a command that prints its report", 
   const path = createProject({
     "echo.mjs": writeNode('"echo": { echo: 0 }'),
     "ids.mjs": SAME_ID,
-    "kafka.mjs": 'import "./missing.mjs"; "poll_ok";',
+    "kafka.mjs": 'import "./missing.mjs"; "init dest in_reply_to poll_ok";',
   });
   const { out } = await glomers(path, "challenges", "--seed", "1");
   const [, command = ""] = /^✗ 2 .*same id.*\n +More +glomers (.*)/m.exec(out) ?? [];

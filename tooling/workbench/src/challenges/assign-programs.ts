@@ -12,6 +12,7 @@ import {
   type ChosenProgram,
   chooseProgram,
   chooseWithoutConfig,
+  type Guess,
   type NoChoice,
   type ProgramFlags,
 } from "../program/choose-program.ts";
@@ -116,14 +117,20 @@ export function draftTable(
       table.set(row, UNATTEMPTED);
       continue;
     }
-    const evidence = "subject" in choice ? choice.guess?.evidence : undefined;
-    const isUnfounded = !hasRows && (evidence === null || evidence?.kind === "name alone");
-    table.set(
-      row,
-      isUnfounded ? { ranked: rankPrograms(folder.contents, getGoal(row)), contenders: [] } : choice,
-    );
+    const guess = "subject" in choice && !hasRows ? choice.guess : null;
+    table.set(row, (guess && withholdGuess(guess, row, folder)) ?? choice);
   }
   return table;
+}
+
+/** Returns null if the guessed program may run although nobody has asked for its row. */
+function withholdGuess({ candidate, evidence }: Guess, row: Challenge, folder: Folder): NoChoice | null {
+  if (evidence?.kind === "command" || evidence?.kind === "template") return null;
+  const namesMessages = evidence?.kind === "name" || evidence?.kind === "messages";
+  if (namesMessages && candidate.canReply) return null;
+  const ranked = rankPrograms(folder.contents, getGoal(row));
+  // Code that names the messages but cannot reply may read logs, or be a node with a broken import. So we ask.
+  return { ranked, contenders: namesMessages ? ranked.slice(0, 1) : [] };
 }
 
 /** Groups the rows by their program. */

@@ -134,7 +134,8 @@ describe("without a command", () => {
       ["a.mjs", "broadcast.mjs"],
     ],
     ["the only node runs", { "a.mjs": NODE }, "--module a.mjs"],
-    ["another part's program does not run", { "3b.mjs": BROADCAST }, []],
+    ["the latest part's program runs", { "3a.mjs": BROADCAST, "3b.mjs": BROADCAST }, "--module 3b.mjs"],
+    ["no program runs for a part that was skipped", { "3b.mjs": BROADCAST, "3d.mjs": BROADCAST }, []],
     ["level programs are both offered", { "a.mjs": BROADCAST, "b.mjs": BROADCAST }, ["a.mjs", "b.mjs"]],
     [
       "a program that may precede an earlier part's is only offered",

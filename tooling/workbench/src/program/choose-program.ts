@@ -147,7 +147,7 @@ function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgra
   return handler === undefined ? level : [...new Set([handler, ...level])];
 }
 
-/** A node whose name claims something else would fail for no fault of its own. */
+/** A new part starts from the program of the last one. Any other node whose name claims something else would fail for no fault of its own. */
 function findDefaultProgram(
   ranked: readonly RankedProgram[],
   contenders: readonly RankedProgram[],
@@ -156,6 +156,10 @@ function findDefaultProgram(
   if (contenders.length > 0) return undefined;
   const own = ranked.find(({ candidate }) => templates.get(candidate.entry)?.folder === ".");
   if (own !== undefined) return own;
+  const [latest, ...level] = ranked.filter(
+    ({ score }) => score.isLatest && score.isNode && score.handlesWorkload,
+  );
+  if (latest !== undefined && level.length === 0) return { ...latest, evidence: { kind: "earlier part" } };
   const nodes = ranked.filter(
     ({ candidate }) => candidate.isNode && (candidate.canReply || candidate.workloads.length > 0),
   );

@@ -27,6 +27,8 @@ export function describeEvidence(evidence: Evidence | null): string {
       return "by its name";
     case "messages":
       return "by the messages that it handles";
+    case "earlier part":
+      return "the program of the latest part here";
     case undefined:
       return "the only program here";
   }

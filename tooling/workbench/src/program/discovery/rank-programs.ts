@@ -21,7 +21,9 @@ export type Evidence =
   /** `rival` is another program that a name or a command gives to this part. */
   | { readonly kind: "template"; readonly rival: string | null }
   /** With `name alone`, the code shows none of the part's messages. It runs only if the user asks for that part. */
-  | { readonly kind: "name" | "name alone" | "messages" };
+  | { readonly kind: "name" | "name alone" | "messages" }
+  /** The names stop before this part, at this program. It too runs only if the user asks for the part. */
+  | { readonly kind: "earlier part" };
 
 export interface RankedProgram {
   readonly candidate: Candidate;
