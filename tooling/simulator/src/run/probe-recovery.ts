@@ -2,7 +2,7 @@
  * Ends the recovery as soon as a probe finds that the nodes have recovered.
  *
  * A probe has clients of its own, and its requests are no operations of the history. So it cannot fail a node, and
- * the final operations decide as they would after the full recovery.
+ * the final operations decide. They miss what would have happened later in the recovery, such as a crash.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Clock, Scheduled } from "../clock/clock.ts";
