@@ -36,6 +36,8 @@ export default defineConfig({
     bin: "src/bin.ts",
     "guest-worker": "src/guest-worker.ts",
     "process-thread": "src/run/process-thread.ts",
+    "record-thread": "src/run/record-thread.ts",
+    "recording-hooks": "src/program/recording-hooks.ts",
     "shrink-thread": "src/shrink/shrink-thread.ts",
     "watchdog-thread": "src/process/watchdog-thread.ts",
     "typescript-hooks": "src/program/typescript-hooks.ts",

@@ -9,9 +9,9 @@ import { addPreemption } from "../../diagnostics/src/concurrency/preemption.ts";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { Recorder } from "../src/go/record/recorder.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
 import { asGuests } from "../src/host/environment.ts";
+import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { useTempDirectories } from "./temp-directories.ts";
 
@@ -42,7 +42,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   async function run(variant: string, flags: string, recorder?: Recorder) {
     if (program === null) throw new Error("the program was not built as a guest");
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options, recorder));
+    const loaded = loadProgram({ ...program, args: [variant] });
+    const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
+    const environment = asGuests(recorded ?? loaded.prepareRun(options));
     const outcome = await runAndJudge({
       options,
       seed: 1,

@@ -148,7 +148,9 @@ export { createSendEvent } from "./trace/events.ts";
 export {
   type ExecutedLine,
   type Execution,
+  LINE_ACTIONS,
   LINE_ROLES,
+  type LineAction,
   type LineFact,
   type LineRole,
   type RunCode,

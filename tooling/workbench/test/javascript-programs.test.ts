@@ -478,7 +478,7 @@ describe("commands", () => {
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);
     expect(out).toMatch(/is lost\s.*?message \d+, node\/node\.mjs:10\)/s);
-    expect(out).toMatch(/^ {2}node\/node\.mjs:10: .*send\(/m);
+    expect(out).toMatch(/^ {4}node\/node\.mjs:10 .*send\(/m);
     expect(out).not.toContain("maelstrom.mjs");
   });
 

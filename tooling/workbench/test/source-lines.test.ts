@@ -74,7 +74,7 @@ test("the report, the JSON and the stored run name the line, and the page gets i
   const directory = createProject("server.js", COUNTER);
   const location = `server.js:${findLine("read")}`;
   const { out } = await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
-  expect(out).toContain(`${location}: read: () => ({ value: -1 }),`);
+  expect(out).toContain(`${location}  read: () => ({ value: -1 }),`);
   expect(JSON.parse(directory.readCurrentRun("code.json")).sources).toEqual([
     { file: "server.js", text: COUNTER },
   ]);

@@ -1,6 +1,6 @@
 /** Tests the content of a stored `code.json`, which anybody may have written. */
 import type { LineFact, RunCode } from "@gossip-glomers/history";
-import { isNumber, isText, listOf, nullable, objectWith, type Test } from "./shapes.ts";
+import { isNumber, isText, listOf, nullable, objectWith, optional, type Test } from "./shapes.ts";
 
 const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   "call-always-fails": objectWith({ count: isNumber, until: isNumber }),
@@ -17,7 +17,11 @@ const isLine = objectWith({
   file: isText,
   line: isNumber,
   role: isText,
-  values: listOf(objectWith({ name: isText, text: isText })),
+  action: optional(isText),
+  thread: optional(isNumber),
+  order: optional(isNumber),
+  origins: optional(listOf(isNumber)),
+  values: listOf(objectWith({ name: isText, text: isText, before: optional(isText) })),
   messages: listOf(isNumber),
   facts: listOf(isFact),
   visits: listOf(objectWith({ file: isText, line: isNumber, node: isText, by: isNumber })),

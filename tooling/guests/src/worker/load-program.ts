@@ -1,12 +1,12 @@
 /** Loads a built program into a worker thread. */
 import type { TestOptions } from "@gossip-glomers/engine";
-import type { Recorder } from "../go/record/recorder.ts";
 import { loadGoProgram } from "../go/run/go-guest.ts";
 import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import type { CreateGuest } from "../host/guest.ts";
 import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
+import type { Recorder } from "../record/recorder.ts";
 
 /** The bundle has this entry point beside the worker's. */
 const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
@@ -15,8 +15,10 @@ const MAX_SEARCHED_FRAMES = 50;
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedProgram {
-  /** Called once per run. Only a Go program can be recorded. */
-  prepareRun(options: TestOptions, recorder?: Recorder, omitsSourceLines?: boolean): CreateGuest;
+  /** Called once per run. */
+  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateGuest;
+  /** Absent if each process has a thread of its own, which a recorder cannot follow. */
+  prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateGuest>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
 }
@@ -26,7 +28,8 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
   switch (program.language) {
     case "go":
       return {
-        prepareRun: ({ preemptMs }, recorder) =>
+        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        prepareRecording: async ({ preemptMs }, recorder) =>
           loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0, recorder)),
         describeStack: describeWebAssemblyStack,
       };
@@ -36,10 +39,10 @@ export function loadProgram(program: GuestProgram): LoadedProgram {
           new ThreadedGuest(system, program, PROCESS_THREAD_URL);
         return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
       }
-      const { createGuest, describeStack } = loadJavaScript(program);
+      const { createGuest, prepareRecording, describeStack } = loadJavaScript(program);
       return {
-        prepareRun: (_options, _recorder, omitsSourceLines) => (system) =>
-          createGuest(system, omitsSourceLines),
+        prepareRun: (_options, omitsSourceLines) => (system) => createGuest(system, omitsSourceLines),
+        prepareRecording: (_options, recorder) => prepareRecording(recorder),
         describeStack,
       };
     }

@@ -1,16 +1,49 @@
 /** Repeats a failed run with a recorder, and makes sure that it is the same run. */
 import { createHash } from "node:crypto";
-import { type Nanoseconds, type TraceEvent, traceLine, type Visit } from "@gossip-glomers/history";
+import {
+  type Execution,
+  type Nanoseconds,
+  type TraceEvent,
+  traceLine,
+  type Visit,
+} from "@gossip-glomers/history";
+import type { Recorder } from "../record/recorder.ts";
+
+/** More would keep a report waiting for longer than its listing is worth. */
+const MAX_RECORDED_LINES = 5_000_000;
 
 export interface RecordingRequest {
   /** The ids of the messages whose handlers and senders are wanted. */
   readonly messages: ReadonlySet<number>;
+  /** The ids of those messages whose values are to be followed back to the lines that stored them. */
+  readonly followed: ReadonlySet<number>;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
   /** The second run ends after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */
   readonly digest: string;
+}
+
+type Repeat = (controls: {
+  readonly signal: AbortSignal;
+  readonly trace: { write(event: TraceEvent): void };
+}) => Promise<{ readonly events: readonly TraceEvent[] }>;
+
+/** Returns the executions that are asked for, or none if the repetition is another run. */
+export async function recordExecutions(
+  recorder: Recorder,
+  request: RecordingRequest,
+  repeat: Repeat,
+): Promise<readonly Execution[]> {
+  const { until, digest } = request;
+  const end = new AbortController();
+  const write = (event: TraceEvent): void => {
+    recorder.write(event);
+    if (event.at > until || recorder.lineCount > MAX_RECORDED_LINES) end.abort();
+  };
+  const { events } = await repeat({ signal: end.signal, trace: { write } });
+  return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];
 }
 
 /** Runs have the same digest only if they have the same messages and the same faults of nodes, at the same times. */

@@ -17,11 +17,12 @@ import {
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
 import { isFolder } from "../files.ts";
-import { Recorder } from "../go/record/recorder.ts";
 import { asGuests } from "../host/environment.ts";
+import type { CreateGuest } from "../host/guest.ts";
 import type { GuestHost } from "../host/guest-host.ts";
+import { Recorder } from "../record/recorder.ts";
 import { type LoadedProgram, loadProgram } from "./load-program.ts";
-import { digestRun, type RecordingRequest } from "./record-run.ts";
+import { type RecordingRequest, recordExecutions } from "./record-run.ts";
 import { getThreadId } from "./thread-timer.ts";
 import {
   decodeBatch,
@@ -100,13 +101,13 @@ function createNotifier(): (note: unknown) => void {
   };
 }
 
-function simulate(config: SimulationConfig, recorder?: Recorder): Promise<SimulatedRun> {
+function simulate(config: SimulationConfig, recordedGuest?: CreateGuest): Promise<SimulatedRun> {
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const write = (event: TraceEvent): void => {
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runGuests({ ...config, trace: { write } }, recordRun, recorder);
+  return runGuests({ ...config, trace: { write } }, recordRun, recordedGuest);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -123,7 +124,7 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
 async function runGuests<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
-  recorder?: Recorder,
+  recordedGuest?: CreateGuest,
 ): Promise<End & TestCase & Pick<RunEnd, "files">> {
   if (loaded === null) throw new Error("runGuests: the worker has no program");
   const { options, seed } = config;
@@ -133,7 +134,7 @@ async function runGuests<End>(
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
-  const createGuest = loaded.prepareRun(options, recorder, config.omitsSourceLines);
+  const createGuest = recordedGuest ?? loaded.prepareRun(options, config.omitsSourceLines);
   const createEnvironment = asGuests(createGuest, noteStep, isFolder);
   const hosts: GuestHost[] = [];
   const environment: CreateEnvironment = (environmentOptions) => {
@@ -152,16 +153,12 @@ async function runGuests<End>(
 }
 
 async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
-  const { until, digest } = request;
   const recorder = new Recorder();
-  const end = new AbortController();
-  const write = (event: TraceEvent): void => {
-    recorder.write(event);
-    if (event.at > until) end.abort();
-  };
-  const signal = AbortSignal.any([end.signal, controller.signal]);
-  const { events } = await simulate({ ...config, signal, trace: { write } }, recorder);
-  return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];
+  const createGuest = await loaded?.prepareRecording?.(config.options, recorder);
+  if (createGuest === undefined) return [];
+  return recordExecutions(recorder, request, ({ signal, trace }) =>
+    simulate({ ...config, signal: AbortSignal.any([signal, controller.signal]), trace }, createGuest),
+  );
 }
 
 function endRun({ options, seed, crash, files, stopReason }: RunEnd): RunEnd {

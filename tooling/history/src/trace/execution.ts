@@ -7,7 +7,7 @@ import type { SourceLocation } from "./events.ts";
 
 export type RunCode = {
   readonly sources: readonly SourceFile[];
-  /** In the order of their start. Empty unless the program is in Go, and the second run has equalled the first. */
+  /** In the order of their start. Empty unless the second run has equalled the first. */
   readonly executions: readonly Execution[];
 };
 
@@ -30,16 +30,52 @@ export type Execution = {
   readonly hasEnded: boolean;
   /** When the node exited, if this execution was the last to run. */
   readonly crashedAt: Nanoseconds | null;
+  /** Whether it received a message that the finding cites. */
+  readonly isWitness?: boolean;
+  /** Whether that message is known to have brought the value that the story follows. */
+  readonly wasGivenValue?: boolean;
 };
 
-/** How much a line says about its handler. Plumbing reads or passes on messages, and logging is minor. */
+/** How much a line says about its handler. Plumbing passes messages on, logging is minor, and a store major. */
 export const LINE_ROLES = ["plumbing", "minor", "normal", "major"] as const;
 
 export type LineRole = (typeof LINE_ROLES)[number];
 
+/**
+ * The kinds of statement. A `check` is an `if` that tests for an error, a `guard` one whose body ends in a `jump`, such
+ * as `return`, and a `branch` any other. A `loop` is a loop's head, and becomes a `pass` when its body is entered.
+ */
+export const LINE_ACTIONS = [
+  "copy",
+  "call",
+  "compute",
+  "lock",
+  "jump",
+  "check",
+  "guard",
+  "branch",
+  "loop",
+  "pass",
+] as const;
+
+export type LineAction = (typeof LINE_ACTIONS)[number];
+
+/** The runs of earlier releases have none of the optional fields. */
 export type ExecutedLine = SourceLocation & {
   readonly role: LineRole;
-  readonly values: readonly { readonly name: string; readonly text: string }[];
+  readonly action?: LineAction;
+  /** Set if the line is an `if` whose condition was false. */
+  readonly isFalse?: boolean;
+  /** The goroutine, or the call of an `async` function. */
+  readonly thread?: number;
+  /** The line's position among all that the run executed. */
+  readonly order?: number;
+  /** The `order` of the lines in other executions that stored what this line reads, or that skipped such a store. */
+  readonly origins?: readonly number[];
+  /** For a send, the `order` of the line at which a timer looked at what the sender had stored. */
+  readonly retry?: number;
+  /** `before` is the value that a store has replaced. */
+  readonly values: readonly { readonly name: string; readonly text: string; readonly before?: string }[];
   /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */
   readonly messages: readonly number[];
   readonly facts: readonly LineFact[];

@@ -29,16 +29,30 @@ export function describeExecution({ node, message, at }: Execution, run: Run | n
   return handled === undefined ? title : `${title} from ${handled.src}: ${summarizeBody(handled)}`;
 }
 
-/** Lists a line's messages, such as `→ lin-kv read {"key":0}`, and then its values. */
-export function listLineNotes({ messages, values }: ExecutedLine, node: string, run: Run | null): string[] {
+/** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
+export function listMessageNotes(line: ExecutedLine, node: string, run: Run | null): string[] {
   const notes: string[] = [];
-  for (const id of messages) {
+  for (const id of line.messages) {
     const message = run?.messages.get(id);
     if (message === undefined) continue;
     const direction = message.src === node ? `→ ${message.dest}` : "←";
     notes.push(`${direction} ${summarizeBody(message)}`);
   }
-  return [...notes, ...values.map(({ name, text }) => `${name} = ${text}`)];
+  return notes;
+}
+
+/** Lists a line's values, without those that its code spells out. */
+export function listValueNotes(line: ExecutedLine, code: RunCode): string[] {
+  const notes: string[] = [];
+  const source = quoteSource(code, line)
+    .replace(":=", "=")
+    .replace(/;?\s*(\/\/.*)?$/, "");
+  if (line.isFalse === true && line.action !== "check") notes.push("false");
+  for (const { name, text, before } of line.values) {
+    const note = `${name} = ${text}${typeof before === "string" ? ` (was ${before})` : ""}`;
+    if (!source.endsWith(note)) notes.push(note);
+  }
+  return notes;
 }
 
 function summarizeBody({ body }: SendEvent): string {

@@ -1,20 +1,14 @@
 /**
- * Chooses the handler that a terminal lists beneath a story, and its lines.
+ * Chooses the handlers that a terminal lists beneath a story, and their lines.
  *
- * Nothing here guesses which line is at fault. The story names the handler, and the listing has every line of it
- * that is no boilerplate. A line that ran several times is listed once, in the pass that the story is about.
+ * Nothing here guesses which line is at fault. The story names a handler, and its value leads to others. A line that
+ * ran several times is listed once, in the pass that the story is about.
  */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
-import {
-  type ExecutedLine,
-  type Execution,
-  groupBy,
-  type Run,
-  type RunCode,
-  type Visit,
-} from "@gossip-glomers/history";
+import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
-import { quoteSource } from "./describe-code.ts";
+import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
+import { hasFact, isNamed, listStatements } from "./lines.ts";
 
 export interface Excerpt {
   readonly execution: Execution;
@@ -22,6 +16,14 @@ export interface Excerpt {
   readonly lines: readonly ExecutedLine[];
   /** The line that the story is about. The lines of a loop are from one pass, as far as that ran them. */
   readonly anchor: ExecutedLine;
+  /** 0 for the handlers that matter most, and more for each further one that the value leads to. */
+  readonly remoteness: number;
+  /** Whether the story is about the value that the anchor sends. */
+  readonly isFollowed?: boolean;
+  /** The lines with a message of the story. */
+  readonly cited: ReadonlySet<ExecutedLine>;
+  /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
+  readonly ofUnknownPass: ReadonlySet<ExecutedLine>;
 }
 
 /** Returns the ids of the messages that a step is about. */
@@ -55,7 +57,10 @@ function isSameVisit(a: Visit, b: Visit | undefined): boolean {
   return a.node === b.node && a.by === b.by && a.goroutine === b.goroutine;
 }
 
-/** Returns the handler of the guilty step, and those whose lines the story names, such as the two of a race. */
+/**
+ * Returns the handler of the guilty step, those that gave it its value, and those whose lines the story names, such as
+ * the two of a race.
+ */
 export function selectExcerpts(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
@@ -67,11 +72,22 @@ export function selectExcerpts(
     ...steps.filter(({ isWrong }) => isWrong),
     ...steps,
   ];
-  const guilty = ranked.map((step) => findActor(step, executions, run)).find((actor) => actor !== undefined);
+  const step = ranked.find((each) => findActor(each, executions, run) !== undefined);
+  const guilty = step && findActor(step, executions, run);
   const chosen = executions.filter((execution) => execution === guilty || execution.lines.some(isNamed));
   const cited = ranked.flatMap(({ message }) => message ?? []);
-  const excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
-  if (chosen.some(hasFacts)) return excerpts;
+  let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
+  const [sender] = excerpts;
+  const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
+  if (step !== undefined && sender !== undefined && !namesLines && isAboutValue(step, run))
+    excerpts = addSources(sender, executions, cited, run);
+  const retry =
+    step?.role === "lost" && sender !== undefined ? findRetry(sender.anchor, executions) : undefined;
+  if (retry !== undefined) {
+    const folded = foldLoops(retry.execution, listStatements(retry.execution), cited, retry.anchor);
+    excerpts.push(...folded.map((excerpt) => ({ ...excerpt, remoteness: 1 })));
+  }
+  if (excerpts.some(({ execution }) => hasFacts(execution))) return excerpts;
 
   // A fact is about every execution of its line, so it matters even if the story does not lead there.
   const inStory = ranked.flatMap((step) => findExecutions(step, executions, run));
@@ -81,18 +97,37 @@ export function selectExcerpts(
   return [...excerpts, ...foldLoops(other, lines, cited)];
 }
 
+/** A lost message, an error and a malformed reply are wrong whatever value they have. */
+export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean {
+  if (role !== "answer") return role === "told";
+  return operation === undefined || run.operationEvents.get(operation)?.op.type === "ok";
+}
+
+/** Returns the excerpts in the order in which the value passed through them. No line is listed twice. */
+function addSources(
+  sender: Excerpt,
+  executions: readonly Execution[],
+  cited: readonly number[],
+  run: Run,
+): Excerpt[] {
+  const sources = findSources(sender.execution, executions, run);
+  const [first] = sources;
+  const excerpts: Excerpt[] =
+    first !== undefined && onlyReveals(sender.execution, first, run) ? [] : [{ ...sender, isFollowed: true }];
+  for (const { execution, anchor } of sources) {
+    const listed = new Set(excerpts.flatMap(({ lines }) => lines.map(formatSource)));
+    if (listed.has(formatSource(anchor))) continue;
+    const lines = listStatements(execution).filter((line) => !listed.has(formatSource(line)));
+    for (const excerpt of foldLoops(execution, lines, cited, anchor))
+      excerpts.push({ ...excerpt, remoteness: excerpts.length });
+  }
+  return excerpts.sort((a, b) => (a.anchor.order ?? 0) - (b.anchor.order ?? 0));
+}
+
 /** A message between two nodes has a sender and a handler. The step is that of the sender. */
 function findActor(step: StoryStep, executions: readonly Execution[], run: Run): Execution | undefined {
   const involved = findExecutions(step, executions, run);
   return involved.find(({ node }) => node === step.node) ?? involved[0];
-}
-
-/** Returns the lines of an execution without the boilerplate that succeeded. */
-export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
-  return lines.filter((line) => {
-    const isBoilerplate = line.role === "plumbing" || line.role === "minor";
-    return !isBoilerplate || isNamed(line) || hasFact(line) || line.messages.length > 0;
-  });
 }
 
 /** @param cited - the ids of the story's messages, the most important first */
@@ -100,25 +135,42 @@ function foldLoops(
   execution: Execution,
   lines: readonly ExecutedLine[],
   cited: readonly number[],
+  anchor: ExecutedLine | undefined = findAnchor(execution, lines, cited),
 ): readonly Excerpt[] {
-  const anchor = findAnchor(execution, lines, cited);
   if (anchor === undefined) return [];
   const pivot = findPivot(lines, anchor, cited);
   const pivotIndex = lines.indexOf(pivot);
   const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
 
   const shown = new Set([anchor, pivot, ...lines.filter(isNamed)]);
-  for (const repeats of groupBy(lines, formatSource).values()) {
-    if (repeats.some((line) => shown.has(line))) continue;
-    const before = repeats.findLast((line) => lines.indexOf(line) < pivotIndex);
-    const after = repeats.find((line) => lines.indexOf(line) > pivotIndex);
+  const hasSiblings = lines.some((line) => formatSource(line) === formatSource(pivot) && line !== pivot);
+  const indexes = new Map(lines.map((line, index) => [line, index]));
+  const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
+  const ofUnknownPass = new Set<ExecutedLine>();
+  for (const visits of groupBy(lines, formatSource).values()) {
+    if (visits.some((line) => shown.has(line))) continue;
+    const inThread = visits.filter(({ thread }) => thread === pivot.thread);
+    const repeats = inThread.length > 0 ? inThread : visits;
+    const before = repeats.findLast((line) => indexOf(line) < pivotIndex);
+    const after = repeats.find((line) => indexOf(line) > pivotIndex);
     // Lines keep their order in each pass, so the first pass tells on which side of the pivot a line belongs.
-    const precedesPivot = repeats.some((line) => lines.indexOf(line) < firstPassIndex);
+    const precedesPivot = repeats.some((line) => indexOf(line) < firstPassIndex);
     const nearest = precedesPivot ? (before ?? after) : (after ?? before);
     const picked = nearest !== undefined && hasFact(nearest) ? nearest : (repeats.find(hasFact) ?? nearest);
-    if (picked !== undefined) shown.add(picked);
+    if (picked === undefined) continue;
+    shown.add(picked);
+    if (hasSiblings && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
   }
-  return [{ execution, lines: lines.filter((line) => shown.has(line)), anchor }];
+  return [
+    {
+      execution,
+      lines: lines.filter((line) => shown.has(line)),
+      anchor,
+      remoteness: 0,
+      cited: new Set(lines.filter(({ messages }) => messages.some((id) => cited.includes(id)))),
+      ofUnknownPass,
+    },
+  ];
 }
 
 /**
@@ -134,8 +186,15 @@ function findPivot(
   const isRepeated = (line: ExecutedLine): boolean =>
     (linesBySource.get(formatSource(line))?.length ?? 0) > 1;
   if (isRepeated(anchor)) return anchor;
+  // The body of an `if` may have run in one pass only.
+  const isInLoop = (line: ExecutedLine, index: number): boolean => {
+    const previous = lines[index - 1];
+    return isRepeated(line) || (previous?.action === "branch" && !previous.isFalse && isRepeated(previous));
+  };
   return (
-    lines.findLast((line) => isRepeated(line) && line.messages.some((id) => cited.includes(id))) ?? anchor
+    lines.findLast(
+      (line, index) => line.messages.some((id) => cited.includes(id)) && isInLoop(line, index),
+    ) ?? anchor
   );
 }
 
@@ -149,55 +208,6 @@ function findAnchor(
   if (crashedAt !== null) return lines.at(-1);
   const senders = cited.flatMap((id) => lines.filter(({ messages }) => messages.includes(id)));
   return senders[0] ?? lines.at(-1);
-}
-
-/**
- * Lists the lines that a short listing can do without, the most dispensable first: those that show nothing but
- * their code, and last those that led to the anchor's values. Among equals, the farthest from the anchor goes first.
- */
-export function rankDispensable(excerpts: readonly Excerpt[], code: RunCode): readonly ExecutedLine[] {
-  const candidates = excerpts.flatMap((excerpt) => {
-    const { lines, anchor } = excerpt;
-    const inputs = findInputs(excerpt, code);
-    return lines.map((line, index) => ({
-      line,
-      worth: Number(hasEffect(line)) + Number(inputs.has(line)),
-      distance: Math.abs(index - lines.indexOf(anchor)),
-    }));
-  });
-  return candidates
-    .filter(({ line, distance }) => distance > 0 && !isNamed(line) && !hasFact(line))
-    .sort((a, b) => a.worth - b.worth || b.distance - a.distance)
-    .map(({ line }) => line);
-}
-
-/** A backward slice by names: the lines with a value for a variable that the anchor, or another such line, mentions. */
-function findInputs({ lines, anchor }: Excerpt, code: RunCode): ReadonlySet<ExecutedLine> {
-  const mentioned = new Set(listIdentifiers(quoteSource(code, anchor)));
-  const inputs = new Set<ExecutedLine>();
-  for (const line of lines.slice(0, lines.indexOf(anchor)).toReversed()) {
-    const variables = line.values.flatMap(({ name }) => listIdentifiers(name).slice(0, 1));
-    if (!variables.some((variable) => mentioned.has(variable))) continue;
-    inputs.add(line);
-    for (const name of listIdentifiers(quoteSource(code, line))) mentioned.add(name);
-  }
-  return inputs;
-}
-
-function listIdentifiers(text: string): readonly string[] {
-  return text.match(/[\p{L}_][\p{L}\p{N}_]*/gu) ?? [];
-}
-
-function hasEffect({ role, values, messages }: ExecutedLine): boolean {
-  return role === "major" || values.length > 0 || messages.length > 0;
-}
-
-function isNamed({ visits }: ExecutedLine): boolean {
-  return visits.length > 0;
-}
-
-function hasFact({ facts }: ExecutedLine): boolean {
-  return facts.length > 0;
 }
 
 function hasFacts({ lines }: Execution): boolean {

@@ -1,8 +1,16 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
 import { listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
-import { describeExecution, describeFact, listLineNotes, quoteSource } from "../code/describe-code.ts";
-import { type Excerpt, listStatements, rankDispensable, selectExcerpts } from "../code/select-lines.ts";
+import {
+  describeExecution,
+  describeFact,
+  listMessageNotes,
+  listValueNotes,
+  quoteSource,
+} from "../code/describe-code.ts";
+import { hasFact, listStatements } from "../code/lines.ts";
+import { rankCuts } from "../code/rank-lines.ts";
+import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
 import type { Style } from "./style.ts";
@@ -13,7 +21,12 @@ const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
 const NOTE_PREFIX = "// ";
-const MAX_NOTE_LENGTH = 130;
+const NOTE_SEPARATOR = ", ";
+/** A note that is cut shorter than this would say nothing. */
+const MIN_NOTE_LENGTH = 32;
+/** No row has room for more, and a loop on one line may send thousands. */
+const MAX_MESSAGE_NOTES = 8;
+const TRAILING_COMMENT = /\s+\/\/[^"'`]*$/;
 const MAX_QUOTED_LINES = 4;
 
 /** Code and values keep this many columns, however long the path is. */
@@ -52,66 +65,104 @@ export function renderExecutedLines(
   const excerpts = selectExcerpts(steps, code.executions, run);
   if (excerpts.length === 0) return [];
   const shown = new Set(excerpts.flatMap(({ lines }) => lines));
-  const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
-  const layout = { code, run, style, placeWidth };
-  let rows = renderListing(excerpts, shown, layout);
-  for (const line of rankDispensable(excerpts, code)) {
+  const compact = new Set<ExecutedLine>();
+  const layout = { code, run, style, shown, compact };
+  let rows = renderListing(excerpts, layout);
+  for (const { line, part } of rankCuts(excerpts, code, run)) {
     if (rows.length <= maxRows) break;
-    shown.delete(line);
-    rows = renderListing(excerpts, shown, layout);
+    if (part === "line") shown.delete(line);
+    else compact.add(line);
+    rows = renderListing(excerpts, layout);
   }
   return [rows.join("\n")];
 }
+
+interface Notes {
+  readonly messages: readonly string[];
+  readonly values: readonly string[];
+}
+
+const NO_NOTES: Notes = { messages: [], values: [] };
 
 interface Layout {
   readonly code: RunCode;
   readonly run: Run;
   readonly style: Style;
-  readonly placeWidth: number;
+  readonly shown: ReadonlySet<ExecutedLine>;
+  /** The lines that have no row for notes beneath them. */
+  readonly compact: ReadonlySet<ExecutedLine>;
 }
 
-function renderListing(
-  excerpts: readonly Excerpt[],
-  shown: ReadonlySet<ExecutedLine>,
-  layout: Layout,
-): string[] {
+function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
+  const { code, run, shown } = layout;
   const { columns, palette } = layout.style;
+  const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
-  for (const { execution, lines } of excerpts) {
-    const title = truncate(clean(describeExecution(execution, layout.run)), columns - INDENT.length);
+  for (const { execution, lines, ofUnknownPass } of excerpts) {
+    const listed = lines.filter((line) => shown.has(line));
+    if (listed.length === 0) continue;
+    const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
     rows.push(INDENT + palette.bold(title));
     const statements = listStatements(execution);
-    for (const line of lines.filter((each) => shown.has(each))) {
-      const previous = statements[statements.indexOf(line) - 1];
-      const skips = previous !== undefined && !shown.has(previous);
-      rows.push(...renderLine(line, skips ? SKIP_MARKER : INDENT, execution.node, layout));
+    for (const line of listed) {
+      const earlier = statements.slice(0, statements.indexOf(line));
+      const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
+      const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
+      const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+      const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
+      // A fact is about the values, so its line gives up only its messages.
+      const isBrief = hasFact(line) && layout.compact.has(line);
+      const notes = { messages: isBrief ? [] : messages, values: listValueNotes(line, code).map(clean) };
+      rows.push(...renderLine(line, place, ofUnknownPass.has(line) ? NO_NOTES : notes, layout));
     }
   }
   return rows;
 }
 
 /** The notes stand beside the code if they fit, and otherwise beneath it. */
-function renderLine(line: ExecutedLine, marker: string, node: string, layout: Layout): string[] {
-  const { code, run, style, placeWidth } = layout;
-  const { columns, palette } = style;
-  const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Layout): string[] {
+  const { columns, palette } = layout.style;
   const margin = " ".repeat(place.length) + INDENT;
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
-  const text = truncate(clean(quoteSource(code, line)), width);
-  const notes = clean(listLineNotes(line, node, run).join(", "));
+  const allNotes = [...notes.messages, ...notes.values].join(NOTE_SEPARATOR);
+  const isCompact = layout.compact.has(line) && !hasFact(line) && allNotes !== "";
+  const source = clean(quoteSource(layout.code, line));
+  const text = truncate(isCompact ? source.replace(TRAILING_COMMENT, "") : source, width);
+  const roomBeside = width - text.length - NOTE_PREFIX.length;
 
   const rows = [place + text];
-  if (notes !== "" && text.length + NOTE_PREFIX.length + notes.length <= width) {
-    rows[0] += GAP + palette.dim(NOTE_PREFIX + notes);
-  } else if (notes !== "") {
-    const noteRows = wrapText(NOTE_PREFIX + truncate(notes, MAX_NOTE_LENGTH), width);
-    rows.push(...noteRows.map((row) => margin + palette.dim(row)));
+  if (isCompact || allNotes === "" || allNotes.length <= roomBeside) {
+    const beside = fitNotes(notes, roomBeside);
+    if (beside !== "") rows[0] += GAP + palette.dim(NOTE_PREFIX + beside);
+  } else {
+    const room = width - NOTE_PREFIX.length;
+    const parts =
+      allNotes.length <= room
+        ? [notes]
+        : [
+            { ...notes, values: [] },
+            { ...notes, messages: [] },
+          ];
+    const noteRows = parts.map((part) => fitNotes(part, room)).filter((row) => row !== "");
+    rows.push(...noteRows.map((row) => margin + palette.dim(NOTE_PREFIX + row)));
   }
   for (const fact of line.facts) {
     const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
     rows.push(...factRows.map((row) => margin + palette.red(row)));
   }
   return rows;
+}
+
+/** Shortens the longest notes. If that is not enough, it drops the messages, and then the last values. */
+function fitNotes({ messages, values }: Notes, width: number): string {
+  const notes = [...messages, ...values];
+  if (notes.length === 0) return "";
+  for (let length = Math.max(width, MIN_NOTE_LENGTH); length >= MIN_NOTE_LENGTH; length--) {
+    const joined = notes.map((note) => truncate(note, length)).join(NOTE_SEPARATOR);
+    if (joined.length <= width) return joined;
+  }
+  if (messages.length > 0) return fitNotes({ messages: messages.slice(0, -1), values }, width);
+  return fitNotes({ messages, values: values.slice(0, -1) }, width);
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */

@@ -162,7 +162,7 @@ function adviseOnCommandLine(file: string, directory: string): string | null {
 let canImportTypeScript = "typescript" in process.features && Boolean(process.features.typescript);
 
 /** The hooks cost a thread, so only a Node that needs them gets them. Before 20.6 it has no `register`. */
-function enableTypeScript(): void {
+export function enableTypeScript(): void {
   if (!canImportTypeScript) nodeModule.register?.(TYPESCRIPT_HOOKS_URL);
   canImportTypeScript = true;
 }

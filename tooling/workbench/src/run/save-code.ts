@@ -1,12 +1,12 @@
 /**
- * Stores the code behind a run's findings: the source of its program and, for a failure in Go, the lines that the
+ * Stores the code behind a run's findings: the source of its program and, for a failure, the lines that the
  * handlers of its story executed. Those come from a second run, so a run that passes pays nothing for them.
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-glomers/diagnostics";
-import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
-import { digestRun, type GuestPool, readSource } from "@gossip-glomers/guests/node";
+import { getStatus, hasFailed, type RunOutcome } from "@gossip-glomers/engine";
+import { digestRun, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
 import {
   type Execution,
   isExactRecord,
@@ -20,8 +20,8 @@ import { listStepMessages } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
+import { recordServer } from "./record-server.ts";
 import type { CompletedRun } from "./run-test.ts";
-import type { TestCase } from "./test.ts";
 
 /** The second run goes on for this long after the story, so that its handlers can finish. */
 const GRACE = seconds(1);
@@ -38,26 +38,31 @@ interface Failure {
 }
 
 export async function saveCode(completed: CompletedRun, folder: string, signal: AbortSignal): Promise<void> {
-  const { subject } = completed;
-  if (subject.kind !== "guest") return saveServerCode(completed, folder);
-  const failure = findFailure(completed.outcome);
+  const { subject, outcome } = completed;
+  const isServer = subject.kind === "module";
+  if (subject.kind === "bin" || (isServer && !hasFailed(getStatus(outcome)))) return;
+  const failure = findFailure(outcome);
   if (failure === null) return;
-  const { pool } = subject;
-  const isRecorded = pool.language === "go" && failure.isWorthRepeating;
-  const executions = isRecorded ? await recordStory(completed, failure, pool, signal) : [];
+  const executions = failure.isWorthRepeating ? await recordStory(completed, failure, signal) : [];
+  if (isServer) return saveServerCode(completed, folder, executions);
   const namedFiles = listNamedFiles(failure, executions);
-  const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
+  const sources = subject.pool.sources.filter(({ file }) => namedFiles.has(file));
   writeCodeFile(folder, { sources, executions });
 }
 
-/** Stores the files of a server that have sent messages. Only the trace of a failed run names any. */
-export function saveServerCode({ subject, outcome }: CompletedRun, folder: string): void {
+/** Stores the files of a server that were recorded, or have sent messages. Only the trace of a failed run names any. */
+export function saveServerCode(
+  { subject, outcome }: CompletedRun,
+  folder: string,
+  executions: readonly Execution[] = [],
+): void {
   if (subject.kind !== "module" || subject.sourceRoot === undefined) return;
   if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
   const { directory } = subject.sourceRoot;
-  const paths = [...listSendingFiles(outcome.judged.run)].map((file) => resolve(directory, file));
+  const files = listNamedFiles({ run: outcome.judged.run, steps: [] }, executions);
+  const paths = [...files].map((file) => resolve(directory, file));
   const sources = paths.filter((path) => existsSync(path)).map((path) => readSource(path, directory));
-  if (sources.length > 0) writeCodeFile(folder, { sources, executions: [] });
+  if (sources.length > 0) writeCodeFile(folder, { sources, executions });
 }
 
 function findFailure(outcome: RunOutcome): Failure | null {
@@ -78,23 +83,46 @@ function findFailure(outcome: RunOutcome): Failure | null {
 }
 
 async function recordStory(
-  { options, seed }: TestCase,
+  completed: CompletedRun,
   { run, steps, isStorm }: Failure,
-  pool: GuestPool,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
   if (steps.length === 0) return [];
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
   const until = isStorm ? storyEnd : storyEnd + GRACE;
-  const messages = new Set([
-    ...steps.flatMap((step) => listStepMessages(step, run)),
-    ...listIgnoredRequests(run),
-  ]);
+  const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
+  const messages = new Set([...cited, ...listIgnoredRequests(run)]);
+  const followed = new Set(
+    steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
+  );
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const request = { messages, visits, until, digest: digestRun(run.events, until) };
-  const job: RecordJob = { kind: "record", options, seed, request };
-  const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
-  return (summary?.executions ?? []).map((execution) => markMissingReply(execution, run));
+  const request = { messages, followed, visits, until, digest: digestRun(run.events, until) };
+  // Whatever goes wrong in the second run costs only the listing, and never the verdict.
+  const executions = await record(completed, request, signal).catch((): Execution[] => []);
+  return executions.map((execution) => markMissingReply(markWitness(execution, steps, run), run));
+}
+
+async function record(
+  { subject, options, seed, outcome }: CompletedRun,
+  request: RecordingRequest,
+  signal: AbortSignal,
+): Promise<readonly Execution[]> {
+  if (subject.kind === "guest") {
+    const job: RecordJob = { kind: "record", options, seed, request };
+    const { summary } = await subject.pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
+    return summary?.executions ?? [];
+  }
+  if (subject.kind !== "module" || subject.sourceRoot === undefined || outcome.kind === "crashed") return [];
+  return recordServer({ options, seed }, subject.sourceRoot, request, signal);
+}
+
+/** A report may tell the whole run in place of the story, and cannot then see which messages the finding cites. */
+function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run): Execution {
+  const ids = [execution.message, ...execution.lines.flatMap(({ messages }) => messages)];
+  const received = new Set(ids.filter((id) => id !== null && run.messages.get(id)?.dest === execution.node));
+  const arrivals = steps.filter((step) => listStepMessages(step, run).some((id) => received.has(id)));
+  const wasGivenValue = arrivals.some(({ gives }) => gives?.includes(execution.node));
+  return { ...execution, isWitness: arrivals.length > 0, wasGivenValue };
 }
 
 /** Returns the first request of each type that no node has ever answered. */
@@ -128,7 +156,10 @@ function markMissingReply(execution: Execution, run: Run): Execution {
 }
 
 /** A page may be shared, so it gets only the files that it can show. */
-function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
+function listNamedFiles(
+  { run, steps }: Pick<Failure, "run" | "steps">,
+  executions: readonly Execution[],
+): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
   for (const file of listSendingFiles(run)) files.add(file);
   for (const { visit } of steps) {

@@ -6,27 +6,24 @@
  * turn of a reply continues the execution that sent the request, so that a callback follows its call.
  */
 import {
-  isExactRecord,
+  getOrAdd,
+  LINE_ACTIONS,
   LINE_ROLES,
-  type LineRole,
   type SendEvent,
   type SourceLocation,
 } from "@gossip-glomers/history";
-import type { GoProcess } from "../run/go-guest.ts";
 import {
   covers,
+  createSendStatement,
   type Draft,
   type DraftLine,
   MAIN_GOROUTINE,
-  type RunKnowledge,
+  type Statement,
   toLineKey,
-} from "./drafts.ts";
-
-/** An execution lists no more visits of one line than this, except the last and those that send a message. */
-const MAX_VISITS_PER_LINE = 30;
-
-/** The goroutines that these messages start usually live as long as the node. */
-const SETUP_TYPES: readonly unknown[] = ["init", "topology"];
+} from "../../record/drafts.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+import type { ProcessObserver } from "../../record/recorder.ts";
+import type { GoProcess } from "../run/go-guest.ts";
 
 /** The name under which a line shows an error that it does not assign. */
 const DROPPED_ERROR = "ignored error";
@@ -38,33 +35,24 @@ interface Goroutine {
   draft: Draft;
 }
 
-/** The state that the processes of a run share. */
-export interface RunRecords extends RunKnowledge {
-  readonly drafts: Draft[];
-  readonly messages: Map<number, SendEvent>;
-}
-
-export class ProcessRecorder {
+export class ProcessRecorder implements ProcessObserver {
   readonly #process: GoProcess;
-  readonly #run: RunRecords;
+  readonly #log: ProcessLog;
   readonly #goroutines = new Map<number, Goroutine>();
-  /** The execution and the line that sent each request, by its `msg_id`. */
-  readonly #requests = new Map<unknown, { readonly draft: Draft; readonly line: DraftLine }>();
+  readonly #statements = new Map<string, Statement>();
   /** The ids of the messages on stdin. */
   #unread: number[] = [];
   /** The execution of the current turn. A timer's turn gets one when it needs it. */
   #turn: Draft | null = null;
   #preemptedTurn: Draft | null = null;
-  #hasRead = false;
   /** The goroutine of the latest record. */
   #current = MAIN_GOROUTINE;
 
-  constructor(process: GoProcess, run: RunRecords) {
+  constructor(process: GoProcess, log: ProcessLog) {
     this.#process = process;
-    this.#run = run;
+    this.#log = log;
   }
 
-  /** The execution that ran last, which is the one that has crashed if the process has. */
   get latestDraft(): Draft | undefined {
     return this.#goroutines.get(this.#current)?.draft;
   }
@@ -83,12 +71,8 @@ export class ProcessRecorder {
     const [id, ...others] = this.#unread;
     if (id === undefined) return;
     this.#unread = [];
-    this.#hasRead = true;
     // If a preempted reader gets several messages at once, nobody knows which line runs for which.
-    const message = others.length === 0 ? this.#run.messages.get(id) : undefined;
-    const request = this.#requests.get(readField(message, "in_reply_to"));
-    request?.line.messages.push(id);
-    this.#turn = request?.draft ?? this.#createDraft(message);
+    this.#turn = this.#log.receive(others.length === 0 ? id : undefined);
   }
 
   notePreemption(): void {
@@ -104,19 +88,16 @@ export class ProcessRecorder {
     const { source } = message;
     for (const frame of this.#process.listOwnFrames()) {
       if (frame.location.file === source?.file && frame.location.line === source.line) break;
-      this.#run.helpers.add(frame);
+      const helper = { file: frame.location.file, line: frame.firstLine, lastLine: frame.lastLine };
+      this.#log.run.helpers.set(toLineKey(helper), helper);
     }
     const draft = this.latestDraft;
     if (draft === undefined) return;
     // A library that replies for a handler's error has no source, and does so after the handler's last line.
     let line = this.#findLine(source);
     if (line === undefined && source !== undefined)
-      line = this.#appendLine(draft, source, source.line, "normal");
-    if (line === undefined) return;
-    line.messages.push(message.id);
-    const id = readField(message, "msg_id");
-    const isRequest = id !== undefined && readField(message, "in_reply_to") === undefined;
-    if (isRequest) this.#requests.set(id, { draft, line });
+      line = this.#log.addLine(draft, createSendStatement(source), this.#current);
+    if (line !== undefined) this.#log.noteSend(line, message);
   }
 
   addRecord(record: string): void {
@@ -139,33 +120,10 @@ export class ProcessRecorder {
     }
   }
 
-  #addLine(location: SourceLocation, [lastLine, roleName]: readonly string[]): void {
-    const draft = this.#enterDraft();
-    const key = toLineKey(location);
-    const count = (draft.counts.get(key) ?? 0) + 1;
-    draft.counts.set(key, count);
-    const role = LINE_ROLES.find((name) => name === roleName) ?? "normal";
-    const line = this.#appendLine(draft, location, Number(lastLine), role);
-    if (count > MAX_VISITS_PER_LINE) replaceSurplusVisit(draft, line);
-  }
-
-  #appendLine(draft: Draft, { file, line }: SourceLocation, lastLine: number, role: LineRole): DraftLine {
-    const goroutine = this.#current;
-    const at = this.#process.system.now();
-    const appended = {
-      file,
-      line,
-      lastLine,
-      goroutine,
-      at,
-      role,
-      values: [],
-      messages: [],
-      facts: [],
-      visits: [],
-    };
-    draft.lines.push(appended);
-    return appended;
+  #addLine(location: SourceLocation, details: readonly string[]): void {
+    const key = `${toLineKey(location)} ${details}`;
+    const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
+    this.#log.addLine(this.#enterDraft(), statement, this.#current);
   }
 
   #addDetail(kind: string | undefined, location: SourceLocation, details: readonly string[]): void {
@@ -175,14 +133,20 @@ export class ProcessRecorder {
       case "value":
         line?.values.push({ name, text: text ?? "" });
         break;
+      case "before":
+        if (line !== undefined) line.before = { name, text: text ?? "" };
+        break;
+      case "false":
+        if (line !== undefined) line.isFalse = true;
+        break;
       case "outcome":
-        this.#run.calls.add(location, text !== undefined);
+        this.#log.run.calls.add(location, text !== undefined);
         if (line === undefined || text === undefined) break;
         line.values.unshift({ name: name === "" ? DROPPED_ERROR : name, text });
         line.hasFailedCall = true;
         break;
       case "assertion":
-        this.#run.assertions.add(location, actual !== undefined);
+        this.#log.run.assertions.add(location, actual !== undefined);
         if (actual !== undefined)
           line?.facts.push({ kind: "assertion-fails", name, actual, expected: text ?? "" });
         break;
@@ -205,46 +169,32 @@ export class ProcessRecorder {
   }
 
   #getTurn(): Draft {
-    this.#turn ??= this.#createDraft(undefined);
+    this.#turn ??= this.#log.createDraft();
     return this.#turn;
-  }
-
-  #createDraft(message: SendEvent | undefined): Draft {
-    const { system } = this.#process;
-    const draft: Draft = {
-      node: system.node,
-      at: system.now(),
-      message: message?.id ?? null,
-      isSetup: !this.#hasRead || SETUP_TYPES.includes(readField(message, "type")),
-      lines: [],
-      counts: new Map(),
-      latestSurplus: new Map(),
-      omittedLineCount: 0,
-      crashedAt: null,
-      running: new Set(),
-    };
-    this.#run.drafts.push(draft);
-    return draft;
   }
 
   /** Returns the current goroutine's latest statement, or its latest one at a location. */
   #findLine(location?: SourceLocation): DraftLine | undefined {
     return this.latestDraft?.lines.findLast(
-      (line) => line.goroutine === this.#current && (location === undefined || covers(line, location)),
+      (line) => line.thread === this.#current && (location === undefined || covers(line.statement, location)),
     );
   }
 }
 
-/** A long loop keeps its latest pass, because that is the one in which it panics, blocks or returns. */
-function replaceSurplusVisit(draft: Draft, line: DraftLine): void {
-  const key = `${line.goroutine} ${toLineKey(line)}`;
-  const previous = draft.latestSurplus.get(key);
-  draft.latestSurplus.set(key, line);
-  if (previous === undefined || previous.messages.length > 0) return;
-  draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
-  draft.omittedLineCount += 1;
-}
-
-function readField(message: SendEvent | undefined, name: string): unknown {
-  return isExactRecord(message?.body) ? message.body[name] : undefined;
+/** instrument/dataflow.go writes the description. */
+function parseStatement(
+  location: SourceLocation,
+  [lastLine, description = ""]: readonly string[],
+): Statement {
+  const [role, action, ...lists] = description.split(" ");
+  const [reads = [], writes = [], declares = []] = lists.map((list) => (list === "" ? [] : list.split(",")));
+  return {
+    ...location,
+    lastLine: Number(lastLine),
+    role: LINE_ROLES.find((name) => name === role) ?? "normal",
+    action: LINE_ACTIONS.find((name) => name === action) ?? "call",
+    reads,
+    writes,
+    declares,
+  };
 }

@@ -3,8 +3,8 @@
  * `../instrumenter/hooks`. The hooks observe; this side decides when they preempt.
  */
 import { parseConcurrencyFault, parsePreemption } from "@gossip-glomers/history";
-import type { ProcessRecorder } from "../record/process-recorder.ts";
-import type { Recorder } from "../record/recorder.ts";
+import type { Recorder } from "../../record/recorder.ts";
+import { ProcessRecorder } from "../record/process-recorder.ts";
 import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-guest.ts";
 import { FIRST_INSTRUMENTATION_CALL } from "./host-calls.ts";
 import { PreemptionSchedule } from "./preemption-schedule.ts";
@@ -40,7 +40,12 @@ const encoder = new TextEncoder();
 
 /** @param maxPauseMs - the longest preemption; with 0 there is none, and only waits are checked */
 export function checkRacesAndLocks(maxPauseMs: number, recorder?: Recorder): CreateInstrumentation {
-  return (process) => new HooksHost(process, maxPauseMs, recorder?.addProcess(process));
+  return (process) =>
+    new HooksHost(
+      process,
+      maxPauseMs,
+      recorder?.addProcess(process.system, (log) => new ProcessRecorder(process, log)),
+    );
 }
 
 class HooksHost implements Instrumentation {

@@ -29,7 +29,7 @@ function listDeclaredNames(declaration: Declaration): string[] {
   return declaration.declarations.flatMap(({ id }) => listBoundNames(id));
 }
 
-function listBoundNames(pattern: Pattern | null): string[] {
+export function listBoundNames(pattern: Pattern | null): string[] {
   switch (pattern?.type) {
     case "Identifier":
       return [pattern.name];

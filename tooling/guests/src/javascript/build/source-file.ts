@@ -23,15 +23,23 @@ export function isTypeScript(path: string): boolean {
 
 /** @throws {InvalidValue} if the file has a syntax error that hides its imports */
 export async function readSourceFile(path: string): Promise<SourceFile> {
-  const text = readFileSync(path, "utf8").replace(/^\uFEFF?(#!.*)?/, "");
-  await init;
+  const text = readFileSync(path, "utf8");
   try {
-    const code = isTypeScript(path) ? await removeTypes(text) : text;
-    const [imports, exports, , hasEsSyntax] = parse(code, path);
-    return { code, hasEsSyntax, imports, exportedNames: exports.map(({ n }) => n) };
+    return await lexModule(await toJavaScript(text, path), path);
   } catch (error) {
     throw createSyntaxError(path, error);
   }
+}
+
+export async function toJavaScript(text: string, path: string): Promise<string> {
+  const code = text.replace(/^\uFEFF?(#!.*)?/, "");
+  return isTypeScript(path) ? removeTypes(code) : code;
+}
+
+export async function lexModule(code: string, path: string): Promise<SourceFile> {
+  await init;
+  const [imports, exports, , hasEsSyntax] = parse(code, path);
+  return { code, hasEsSyntax, imports, exportedNames: exports.map(({ n }) => n) };
 }
 
 export function createSyntaxError(path: string, error: unknown): InvalidValue {

@@ -46,6 +46,8 @@ function listenForUncaughtErrors(): void {
 export class EventLoop {
   /** The emitter behind `process`. */
   readonly events: EventEmitter & { exitCode?: number | undefined } = new EventEmitter();
+  /** Is called before each turn. */
+  onTurn: (() => void) | undefined;
   readonly #system: ProcessSystem;
   readonly #isReadingInput: () => boolean;
   readonly #diskRandom: Random;
@@ -66,6 +68,7 @@ export class EventLoop {
   /** Runs `task` as a turn of this loop. */
   enter(task: () => void, immediateDepth = 0): void {
     activeLoop = this;
+    this.onTurn?.();
     this.#immediateDepth = immediateDepth;
     this.guard(task);
     this.checkIdleSoon();

@@ -9,6 +9,8 @@
 import { AsyncResource } from "node:async_hooks";
 import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
+import type { Recorder } from "../../record/recorder.ts";
+import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "../record/hooks.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
 import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
@@ -26,6 +28,8 @@ const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedJavaScript {
   readonly createGuest: (system: ProcessSystem, omitsSourceLines?: boolean) => Guest;
+  /** Instruments the program, which no other run pays for. */
+  readonly prepareRecording: (recorder: Recorder) => Promise<(system: ProcessSystem) => Guest>;
   /** Formats the program's frames on the current stack, innermost first. */
   describeStack(): readonly string[];
 }
@@ -46,6 +50,15 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   return {
     createGuest: (system, omitsSourceLines = false) =>
       new JavaScriptGuest(system, program, scripts, locator, omitsSourceLines),
+    async prepareRecording(recorder) {
+      const { instrumentProgram } = await import("../record/instrument-program.ts");
+      const instrumented = (await instrumentProgram(program)).map(compileModule);
+      return (system) => {
+        const guest = new JavaScriptGuest(system, program, instrumented, locator, false);
+        guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log)));
+        return guest;
+      };
+    },
     describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
   };
 }
@@ -56,6 +69,7 @@ class JavaScriptGuest implements Guest {
   readonly #loop: EventLoop;
   readonly #loader: ModuleLoader;
   readonly #builtins: BuiltinModules;
+  #recorder: ScriptRecorder | undefined;
 
   constructor(
     system: ProcessSystem,
@@ -90,11 +104,25 @@ class JavaScriptGuest implements Guest {
     });
   }
 
+  reportTo(recorder: ScriptRecorder): void {
+    this.#recorder = recorder;
+    this.#loop.onTurn = () => recorder.beginTurn();
+    const { global } = this.#realm;
+    Object.defineProperty(global, HOOKS_GLOBAL, { value: createHooks(() => recorder) });
+    const { parse } = global.JSON;
+    global.JSON.parse = (text, reviver) => {
+      const value: unknown = parse(text, reviver);
+      recorder.noteDecoded(value);
+      return value;
+    };
+  }
+
   start(): void {
     this.#enter(() => this.#loader.runEntryPoint());
   }
 
-  input({ text }: Chunk): void {
+  input({ text, messages }: Chunk): void {
+    for (const id of messages) this.#recorder?.noteInput(id);
     this.#enter(() => this.#streams.receive(text));
   }
 

@@ -16,13 +16,11 @@ const MAX_FRAMES = 24;
 const FORWARDER_NAME =
   /^[_#]?(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|log|serialize|encode)_?(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?$/i;
 
-/** Matches `type: "read_ok"` in an object literal. In a type declaration, no comma or brace follows it. */
-const TYPE_PROPERTY = /\btype["']?\s*:\s*["'`]([\w-]+)["'`]\s*[,}]/g;
-
-/** Match the start of a handler: `on("read", …`, and a method or a function-valued property named `read`. */
+/** Match the start of a handler: `on("read", …`, and a method, a property or an assignment named `read`. */
 const HANDLER_PATTERNS = [
   /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
+  /\.(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g,
 ];
 
 /** A `case "read":` counts only if it calls no handler of that name. */
@@ -30,6 +28,19 @@ const CASE_LABEL = /\bcase\s*["'`]([\w-]+)["'`]\s*:/g;
 
 /** The library that `glomers new` copies beside a node. Its `cas` sends a message for its caller. */
 const TEMPLATE_LIBRARY = /(^|\/)maelstrom\.(mjs|ts)$/;
+
+/** Matches a type by which a dispatcher chooses a handler, as opposed to the type of a new message. */
+const DISPATCHED_TYPE = /(?:\bcase|==|\.(?:on|handle)\()\s*["'`][\w-]+["'`]/g;
+
+/** Matches the object through which compiled code reaches an import, as in `_wiremjs.on.share`. */
+const IMPORT_PREFIX = /^(_\w+)\.(?:default\.)?/;
+
+/** The first module is the program itself, whatever its name. */
+export function markTemplateLibrary(modules: readonly CompiledModule[]): CompiledModule[] {
+  return modules.map((module, index) =>
+    index > 0 && TEMPLATE_LIBRARY.test(module.path) ? { ...module, isDependency: true } : module,
+  );
+}
 
 interface Frame {
   readonly module: CompiledModule;
@@ -61,17 +72,20 @@ export class CallHistory {
 
 export class SourceLocator {
   readonly #modulesByPath: ReadonlyMap<string, CompiledModule>;
-  readonly #typeProperties: UniqueLocations;
+  /** The lines of the author's modules, without the types that they dispatch on. */
+  readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
   readonly #handlers: UniqueLocations;
 
   constructor(programModules: readonly CompiledModule[]) {
-    // The first module is the program itself, whatever its name.
-    const modules = programModules.map((module, index) =>
-      index > 0 && TEMPLATE_LIBRARY.test(module.path) ? { ...module, isDependency: true } : module,
-    );
+    const modules = markTemplateLibrary(programModules);
     this.#modulesByPath = new Map(modules.map((module) => [module.path, module]));
     const ownModules = modules.filter(({ isDependency, format }) => !isDependency && format !== "json");
-    this.#typeProperties = indexMatches(ownModules, [TYPE_PROPERTY]);
+    this.#lines = new Map(
+      ownModules.map((module) => [
+        module,
+        module.code.split("\n").map((line) => line.replace(DISPATCHED_TYPE, "")),
+      ]),
+    );
     this.#handlers = new Map([
       ...indexMatches(ownModules, [CASE_LABEL]),
       ...indexMatches(ownModules, HANDLER_PATTERNS),
@@ -84,13 +98,16 @@ export class SourceLocator {
    */
   locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
     const frames = this.#captureFrames();
-    const writer = frames[0]?.module;
-    const caller = findCaller(frames, type === null ? undefined : history.selectShared(frames, type));
-    if (caller !== undefined && caller.module !== writer) return toLocation(caller);
-    const literal = type === null ? undefined : this.#typeProperties.get(type);
-    if (literal && (caller === undefined || literal.file !== writer?.userPath)) return literal;
-    const handler = type?.endsWith("_ok") ? this.#handlers.get(type.slice(0, -"_ok".length)) : undefined;
-    if (handler && (caller === undefined || handler.file !== writer?.userPath)) return handler;
+    const shared = type === null ? undefined : history.selectShared(frames, type);
+    const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
+    const speller = frames.find((frame) => this.#spells(frame, type));
+    const caller = speller ?? findCaller(frames, shared, requestType);
+    // The text is asked only for a handler that has returned its reply, and so has left the stack.
+    const handler = requestType === undefined ? undefined : this.#handlers.get(requestType);
+    const isOnlyLibrary = frames.every(
+      ({ module }) => module === frames[0]?.module && module.userPath !== handler?.file,
+    );
+    if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ module }) => !module.isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
@@ -109,9 +126,16 @@ export class SourceLocator {
   formatFrames(sites: readonly NodeJS.CallSite[] = captureCallSites()): string[] {
     return this.#selectFrames(sites).map(({ module, site }) => {
       const position = `${module.userPath}:${site.getLineNumber()}:${site.getColumnNumber()}`;
-      const name = site.getFunctionName();
-      return name === null || name === "" ? position : `${name} (${position})`;
+      const name = getWrittenName({ module, site });
+      return name === "" ? position : `${name} (${position})`;
     });
+  }
+
+  /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */
+  #spells({ module, site }: Frame, type: string | null): boolean {
+    if (type === null || type === "error") return false;
+    const line = this.#lines.get(module)?.[(site.getLineNumber() ?? 0) - 1];
+    return line !== undefined && (line.includes(`"${type}"`) || line.includes(`'${type}'`));
   }
 
   /** Omits the functions that are only waiting, such as the top level with its `await serve()`. */
@@ -130,11 +154,17 @@ export class SourceLocator {
 }
 
 /** Returns the first of the author's frames beyond the libraries, forwarders and shared calls on top of the stack. */
-function findCaller(frames: readonly Frame[], shared?: ReadonlySet<Frame>): Frame | undefined {
+function findCaller(
+  frames: readonly Frame[],
+  shared?: ReadonlySet<Frame>,
+  requestType?: string,
+): Frame | undefined {
   let caller: Frame | undefined;
   for (const frame of frames) {
     const name = frame.site.getFunctionName()?.split(".").at(-1) ?? "";
-    if (frame.module.isDependency || FORWARDER_NAME.test(name)) {
+    // The handler of `send` or `write` only has the name of a forwarder.
+    const isHandler = name === requestType && shared?.has(frame) !== true;
+    if (frame.module.isDependency || (FORWARDER_NAME.test(name) && !isHandler)) {
       if (!frame.module.isDependency) caller = undefined;
       continue;
     }
@@ -150,6 +180,15 @@ function findCaller(frames: readonly Frame[], shared?: ReadonlySet<Frame>): Fram
   return caller;
 }
 
+/** V8 names a function after the target of its assignment, in the compiled code. */
+function getWrittenName({ module, site }: Frame): string {
+  const name = site.getFunctionName() ?? "";
+  const [prefix, variable] = IMPORT_PREFIX.exec(name) ?? [];
+  const isCompiled =
+    prefix !== undefined && module.format !== "commonjs" && module.code.includes(`var ${variable} = `);
+  return isCompiled ? name.slice(prefix.length) : name;
+}
+
 function isAwaiting(site: NodeJS.CallSite): boolean {
   return "isAsync" in site && typeof site.isAsync === "function" && site.isAsync() === true;
 }
@@ -163,11 +202,11 @@ function formatLine(frame: Frame): string {
   return `${file}:${line}`;
 }
 
-function captureCallSites(): readonly NodeJS.CallSite[] {
+export function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJS.CallSite[] {
   const { prepareStackTrace, stackTraceLimit } = Error;
   const holder: { stack?: readonly NodeJS.CallSite[] } = {};
   Error.prepareStackTrace = (_, sites) => sites;
-  Error.stackTraceLimit = MAX_FRAMES;
+  Error.stackTraceLimit = maxFrames;
   try {
     Error.captureStackTrace(holder, captureCallSites);
     return holder.stack ?? [];

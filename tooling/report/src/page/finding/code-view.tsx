@@ -2,8 +2,15 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import type { Execution, Run, RunCode, SourceLocation } from "@gossip-glomers/history";
 import type { JSX } from "preact";
-import { describeExecution, describeFact, listLineNotes, listSourceLines } from "../../code/describe-code.ts";
-import { findExecutions } from "../../code/select-lines.ts";
+import {
+  describeExecution,
+  describeFact,
+  listMessageNotes,
+  listSourceLines,
+  listValueNotes,
+} from "../../code/describe-code.ts";
+import { findSources } from "../../code/follow-value.ts";
+import { findExecutions, isAboutValue } from "../../code/select-lines.ts";
 import { formatSource, pluralize } from "../../format.ts";
 import { SourceLine } from "./source-line.tsx";
 
@@ -49,9 +56,14 @@ export function SourceView({
 }
 
 export function StepExecutions({ step, code, run }: Props & { readonly step: StoryStep }): JSX.Element {
+  const involved = findExecutions(step, code.executions, run);
+  const sender = involved.find(({ node }) => node === step.node);
+  const isFollowed = run !== null && (step.isGuilty || step.isWrong) && isAboutValue(step, run);
+  const sources = isFollowed && sender !== undefined ? findSources(sender, code.executions, run) : [];
+  const executions = new Set([...involved, ...sources.map(({ execution }) => execution)]);
   return (
     <>
-      {findExecutions(step, code.executions, run).map((execution, index) => (
+      {[...executions].map((execution, index) => (
         <ExecutionView key={index} execution={execution} code={code} run={run} />
       ))}
     </>
@@ -73,7 +85,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
                 <SourceLine code={code} location={line} keepsIndent={false} />
               </td>
               <td class="notes">
-                {listLineNotes(line, node, run).join("\n")}
+                {[...listMessageNotes(line, node, run), ...listValueNotes(line, code)].join("\n")}
                 {line.facts.map((fact, factIndex) => (
                   <p key={factIndex} class="bad">
                     {describeFact(fact)}

@@ -22,3 +22,9 @@ it("shrink repeats an older run with its arguments", () => {
   expect(out).toContain("2 nodes, 3 operations, 1 fault");
   expect(out).toMatch(/^Again .* -- --bug tells-once$/m);
 });
+
+it("check lists the code that a run has stored", () => {
+  const folder = createFolder();
+  cpSync(join(import.meta.dirname, "run-with-code"), join(folder, "run"), { recursive: true });
+  expect(glomers(folder, "check run").out).toMatch(/main\.go:25 +return n\.Reply/);
+});

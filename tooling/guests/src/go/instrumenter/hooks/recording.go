@@ -1,5 +1,5 @@
 // Tells the host which lines run, and with which values. The host asks for this only when it repeats a run that
-// has failed, and run/recorder.ts reads the records.
+// has failed, and record/process-recorder.ts reads the records.
 //
 // The second run must equal the first. So nothing here may allocate, which would move the garbage collector's
 // cycles, or block, or call a method of the program. The random numbers that a map's iterator draws are put back.
@@ -82,10 +82,10 @@ func hideValue(value any) any {
 }
 
 // Line precedes a statement, whose head ends on lastLine. Like all functions below, it returns false.
-func Line(file, line, lastLine int, role string) bool {
+func Line(file, line, lastLine int, description string) bool {
 	beginLineRecord("line", file, line)
 	addNumber(lastLine)
-	addField(role)
+	addField(description)
 	endRecord()
 	return false
 }
@@ -95,6 +95,22 @@ func Value(file, line int, name string, value any) bool {
 	beginLineRecord("value", file, line)
 	addField(name)
 	addValue(hideValue(value))
+	endRecord()
+	return false
+}
+
+// OldValue notes the value that a statement is about to replace.
+func OldValue(file, line int, name string, value any) bool {
+	beginLineRecord("before", file, line)
+	addField(name)
+	addValue(hideValue(value))
+	endRecord()
+	return false
+}
+
+// FalseCondition notes that the body of an `if` statement is skipped.
+func FalseCondition(file, line int) bool {
+	beginLineRecord("false", file, line)
 	endRecord()
 	return false
 }

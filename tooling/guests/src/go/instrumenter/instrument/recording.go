@@ -18,7 +18,6 @@ const (
 	rolePlumbing = "plumbing"
 	roleMinor    = "minor"
 	roleNormal   = "normal"
-	roleMajor    = "major"
 )
 
 const maxNameBytes = 60
@@ -27,13 +26,14 @@ var errorType = types.Universe.Lookup("error").Type()
 
 // records builds the calls for one line. Each is an expression that is false.
 type records struct {
-	file  *sourceFile
-	line  int
-	calls []string
+	file      *sourceFile
+	statement ast.Stmt
+	line      int
+	calls     []string
 }
 
-func (f *sourceFile) newRecords(node ast.Node) *records {
-	return &records{file: f, line: f.line(node.Pos())}
+func (f *sourceFile) newRecords(statement ast.Stmt) *records {
+	return &records{file: f, statement: statement, line: f.line(statement.Pos())}
 }
 
 func (r *records) add(function, format string, args ...any) {
@@ -57,10 +57,14 @@ func (r *records) insertBefore(pos token.Pos) {
 }
 
 func (r *records) addLine(headEnd token.Pos, role string) {
+	r.addAction(headEnd, role, r.file.chooseAction(r.statement))
+}
+
+func (r *records) addAction(headEnd token.Pos, role, action string) {
 	if r.file.pkg.Name() == "maelstrom" {
 		role = rolePlumbing
 	}
-	r.add("Line", "%d, %q", r.file.line(headEnd), role)
+	r.add("Line", "%d, %q", r.file.line(headEnd), role+" "+r.file.describeFlow(r.statement, action))
 }
 
 // addValues leaves out the expressions that cannot be evaluated once more, or would say nothing.
@@ -153,6 +157,7 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 	default:
 		before.addLine(statement.End(), f.chooseRole(statement))
 		before.addInputs(statement)
+		before.addOldValue(statement)
 		before.insertBefore(start)
 		f.recordResults(statement)
 		return
@@ -160,13 +165,23 @@ func (f *sourceFile) recordStatement(start token.Pos, statement ast.Stmt) {
 	before.insertBefore(start)
 }
 
-// chooseRole ranks a simple statement: a change of shared state matters most, and logging least.
-func (f *sourceFile) chooseRole(statement ast.Stmt) string {
-	for _, update := range f.listUpdates(statement) {
-		if f.isSharedSlice(update.target) {
-			return roleMajor
+// addOldValue adds the state that a statement replaces. A call in the statement might yet make a pointer valid.
+func (r *records) addOldValue(statement ast.Stmt) {
+	f := r.file
+	assignment, ok := statement.(*ast.AssignStmt)
+	if !ok || len(assignment.Lhs) > 1 || len(f.listWrittenState(statement)) == 0 || assignment.Tok == token.DEFINE {
+		return
+	}
+	for _, target := range f.listStableTargets(assignment) {
+		_, isVariable := target.(*ast.Ident)
+		if f.isWorthShowing(target) && (isVariable || len(f.findEvents(assignment.Rhs...)) == 0) {
+			r.add("OldValue", "%q, %s", f.quote(target), f.quote(target))
 		}
 	}
+}
+
+// chooseRole tells boilerplate, such as logging, from other simple statements.
+func (f *sourceFile) chooseRole(statement ast.Stmt) string {
 	switch s := statement.(type) {
 	case *ast.DeferStmt:
 		return roleMinor
@@ -216,12 +231,7 @@ func (r *records) addInputs(statement ast.Stmt) {
 }
 
 func (r *records) addIf(statement *ast.IfStmt) {
-	f := r.file
-	role := roleNormal
-	if comparison, ok := statement.Cond.(*ast.BinaryExpr); ok && f.isError(comparison.X) && statement.Init == nil {
-		role = roleMinor
-	}
-	r.addLine(statement.Body.Lbrace, role)
+	r.addLine(statement.Body.Lbrace, roleNormal)
 	r.addInputs(statement.Init)
 }
 
@@ -239,12 +249,15 @@ func (f *sourceFile) recordCondition(statement *ast.IfStmt) {
 	if len(r.calls) > 0 {
 		f.insertBefore(statement.Cond.Pos(), "("+r.renderExpression()+") || ")
 	}
+	skip := f.newRecords(statement)
+	skip.add("FalseCondition", "")
+	f.insertAfter(statement.Cond.End(), " || ("+skip.renderExpression()+")")
 }
 
 // recordIteration begins the body of a loop.
 func (f *sourceFile) recordIteration(loop ast.Stmt, body *ast.BlockStmt, variables ...ast.Expr) {
 	r := f.newRecords(loop)
-	r.addLine(body.Lbrace, roleNormal)
+	r.addAction(body.Lbrace, roleNormal, "pass")
 	for _, variable := range variables {
 		if name, ok := variable.(*ast.Ident); ok {
 			r.addValues(name)

@@ -1,0 +1,247 @@
+/**
+ * Sorts the statements of a JavaScript process into executions. `instrument.ts` inserts the calls.
+ *
+ * A statement runs for the message that the process has decoded last, with three exceptions. A function that is passed
+ * a message runs for that one. After an `await`, a function runs for the same message as before. And a callback that a
+ * timer starts runs for the same message as the function around it.
+ */
+import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
+import {
+  covers,
+  createSendStatement,
+  type Draft,
+  type DraftLine,
+  MAIN_GOROUTINE,
+  type Statement,
+  toLineKey,
+} from "../../record/drafts.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+import type { ProcessObserver } from "../../record/recorder.ts";
+import { captureCallSites } from "../run/source-locator.ts";
+import { peek, printValue } from "./values.ts";
+
+export const HOOKS_GLOBAL = "$glomers";
+
+/** Synchronous code has this thread. Go's main goroutine would count as the reader of stdin. */
+const FIRST_THREAD = MAIN_GOROUTINE + 1;
+
+export interface ScriptStatement extends Statement {
+  /** The file's name in stacks. */
+  readonly script: string;
+  /** The positions of the statement and of its function in the file. One line may have several of each. */
+  readonly offset: number;
+  readonly functionOffset: number;
+  readonly functionLine: number;
+  readonly isReturn: boolean;
+}
+
+/** Returns the value of `HOOKS_GLOBAL`. Code that runs outside of any process is not recorded. */
+export function createHooks(getProcess: () => ScriptRecorder | undefined): object {
+  const topLevel = new Call(getProcess, FIRST_THREAD);
+  return { enter: topLevel.enter.bind(topLevel), peek };
+}
+
+/** One call of one of the author's functions. */
+class Call {
+  readonly #getProcess: () => ScriptRecorder | undefined;
+  readonly #thread: number;
+  #line: DraftLine | undefined;
+  #isSuspended = false;
+
+  constructor(getProcess: () => ScriptRecorder | undefined, thread: number) {
+    this.#getProcess = getProcess;
+    this.#thread = thread;
+  }
+
+  /** Begins a call of a function that is written within this one. */
+  enter(isAsync: boolean, parameters: readonly unknown[]): Call {
+    const thread = this.#getProcess()?.noteCall(isAsync, parameters, this.#line);
+    return new Call(this.#getProcess, thread ?? FIRST_THREAD);
+  }
+
+  /** @param description - a `ScriptStatement` as JSON */
+  line(description: string): void {
+    // An `await` that throws does not get to call this.
+    this.resume(undefined);
+    this.#line = this.#getProcess()?.addLine(description, this.#thread);
+  }
+
+  suspend(awaited: unknown): unknown {
+    this.#isSuspended = true;
+    return awaited;
+  }
+
+  resume(result: unknown): unknown {
+    if (this.#isSuspended) this.#getProcess()?.continueAfter(this.#line);
+    this.#isSuspended = false;
+    return result;
+  }
+
+  test(condition: unknown): unknown {
+    if (!condition && this.#line !== undefined) this.#line.isFalse = true;
+    return condition;
+  }
+
+  before(name: string, read: () => unknown): void {
+    const text = this.#print(read);
+    if (text !== null && this.#line !== undefined) this.#line.before = { name, text };
+  }
+
+  value(name: string, read: () => unknown): void {
+    const text = this.#print(read);
+    if (text !== null) this.#line?.values.push({ name, text });
+  }
+
+  #print(read: () => unknown): string | null {
+    try {
+      const value = read();
+      // Printing a collection in each pass of a long loop would take most of a recording's time.
+      return typeof value === "object" && this.#line?.isSurplus ? null : printValue(value);
+    } catch {
+      // The variable does not exist yet. Whether that is an error is up to the statement itself.
+      return null;
+    }
+  }
+}
+
+export class ScriptRecorder implements ProcessObserver {
+  readonly #log: ProcessLog;
+  readonly #statements = new Map<string, ScriptStatement>();
+  /** The functions that have passed a message on for their caller, by `toFunctionKey`. */
+  readonly #helpers = new Set<string>();
+  /** The lines whose helpers are known, by `toLineKey`. */
+  readonly #senders = new Set<string>();
+  /** The execution that handles each decoded message, and its body. */
+  readonly #handlers = new WeakMap<object, Draft>();
+  readonly #unread = new Set<unknown>();
+  #current: Draft | undefined;
+  #initialization: Draft | undefined;
+  #thread = FIRST_THREAD;
+  #lastThread = FIRST_THREAD;
+
+  constructor(log: ProcessLog) {
+    this.#log = log;
+  }
+
+  get latestDraft(): Draft | undefined {
+    return this.#current;
+  }
+
+  /** Called before a timer fires, or input arrives. */
+  beginTurn(): void {
+    this.#current = undefined;
+    this.#thread = FIRST_THREAD;
+  }
+
+  noteInput(message: number): void {
+    this.#unread.add(message);
+  }
+
+  /** Called with any value that may be a message from stdin. */
+  noteDecoded(value: unknown): void {
+    const id = peek(value, "id");
+    const body = peek(value, "body");
+    if (typeof body !== "object" || body === null || !this.#unread.delete(id)) return;
+    // The statements that led to the first message read stdin. They also run between two messages of one chunk.
+    if (this.#initialization === undefined) {
+      for (const statement of this.#current?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
+    }
+    this.#current = this.#log.receive(Number(id));
+    // A callback may yet continue it, so nobody knows that it has ended.
+    this.#current.running.add(FIRST_THREAD);
+    this.#initialization ??= this.#current;
+    this.#handlers.set(Object(value), this.#current).set(body, this.#current);
+  }
+
+  /**
+   * Returns the thread of the call.
+   * @param outerLine - the latest line of the function in which the callee is written
+   */
+  noteCall(isAsync: boolean, parameters: readonly unknown[], outerLine: DraftLine | undefined): number {
+    if (this.#current === undefined) this.continueAfter(outerLine);
+    for (const parameter of parameters) {
+      const handler = typeof parameter === "object" && parameter !== null && this.#handlers.get(parameter);
+      if (handler && !handler.isSetup) this.#current = handler;
+    }
+    return isAsync ? ++this.#lastThread : this.#thread;
+  }
+
+  /** A loop that the setup or a timer has started serves the whole node, so each of its turns stands alone. */
+  continueAfter(line: DraftLine | undefined): void {
+    if (line === undefined) return;
+    this.#thread = line.thread;
+    const { draft } = line;
+    if (line.messages.length > 0 || (!draft.isSetup && draft.message !== null)) this.#current = draft;
+  }
+
+  addLine(description: string, thread: number): DraftLine {
+    const statement = getOrAdd(this.#statements, description, () => this.#parseStatement(description));
+    this.#current ??= this.#log.createDraft();
+    this.#thread = thread;
+    // What runs for `init` and for other messages alike only reads, dispatches or answers them.
+    const servesAll =
+      !this.#current.isSetup && this.#current.message !== null && this.#initialization?.counts.has(statement);
+    if (servesAll && statement.writes.length === 0) this.#log.run.plumbing.add(statement);
+    return this.#log.addLine(this.#current, statement, thread);
+  }
+
+  noteSend(message: SendEvent): void {
+    const { source } = message;
+    const request = this.#log.findHandlerOfRequest(message);
+    const drafts = [request, this.#current].filter((draft) => draft !== undefined);
+    // Another handler may answer a request, as when a log's entry is committed.
+    const exact = drafts.flatMap(
+      ({ lines }) =>
+        lines.findLast(({ statement }) => source !== undefined && covers(statement, source)) ?? [],
+    );
+    const [draft] = drafts;
+    const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, source));
+    if (line === undefined) return;
+    this.#log.noteSend(line, message);
+    this.#noteHelpers(line);
+  }
+
+  #findEndOfHandler(draft: Draft, source: SourceLocation | undefined): DraftLine | undefined {
+    const { lines } = draft;
+    if (source === undefined) return undefined;
+    // A reply that a handler returns has the line on which the handler begins.
+    const last = lines.findLast(({ statement }) => isInFunctionAt(statement, source));
+    if (last === undefined) return lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    if (isInFunctionAt(last.statement, source) && last.statement.isReturn) return last;
+    return this.#log.addLine(draft, createSendStatement(source), last.thread);
+  }
+
+  /** Called within the write, when the functions between it and the sender are on the stack. */
+  #noteHelpers({ statement: sender, draft, order }: DraftLine): void {
+    if (this.#senders.has(toLineKey(sender))) return;
+    this.#senders.add(toLineKey(sender));
+    const later = new Set(draft.lines.filter((line) => line.order > order).map(({ statement }) => statement));
+    const statements = [...this.#statements.values()];
+    const sites = captureCallSites(Number.POSITIVE_INFINITY);
+    for (const statement of statements) {
+      const isOnStack = (site: NodeJS.CallSite): boolean =>
+        site.getFileName() === statement.script &&
+        covers(statement, { file: statement.file, line: site.getLineNumber() ?? 0 });
+      if (later.has(statement) && sites.some(isOnStack)) this.#helpers.add(toFunctionKey(statement));
+    }
+    for (const statement of statements) this.#markIfInHelper(statement);
+  }
+
+  #parseStatement(description: string): ScriptStatement {
+    const statement: ScriptStatement = JSON.parse(description);
+    this.#markIfInHelper(statement);
+    return statement;
+  }
+
+  #markIfInHelper(statement: ScriptStatement): void {
+    if (this.#helpers.has(toFunctionKey(statement))) this.#log.run.plumbing.add(statement);
+  }
+}
+
+function isInFunctionAt(statement: Statement, { file, line }: SourceLocation): statement is ScriptStatement {
+  return statement.file === file && "functionLine" in statement && statement.functionLine === line;
+}
+
+function toFunctionKey({ file, functionOffset }: ScriptStatement): string {
+  return `${file}:${functionOffset}`;
+}

@@ -1,0 +1,25 @@
+/** Builds a program once more for a recording, from the text that its first build has read. */
+import { lexModule, toJavaScript } from "../build/source-file.ts";
+import { toCommonJs } from "../build/to-commonjs.ts";
+import type { CompiledModule, JavaScriptProgram } from "../run/program.ts";
+import { markTemplateLibrary } from "../run/source-locator.ts";
+import { instrumentScript, type ScriptNames } from "./instrument.ts";
+
+export async function instrumentProgram({ modules, sources }: JavaScriptProgram): Promise<CompiledModule[]> {
+  const instrumented: CompiledModule[] = [];
+  for (const module of markTemplateLibrary(modules)) {
+    const source = sources.get(module.path);
+    if (source === undefined || module.isDependency || module.format === "json") {
+      instrumented.push(module);
+      continue;
+    }
+    const code = await instrumentSource(source.text, { file: module.userPath, script: module.path });
+    instrumented.push({ ...module, code: toCommonJs(await lexModule(code, module.path)) });
+  }
+  return instrumented;
+}
+
+/** @param text - JavaScript or TypeScript */
+export async function instrumentSource(text: string, names: ScriptNames): Promise<string> {
+  return instrumentScript(await toJavaScript(text, names.file), names);
+}

@@ -1,0 +1,47 @@
+import { runInNewContext } from "node:vm";
+import { expect, it } from "vitest";
+import { Recorder } from "../../record/recorder.ts";
+import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "./hooks.ts";
+import { instrumentScript } from "./instrument.ts";
+
+it.each([
+  ["has no semicolons", "let a = 1\na++\nif (a) a++\nelse a--\ndo a++\nwhile (a < 9)\nreturn a"],
+  ["has no spaces", "let a=0;for(const b of[1,2])if(b>1)a+=b;else{a--}return await(a)"],
+  ["has a dangling else", "let a = 0; if (a) if (a > 1) a = 2; else a = 3; return a;"],
+  ["continues a label", "let a = 0; outer: for (;a < 3;) { for (;;) { a++; continue outer; } } return a;"],
+  ["returns objects from arrows", "const f = (a) => (b = () => 1) => ({ a, b: b() }); return f(2)();"],
+  ["has an arrow in a comment", "const f = (a) => // a => b\n a + 1; return f(2);"],
+  ["is strict", 'function f() { "use strict"\n return this === undefined; } return f();'],
+  [
+    "counts the calls of a getter",
+    "let n = 0; const o = { get a() { return ++n; } }; if (o.a) n += 9; return n;",
+  ],
+  [
+    "counts the traps of a proxy",
+    "let n = 0; const p = new Proxy({}, { ownKeys() { n++; return []; } }); return n;",
+  ],
+  ["tests a missing variable", 'if (typeof missing === "undefined") return 1;'],
+  [
+    "has classes",
+    "class A { #a = 1; f = () => ++this.#a; } class B extends A { constructor() { super(); } } return new B().f();",
+  ],
+  ["falls through", "let a = 0; switch (a) { case 0: a++; default: a++; } return a;"],
+  [
+    "has a generator",
+    "function* f() { const a = yield 1; yield a; } const g = f(); g.next(); return g.next(5);",
+  ],
+  ["catches a rejection", "try { await Promise.reject(3); } catch (e) { return e; } finally {}"],
+  [
+    "races two promises",
+    "const o = []; const f = async () => o.push(await 1); f(); await 0; o.push(2); return o;",
+  ],
+])("code that %s keeps its result and its lines", async (_, body) => {
+  const code = `(async () => {${body}})()`;
+  const recorder = new Recorder();
+  const process = recorder.addProcess({ node: "n0", now: () => 0 }, (log) => new ScriptRecorder(log));
+  const instrumented = instrumentScript(code, { file: "a.js", script: "a.js" });
+  const result = await runInNewContext(instrumented, { [HOOKS_GLOBAL]: createHooks(() => process) });
+  expect(JSON.stringify(result)).toBe(JSON.stringify(await runInNewContext(code)));
+  expect(instrumented.split("\n")).toHaveLength(code.split("\n").length);
+  expect(recorder.lineCount).toBeGreaterThan(0);
+});

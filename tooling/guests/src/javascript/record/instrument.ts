@@ -1,0 +1,251 @@
+/**
+ * Rewrites one of the author's modules, so that it tells a recorder which statements run, and with which values.
+ *
+ * Only the repetition of a failed run executes the result. Text is only inserted, and never a line break, so stacks
+ * keep their lines. `hooks.ts` has the methods that are called.
+ */
+import {
+  type AnyNode,
+  type Function as FunctionNode,
+  type Options,
+  type Program,
+  parse,
+  type Token,
+  tokTypes,
+} from "acorn";
+import { base, recursive, type WalkerCallback } from "acorn-walk";
+import MagicString from "magic-string";
+import {
+  describeStatement,
+  findLocals,
+  getPropertyName,
+  type Locals,
+  listDeclared,
+  listHead,
+  listTargets,
+} from "./describe-statement.ts";
+import { HOOKS_GLOBAL, type ScriptStatement } from "./hooks.ts";
+
+const MAX_NAME_LENGTH = 60;
+
+/** These do nothing themselves when they are reached. */
+const UNRECORDED = /^(Block|Empty|Try|Labeled)Statement$|^(Function|Class)Declaration$/;
+
+export interface ScriptNames {
+  /** The path that reports show. */
+  readonly file: string;
+  /** The name that stacks show. */
+  readonly script: string;
+}
+
+/** The function around a node. The top level of a module runs before any message, and is not recorded. */
+interface Scope {
+  readonly depth: number;
+  readonly locals: Locals;
+  readonly node: FunctionNode;
+}
+
+/** @throws {SyntaxError} */
+export function instrumentScript(code: string, names: ScriptNames): string {
+  return new Instrumenter(code, names).rewrite();
+}
+
+function parseScript(code: string, onToken: (token: Token) => void): Program {
+  const options: Options = {
+    ecmaVersion: "latest",
+    locations: true,
+    onToken,
+    allowReturnOutsideFunction: true,
+  };
+  try {
+    return parse(code, { ...options, sourceType: "module" });
+  } catch {
+    // CommonJS need not be strict.
+    return parse(code, options);
+  }
+}
+
+/** Returns the variable with the `Call` of a function. */
+function nameCall(scope: Scope | null): string {
+  return scope === null ? HOOKS_GLOBAL : `${HOOKS_GLOBAL}${scope.depth}`;
+}
+
+class Instrumenter {
+  readonly #code: string;
+  readonly #names: ScriptNames;
+  readonly #output: MagicString;
+  /** The statements that have no braces around them, such as the body of `if (a) b();`. */
+  readonly #bare = new Set<AnyNode>();
+  /** Nothing may stand between a label and its loop. */
+  readonly #labelled = new Set<AnyNode>();
+  readonly #arrowEnds: number[] = [];
+
+  constructor(code: string, names: ScriptNames) {
+    this.#code = code;
+    this.#names = names;
+    this.#output = new MagicString(code);
+  }
+
+  rewrite(): string {
+    const program = parseScript(this.#code, ({ type, end }) => {
+      if (type === tokTypes.arrow) this.#arrowEnds.push(end);
+    });
+    recursive<Scope | null>(program, null, {
+      Function: (node, outer, visit) => this.#addFunction(node, outer, visit),
+      Statement: (node, scope, visit) => {
+        if (scope !== null) this.#addStatement(node, scope);
+        visit(node, scope);
+      },
+      CatchClause: (node, scope, visit) => {
+        if (scope !== null)
+          this.#output.appendLeft(
+            node.body.start + 1,
+            `${this.#renderLine(node, scope)};${this.#renderResults(node, scope)};`,
+          );
+        base.CatchClause?.(node, scope, visit);
+      },
+      AwaitExpression: (node, scope, visit) => {
+        if (scope !== null) {
+          this.#wrap(node, ` ${nameCall(scope)}.resume(`, ")");
+          this.#wrap(node.argument, ` ${nameCall(scope)}.suspend((`, "))");
+        }
+        base.AwaitExpression?.(node, scope, visit);
+      },
+    });
+    return this.#output.toString();
+  }
+
+  /** Wrappers nest correctly, because outer nodes are visited first. */
+  #wrap(
+    { start, end }: { readonly start: number; readonly end: number },
+    prefix: string,
+    suffix: string,
+  ): void {
+    this.#output.appendRight(start, prefix);
+    this.#output.prependLeft(end, suffix);
+  }
+
+  #addFunction(node: FunctionNode, outer: Scope | null, visit: WalkerCallback<Scope | null>): void {
+    const scope = { depth: (outer?.depth ?? 0) + 1, locals: findLocals(node), node };
+    const parameters = node.params.flatMap((parameter) =>
+      parameter.type === "Identifier" ? parameter.name : [],
+    );
+    const entry = `const ${nameCall(scope)} = ${nameCall(outer)}.enter(${node.async}, [${parameters}]);`;
+    const { body } = node;
+    if (body.type === "BlockStatement") {
+      const directivesEnd = body.body.findLast((statement) => "directive" in statement)?.end;
+      this.#output.appendLeft(directivesEnd ?? body.start + 1, `;${entry}`);
+    } else {
+      // The parentheses of `() => ({})` lie outside of the body's node.
+      const start = this.#arrowEnds.findLast((end) => end <= body.start) ?? body.start;
+      const prefix = `{${entry}${this.#renderLine(body, scope)};const ${HOOKS_GLOBAL}Result = (`;
+      this.#wrap(
+        { start, end: node.end },
+        prefix,
+        `);${this.#renderResults(body, scope)};return ${HOOKS_GLOBAL}Result}`,
+      );
+    }
+    visit(body, scope);
+  }
+
+  #addStatement(node: AnyNode, scope: Scope): void {
+    if (node.type === "LabeledStatement") this.#labelled.add(node.body);
+    if (UNRECORDED.test(node.type) || "directive" in node) return;
+    if (this.#bare.has(node)) this.#wrap(node, "{", "}");
+    const isSimple = node.type === "ExpressionStatement" || node.type === "VariableDeclaration";
+    const results = isSimple ? `;${this.#renderResults(node, scope)};` : "";
+    if (!this.#labelled.has(node)) this.#wrap(node, `;${this.#renderLine(node, scope)};`, results);
+
+    switch (node.type) {
+      case "IfStatement":
+        this.#wrap(node.test, `${nameCall(scope)}.test((`, "))");
+        this.#bare.add(node.consequent);
+        if (node.alternate) this.#bare.add(node.alternate);
+        break;
+      case "ForStatement":
+      case "ForInStatement":
+      case "ForOfStatement":
+      case "WhileStatement":
+      case "DoWhileStatement":
+        this.#wrap(
+          node.body,
+          `{${this.#renderLine(node, scope, true)};${this.#renderResults(node, scope)};`,
+          "}",
+        );
+        break;
+    }
+  }
+
+  /** Renders the calls that precede a statement, or a pass of a loop. */
+  #renderLine(node: AnyNode, scope: Scope, isPass = false): string {
+    const line = node.loc?.start.line ?? 1;
+    const statement: ScriptStatement = {
+      ...this.#names,
+      ...describeStatement(node, this.#quote(node), scope.locals),
+      ...(isPass && { action: "pass" }),
+      line,
+      lastLine: listHead(node).at(-1)?.loc?.end.line ?? line,
+      isReturn: node.type === "ReturnStatement" || node === scope.node.body,
+      offset: node.start,
+      functionOffset: scope.node.start,
+      functionLine: scope.node.loc?.start.line ?? 1,
+    };
+    const calls = [`${nameCall(scope)}.line(${JSON.stringify(JSON.stringify(statement))})`];
+    if (statement.writes.length > 0)
+      calls.push(...this.#renderValues("before", listTargets(node).slice(-1), scope));
+    if (node.type === "IfStatement")
+      calls.push(...this.#renderValues("value", listOperands(node.test), scope));
+    if (node.type === "ForOfStatement" && !isPass)
+      calls.push(...this.#renderValues("value", [node.right], scope));
+    return calls.join(";");
+  }
+
+  #renderResults(node: AnyNode, scope: Scope): string {
+    const declared = listDeclared(node).map((name) => `${nameCall(scope)}.value("${name}", () => ${name})`);
+    return [...declared, ...this.#renderValues("value", listTargets(node), scope)].join(";");
+  }
+
+  #renderValues(method: "before" | "value", nodes: readonly AnyNode[], scope: Scope): string[] {
+    return nodes.flatMap((node) => {
+      const name = this.#quote(node);
+      const path = this.#renderPath(node);
+      if (path === null || node.type === "Literal" || name === "undefined" || name.length > MAX_NAME_LENGTH)
+        return [];
+      return `${nameCall(scope)}.${method}(${JSON.stringify(name)}, () => ${path})`;
+    });
+  }
+
+  /** Renders code that reads a variable or a property once more, or returns null if that could have an effect. */
+  #renderPath(node: AnyNode): string | null {
+    if (["Identifier", "ThisExpression", "Literal"].includes(node.type)) return this.#quote(node);
+    if (node.type !== "MemberExpression") return null;
+    const object = this.#renderPath(node.object);
+    const key = node.computed ? this.#renderPath(node.property) : JSON.stringify(getPropertyName(node));
+    if (object === null || key === null) return null;
+    // In `log[log.length] = record`, the key changes.
+    if (node.computed && key.includes(object)) return null;
+    if (node.property.type === "PrivateIdentifier") return `${object}.${this.#quote(node.property)}`;
+    return `${HOOKS_GLOBAL}.peek(${object}, ${key})`;
+  }
+
+  #quote({ start, end }: AnyNode): string {
+    return this.#code.slice(start, end);
+  }
+}
+
+/** Returns what a condition compares or looks up. */
+function listOperands(node: AnyNode): AnyNode[] {
+  switch (node.type) {
+    case "UnaryExpression":
+      return listOperands(node.argument);
+    case "BinaryExpression":
+    case "LogicalExpression":
+      return [...listOperands(node.left), ...listOperands(node.right)];
+    case "CallExpression":
+      return node.callee.type === "MemberExpression"
+        ? [node.callee.object, ...node.arguments]
+        : node.arguments;
+    default:
+      return [node];
+  }
+}

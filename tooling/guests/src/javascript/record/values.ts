@@ -1,0 +1,57 @@
+/** Reads and prints the program's values without running any of its code, which could change the run. */
+import { types } from "node:util";
+
+const MAX_DEPTH = 3;
+const MAX_TEXT_LENGTH = 100;
+
+/** No further element is begun once a collection has this many characters. */
+const MAX_COLLECTION_LENGTH = 60;
+
+/** Stands for a value that only a getter or a proxy knows. */
+export const UNKNOWN: unique symbol = Symbol("unknown");
+
+export function peek(object: unknown, key: unknown): unknown {
+  if (typeof object !== "object" || object === null || types.isProxy(object)) return UNKNOWN;
+  if (typeof key !== "string" && typeof key !== "number") return UNKNOWN;
+  if (key === "size" && (types.isMap(object) || types.isSet(object))) return object.size;
+  const property = Object.getOwnPropertyDescriptor(object, key);
+  if (property === undefined) return key in object ? UNKNOWN : undefined;
+  return "value" in property ? property.value : UNKNOWN;
+}
+
+/** Returns null for a value that would say nothing, such as a function. */
+export function printValue(value: unknown, depth = 0): string | null {
+  if (typeof value === "function" || typeof value === "symbol") return null;
+  if (typeof value === "string")
+    return JSON.stringify(value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value);
+  if (typeof value !== "object" || value === null) return String(value);
+  if (depth >= MAX_DEPTH || types.isProxy(value) || types.isPromise(value)) return null;
+
+  const print = (element: unknown): string => printValue(element, depth + 1) ?? "…";
+  if (types.isNativeError(value)) return `Error(${print(peek(value, "message"))})`;
+  if (Array.isArray(value)) return `[${printElements(value, value.length, print)}]`;
+  if (types.isSet(value)) return `{${printElements(value, value.size, print)}}`;
+  if (types.isMap(value))
+    return `{${printElements(value, value.size, ([key, element]) => `${print(key)} => ${print(element)}`)}}`;
+  if (ArrayBuffer.isView(value)) return null;
+  const keys = Object.keys(value);
+  // An instance without keys has its state in private fields.
+  const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null;
+  if (keys.length === 0 && isInstance) return null;
+  return `{${printElements(keys, keys.length, (key) => `${key}: ${print(peek(value, key))}`)}}`;
+}
+
+function printElements<Element>(
+  elements: Iterable<Element>,
+  count: number,
+  print: (element: Element) => string,
+): string {
+  let text = "";
+  let printedCount = 0;
+  for (const element of elements) {
+    if (text.length > MAX_COLLECTION_LENGTH) return `${text}, …${count - printedCount} more`;
+    text += printedCount === 0 ? print(element) : `, ${print(element)}`;
+    printedCount += 1;
+  }
+  return text;
+}

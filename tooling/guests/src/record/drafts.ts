@@ -1,0 +1,133 @@
+/** Executions while they are being recorded, and what the whole run has shown about their lines. */
+import type {
+  ExecutedLine,
+  LineAction,
+  LineFact,
+  LineRole,
+  Nanoseconds,
+  SendEvent,
+  SourceLocation,
+  Visit,
+} from "@gossip-glomers/history";
+
+/** Go numbers its main goroutine 1. Nearly every program reads stdin there. */
+export const MAIN_GOROUTINE = 1;
+
+export interface LineRange extends SourceLocation {
+  readonly lastLine: number;
+}
+
+/** What the source says about a statement. All visits of a statement in one process share one such object. */
+export interface Statement extends LineRange {
+  readonly role: LineRole;
+  readonly action: LineAction;
+  /** The names of state: `total` for a variable that functions share, and `.total` for a field of any object. */
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  readonly declares: readonly string[];
+}
+
+/** One visit of a statement. */
+export interface DraftLine {
+  readonly statement: Statement;
+  readonly draft: Draft;
+  readonly thread: number;
+  readonly order: number;
+  /** Whether the statement has run so often that the next visit replaces this one. */
+  readonly isSurplus: boolean;
+  /** On the simulator's clock, like all times of a draft. The trace's time begins after the setup. */
+  readonly at: Nanoseconds;
+  readonly values: ExecutedLine["values"][number][];
+  readonly messages: number[];
+  /** The facts about a call or an assertion hold only if it never succeeds, which `Tallies` knows in the end. */
+  readonly facts: LineFact[];
+  readonly visits: Visit[];
+  /** The value of a store's target when the statement began. */
+  before?: { readonly name: string; readonly text: string };
+  /** The functions that compute the arguments of a send run after its line has begun, up to this `order`. */
+  sentAtOrder?: number;
+  origins?: readonly DraftLine[];
+  retry?: DraftLine | undefined;
+  isFalse?: true;
+  hasFailedCall?: boolean;
+  decoding?: { readonly shape: string; readonly input: string };
+}
+
+export interface Draft {
+  readonly node: string;
+  readonly at: Nanoseconds;
+  readonly message: number | null;
+  /** The type of that message. */
+  readonly type: string | null;
+  /** All executions of its process, which share their state. */
+  readonly siblings: readonly Draft[];
+  /** Whether it starts or configures the node. Its goroutines then serve other messages, too. */
+  readonly isSetup: boolean;
+  readonly lines: DraftLine[];
+  /** How often each statement has run. */
+  readonly counts: Map<Statement, number>;
+  /** The latest visit of each thread to each statement that has run too often to be listed in full. */
+  readonly latestSurplus: Map<Statement, Map<number, DraftLine>>;
+  omittedLineCount: number;
+  crashedAt: Nanoseconds | null;
+  /** The goroutines that have run for it, and have neither ended nor gone back to reading. */
+  readonly running: Set<number>;
+}
+
+export function toLineKey({ file, line }: SourceLocation): string {
+  return `${file}:${line}`;
+}
+
+/** Whether two printed values are equal. Go prints the entries of a map in a random order. */
+export function isSameText(a: string, b: string): boolean {
+  const normalize = (text: string): string =>
+    text.replace(/\{([^{}[\],]*)\}/g, (_, entries: string) => `{${entries.split(" ").sort()}}`);
+  return a === b || (a.length === b.length && normalize(a) === normalize(b));
+}
+
+export function covers({ file, line, lastLine }: LineRange, location: SourceLocation): boolean {
+  return file === location.file && line <= location.line && location.line <= lastLine;
+}
+
+interface Tally {
+  count: number;
+  failures: number;
+}
+
+/** Counts how often the call, or the type assertion, of each line has failed. */
+export class Tallies {
+  readonly #tallies = new Map<string, Tally>();
+
+  add(location: SourceLocation, hasFailed: boolean): void {
+    const key = toLineKey(location);
+    const tally = this.#tallies.get(key) ?? { count: 0, failures: 0 };
+    tally.count += 1;
+    if (hasFailed) tally.failures += 1;
+    this.#tallies.set(key, tally);
+  }
+
+  /** Returns 0 if the line has succeeded at least once. */
+  countIfAllFailed(location: SourceLocation): number {
+    const tally = this.#tallies.get(toLineKey(location));
+    return tally !== undefined && tally.failures === tally.count ? tally.count : 0;
+  }
+}
+
+/** The state that the processes of a run share. */
+export interface RunRecords {
+  readonly drafts: Draft[];
+  readonly messages: Map<number, SendEvent>;
+  readonly calls: Tallies;
+  readonly assertions: Tallies;
+  /** The functions that have passed a message on for their caller, by `toLineKey`. */
+  readonly helpers: Map<string, LineRange>;
+  /** Single statements that only pass messages on. */
+  readonly plumbing: Set<Statement>;
+  lineCount: number;
+  now: () => Nanoseconds;
+}
+
+/** Stands for a line that has sent a message, but has no statement of its own. */
+export function createSendStatement({ file, line }: SourceLocation): Statement {
+  return { file, line, lastLine: line, role: "normal", action: "call", reads: [], writes: [], declares: [] };
+}

@@ -1,0 +1,164 @@
+/** Turns a draft into the execution that is stored, with what the whole run has shown about its lines. */
+import {
+  type ExecutedLine,
+  type Execution,
+  LINE_ROLES,
+  type LineFact,
+  type LineRole,
+  type Nanoseconds,
+} from "@gossip-glomers/history";
+import {
+  covers,
+  type Draft,
+  type DraftLine,
+  isSameText,
+  MAIN_GOROUTINE,
+  type RunRecords,
+  toLineKey,
+} from "./drafts.ts";
+import { compareDecoding } from "./dropped-keys.ts";
+import { selectState } from "./origins.ts";
+
+/** Returns the facts that rest on every execution of the line. */
+export function listConstantFacts(line: DraftLine, run: RunRecords, until: Nanoseconds): LineFact[] {
+  const facts = line.facts.filter(
+    ({ kind }) => kind === "assertion-fails" && run.assertions.countIfAllFailed(line.statement) > 0,
+  );
+  const count = line.hasFailedCall ? run.calls.countIfAllFailed(line.statement) : 0;
+  if (count > 1) facts.push({ kind: "call-always-fails", count, until });
+  return facts;
+}
+
+export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): Execution {
+  const { node, at, message, omittedLineCount, crashedAt } = draft;
+  const decodings = draft.lines.map(
+    ({ decoding }) => decoding && compareDecoding(decoding.shape, decoding.input),
+  );
+  const isMainOnlyReading =
+    draft.lines.some(({ thread }) => thread !== MAIN_GOROUTINE) &&
+    !draft.lines.some(({ thread, messages }) => thread === MAIN_GOROUTINE && messages.length > 0);
+
+  const recovering = findErrorHandling(draft, run);
+  const lines = draft.lines.map((draftLine, index): ExecutedLine => {
+    const { statement, thread, order, messages, visits, isFalse, origins = [] } = draftLine;
+    const facts = listConstantFacts(draftLine, run, until);
+    facts.push(...draftLine.facts.filter(({ kind }) => kind === "not-encoded"));
+    for (const name of decodings[index]?.droppedKeys ?? []) {
+      // Many programs decode a message twice: first its type, and then the rest.
+      if (!decodings.some((other) => other?.decodedKeys.has(name))) facts.push({ kind: "not-decoded", name });
+    }
+    const role = recovering.has(draftLine) ? chooseOwnRole(draftLine) : chooseRole(draftLine, run);
+    return {
+      file: statement.file,
+      line: statement.line,
+      role: isMainOnlyReading && thread === MAIN_GOROUTINE ? "plumbing" : role,
+      action: statement.action,
+      thread,
+      order,
+      values: listValues(draftLine),
+      messages,
+      facts,
+      visits,
+      origins: origins.map(findMergedOrder),
+      ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
+      ...(isFalse && { isFalse }),
+    };
+  });
+  return {
+    node,
+    at,
+    message,
+    lines: mergeNeighbours(lines),
+    omittedLineCount,
+    crashedAt,
+    hasEnded: draft.running.size === 0,
+  };
+}
+
+/** Returns the lines from a helper's test for an error to its next jump. They decide whether to retry. */
+function findErrorHandling({ lines }: Draft, run: RunRecords): ReadonlySet<DraftLine> {
+  const handling = new Set<DraftLine>();
+  const failedThreads = new Set<number>();
+  for (const line of lines) {
+    const { statement, thread, isFalse } = line;
+    if (statement.action === "check" && !isFalse) failedThreads.add(thread);
+    if (!failedThreads.has(thread)) continue;
+    handling.add(line);
+    if (statement.action === "jump" || chooseRole(line, run) !== "plumbing") failedThreads.delete(thread);
+  }
+  return handling;
+}
+
+export function chooseRole(line: DraftLine, run: RunRecords): LineRole {
+  const isInHelper = [...run.helpers.values()].some((helper) => covers(helper, line.statement));
+  return isInHelper || run.plumbing.has(line.statement) ? "plumbing" : chooseOwnRole(line);
+}
+
+function chooseOwnRole({ statement, draft, isFalse, values }: DraftLine): LineRole {
+  const { role, action, writes } = statement;
+  if (role === "plumbing") return role;
+  if (selectState(writes, draft).length > 0) return "major";
+  // A test for an error is boilerplate only as long as there is none.
+  return action === "check" && isFalse && values.length === 0 ? "minor" : role;
+}
+
+function listValues({ values, before }: DraftLine): ExecutedLine["values"] {
+  return values.map((value) =>
+    value.name === before?.name && !isSameText(value.text, before.text)
+      ? { ...value, before: before.text }
+      : value,
+  );
+}
+
+/** Returns the `order` that a statement's line has after `mergeNeighbours`. */
+function findMergedOrder(line: DraftLine): number {
+  const { lines } = line.draft;
+  const key = toLineKey(line.statement);
+  const previousIndex = lines.findLastIndex(
+    ({ order, thread, statement }) =>
+      order < line.order && (thread !== line.thread || toLineKey(statement) !== key),
+  );
+  return lines[previousIndex + 1]?.order ?? line.order;
+}
+
+/** One line may have several statements, and a loop's head is followed by its first iteration. */
+function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
+  const merged: ExecutedLine[] = [];
+  for (const line of lines) {
+    const previous = merged.at(-1);
+    if (
+      previous === undefined ||
+      toLineKey(previous) !== toLineKey(line) ||
+      previous.thread !== line.thread
+    ) {
+      merged.push(line);
+      continue;
+    }
+    // Each pass of a loop on one line that sends has its own values.
+    if (line.action === "pass" && previous.messages.length > 0) {
+      merged.push(line);
+      continue;
+    }
+    const { isFalse, ...first } = previous;
+    const isDispatch = first.role === "plumbing" && line.action === "call" && line.role === "normal";
+    const saysMore = !isDispatch && LINE_ROLES.indexOf(line.role) > LINE_ROLES.indexOf(first.role);
+    const action = first.action === "loop" || line.action === "compute" || saysMore ? line.action : undefined;
+    merged[merged.length - 1] = {
+      ...first,
+      ...(saysMore && { role: line.role }),
+      ...(line.retry !== undefined && { retry: line.retry }),
+      ...(action && { action }),
+      ...(isFalse && line.isFalse && { isFalse }),
+      values: keepLatest([...first.values, ...line.values], ({ name }) => name),
+      messages: [...first.messages, ...line.messages],
+      facts: keepLatest([...first.facts, ...line.facts], (fact) => JSON.stringify(fact)),
+      visits: [...first.visits, ...line.visits],
+      origins: [...new Set([...(first.origins ?? []), ...(line.origins ?? [])])],
+    };
+  }
+  return merged;
+}
+
+function keepLatest<Item>(items: readonly Item[], toKey: (item: Item) => string): Item[] {
+  return [...new Map(items.map((item) => [toKey(item), item])).values()];
+}

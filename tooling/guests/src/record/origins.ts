@@ -1,0 +1,93 @@
+/**
+ * Finds where the state that a line reads has come from: one step of a dynamic slice (Korel and Laski, "Dynamic
+ * Program Slicing", 1988), across the handlers of a process.
+ *
+ * A value may also be wrong because a store did not run. So a handler that has skipped its store counts, too, like
+ * the potential dependences of Agrawal, Horgan, Krauser and London, "Incremental Regression Testing", 1993.
+ */
+import { getOrAdd } from "@gossip-glomers/history";
+import { type Draft, type DraftLine, isSameText, type Statement } from "./drafts.ts";
+
+/** The visits of the statements that write each name, in the order in which they ran. */
+type Stores = ReadonlyMap<string, ReadonlyMap<Statement, readonly DraftLine[]>>;
+
+export class Origins {
+  readonly #storesByProcess = new Map<readonly Draft[], Stores>();
+
+  /** Returns the latest change by each statement that writes what the line reads, and the latest skip of each. */
+  find(reader: DraftLine): DraftLine[] {
+    const { draft, statement } = reader;
+    const stores = getOrAdd(this.#storesByProcess, draft.siblings, () => indexStores(draft.siblings));
+    const origins: DraftLine[] = [];
+    for (const name of selectState(statement.reads, draft)) {
+      for (const visits of stores.get(name)?.values() ?? []) {
+        const precedes = (line: DraftLine): boolean => line.order < reader.order && line.draft !== draft;
+        const store = visits.findLast((line) => precedes(line) && !isIdle(line)) ?? visits.findLast(precedes);
+        if (store !== undefined) origins.push(store, ...findSkip(store, reader));
+      }
+    }
+    return origins;
+  }
+}
+
+/**
+ * Many nodes leave retries to a timer, which reads a queue that the sender has filled. Returns its first such read
+ * after the send or, if it never ran again, its last one before.
+ */
+export function findRetry(sender: DraftLine, isOwn: (line: DraftLine) => boolean): DraftLine | undefined {
+  const { draft } = sender;
+  if (draft.message === null) return undefined;
+  const stored = new Set(
+    draft.lines.filter(isOwn).flatMap(({ statement }) => selectState(statement.writes, draft)),
+  );
+  const readsStored = (line: DraftLine): boolean =>
+    line.statement.writes.length === 0 &&
+    line.statement.reads.some((name) => stored.has(name)) &&
+    isOwn(line);
+  const readers = draft.siblings.flatMap(({ message, lines }) =>
+    message === null ? (lines.find(readsStored) ?? []) : [],
+  );
+  return readers.find(({ order }) => order > sender.order) ?? readers.at(-1);
+}
+
+/** Leaves out the variables that a handler has declared, which are its own even if its closures share them. */
+export function selectState(names: readonly string[], draft: Draft): readonly string[] {
+  if (names.length === 0 || draft.isSetup) return names;
+  const statements = [...draft.counts.keys()];
+  return names.filter((name) => !statements.some(({ declares }) => declares.includes(name)));
+}
+
+function indexStores(drafts: readonly Draft[]): Stores {
+  const stores = new Map<string, Map<Statement, DraftLine[]>>();
+  const writers = drafts.flatMap(({ lines }) => lines.filter(({ statement }) => statement.writes.length > 0));
+  for (const line of writers.sort((a, b) => a.order - b.order)) {
+    for (const name of selectState(line.statement.writes, line.draft)) {
+      const byStatement = getOrAdd(stores, name, () => new Map<Statement, DraftLine[]>());
+      getOrAdd(byStatement, line.statement, (): DraftLine[] => []).push(line);
+    }
+  }
+  return stores;
+}
+
+/** Gossip repeats a merge long after the one that mattered. */
+function isIdle({ before, values }: DraftLine): boolean {
+  return values.some(({ name, text }) => name === before?.name && isSameText(text, before.text));
+}
+
+/** Returns the condition at which the latest message of the same type turned away from the store, if one did. */
+function findSkip(store: DraftLine, reader: DraftLine): DraftLine[] {
+  const { type, siblings, lines } = store.draft;
+  if (type === null) return [];
+  const skipper = siblings.findLast(
+    (draft) =>
+      draft.type === type &&
+      !draft.counts.has(store.statement) &&
+      (draft.lines.at(-1)?.order ?? reader.order) < reader.order,
+  );
+  const wayToStore = lines.filter(({ order }) => order < store.order);
+  const turn = skipper?.lines.find(({ statement, isFalse }) => {
+    const passed = wayToStore.findLast((line) => line.statement === statement);
+    return passed !== undefined && passed.isFalse !== isFalse;
+  });
+  return turn === undefined ? [] : [turn];
+}

@@ -1,0 +1,108 @@
+/** Collects the executions of one process, in any language. Its caller knows for which of them a statement runs. */
+import { bodyField, getOrAdd, type SendEvent, typeOf } from "@gossip-glomers/history";
+import type { Draft, DraftLine, RunRecords, Statement } from "./drafts.ts";
+
+/** An execution lists no more visits of one line than this, except the last and those that send a message. */
+const MAX_VISITS_PER_LINE = 30;
+
+/** The goroutines and timers that these messages start usually live as long as the node. */
+const SETUP_TYPES: readonly string[] = ["init", "topology"];
+
+export class ProcessLog {
+  readonly node: string;
+  readonly run: RunRecords;
+  readonly #drafts: Draft[] = [];
+  /** The line that sent each request, by its `msg_id`. */
+  readonly #requests = new Map<unknown, DraftLine>();
+  /** The execution that handles each request, by its sender and `msg_id`. */
+  readonly #handlers = new Map<string, Draft>();
+  #hasReceived = false;
+
+  constructor(node: string, run: RunRecords) {
+    this.node = node;
+    this.run = run;
+  }
+
+  /**
+   * Returns the execution that handles a message. A reply continues the one that sent the request, so that a
+   * callback follows its call.
+   *
+   * @param id - undefined if nobody knows which of several messages is being handled
+   */
+  receive(id: number | undefined): Draft {
+    this.#hasReceived = true;
+    const message = id === undefined ? undefined : this.run.messages.get(id);
+    const caller = message && this.#requests.get(bodyField(message, "in_reply_to"));
+    if (message === undefined || caller === undefined) return this.createDraft(message);
+    const isFromCallee = caller.messages.some((sent) => this.run.messages.get(sent)?.dest === message.src);
+    if (!isFromCallee) return this.createDraft(message);
+    caller.messages.push(message.id);
+    return caller.draft;
+  }
+
+  noteSend(line: DraftLine, message: SendEvent): void {
+    line.messages.push(message.id);
+    line.sentAtOrder = this.run.lineCount;
+    const id = bodyField(message, "msg_id") ?? null;
+    const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
+    if (id !== null && !isReply) this.#requests.set(id, line);
+  }
+
+  findHandlerOfRequest(reply: SendEvent): Draft | undefined {
+    return this.#handlers.get(`${reply.dest} ${bodyField(reply, "in_reply_to")}`);
+  }
+
+  createDraft(message?: SendEvent): Draft {
+    const type = message === undefined ? null : typeOf(message);
+    const draft: Draft = {
+      node: this.node,
+      at: this.run.now(),
+      message: message?.id ?? null,
+      type,
+      isSetup: !this.#hasReceived || SETUP_TYPES.includes(type ?? ""),
+      siblings: this.#drafts,
+      lines: [],
+      counts: new Map(),
+      latestSurplus: new Map(),
+      omittedLineCount: 0,
+      crashedAt: null,
+      running: new Set(),
+    };
+    const id = message && bodyField(message, "msg_id");
+    if (typeof id === "number") this.#handlers.set(`${message?.src} ${id}`, draft);
+    this.#drafts.push(draft);
+    this.run.drafts.push(draft);
+    return draft;
+  }
+
+  addLine(draft: Draft, statement: Statement, thread: number): DraftLine {
+    const count = (draft.counts.get(statement) ?? 0) + 1;
+    draft.counts.set(statement, count);
+    const line: DraftLine = {
+      statement,
+      draft,
+      thread,
+      order: ++this.run.lineCount,
+      at: this.run.now(),
+      isSurplus: count > MAX_VISITS_PER_LINE,
+      values: [],
+      messages: [],
+      facts: [],
+      visits: [],
+    };
+    draft.lines.push(line);
+    if (line.isSurplus) replaceSurplusVisit(line);
+    return line;
+  }
+}
+
+/** A long loop keeps its latest pass, because that is the one in which it panics, blocks or returns. */
+function replaceSurplusVisit(line: DraftLine): void {
+  const { draft, thread, statement } = line;
+  const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
+  const previous = latestByThread.get(thread);
+  latestByThread.set(thread, line);
+  if (previous === undefined || previous.messages.length > 0) return;
+  draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
+  draft.omittedLineCount += 1;
+}

@@ -1,0 +1,144 @@
+/**
+ * Records what a program does in one run, and picks the executions that a story is about.
+ *
+ * The run that is judged records nothing. After a failure, it is repeated with a recorder.
+ */
+import type { Execution, Nanoseconds, SendEvent, TraceEvent, Visit } from "@gossip-glomers/history";
+import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey } from "./drafts.ts";
+import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
+import { findRetry, Origins } from "./origins.ts";
+import { ProcessLog } from "./process-log.ts";
+
+/** The hooks round times to whole nanoseconds. */
+const ROUNDING_NS: Nanoseconds = 10;
+
+/** The half of a recorder that knows the language of a process. */
+export interface ProcessObserver {
+  /** The execution that ran last, which is the one that has crashed if the process has. */
+  readonly latestDraft: Draft | undefined;
+  noteSend(message: SendEvent): void;
+}
+
+interface Wanted {
+  readonly messages: ReadonlySet<number>;
+  readonly followed?: ReadonlySet<number>;
+  readonly visits: readonly Visit[];
+}
+
+export class Recorder {
+  readonly #records: RunRecords = {
+    drafts: [],
+    messages: new Map(),
+    calls: new Tallies(),
+    assertions: new Tallies(),
+    helpers: new Map(),
+    plumbing: new Set(),
+    lineCount: 0,
+    now: () => 0,
+  };
+  /** The latest process of each node. */
+  readonly #processes = new Map<string, ProcessObserver>();
+  /** The clock's time at the trace's time 0, which lasts until the nodes are set up. */
+  #origin: Nanoseconds = 0;
+
+  get lineCount(): number {
+    return this.#records.lineCount;
+  }
+
+  addProcess<Observer extends ProcessObserver>(
+    system: { readonly node: string; now(): Nanoseconds },
+    createObserver: (log: ProcessLog) => Observer,
+  ): Observer {
+    this.#records.now = () => system.now();
+    const observer = createObserver(new ProcessLog(system.node, this.#records));
+    this.#processes.set(system.node, observer);
+    return observer;
+  }
+
+  /** Must get each event of the run as it happens. */
+  write(event: TraceEvent): void {
+    this.#origin = this.#records.now() - event.at;
+    if (event.kind === "fault" && event.fault.fault === "exited") {
+      const draft = this.#processes.get(event.node)?.latestDraft;
+      if (draft !== undefined) draft.crashedAt = event.at;
+    }
+    if (event.kind !== "send") return;
+    this.#records.messages.set(event.id, event);
+    this.#processes.get(event.src)?.noteSend(event);
+  }
+
+  /**
+   * Returns the executions that handled, sent or awaited one of the messages, those that made one of the
+   * visits, those that crashed, and for each line that always fails, the first that ran it. The sender of a
+   * followed message brings along the executions that stored what it read.
+   *
+   * @param until - the time at which the run was ended
+   */
+  select({ messages, followed, visits }: Wanted, until: Nanoseconds): Execution[] {
+    for (const visit of visits) this.#findLine(visit)?.visits.push(visit);
+    const failingLines = new Set<string>();
+    const selected = new Set<Draft>();
+    const origins = new Origins();
+    for (const draft of this.#records.drafts) {
+      let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
+      for (const line of draft.lines) {
+        isWanted ||= line.visits.length > 0 || line.messages.some((id) => messages.has(id));
+        // While a node starts, it is usual that a file or a key is missing.
+        if (draft.isSetup || listConstantFacts(line, this.#records, until).length === 0) continue;
+        const key = toLineKey(line.statement);
+        isWanted ||= !failingLines.has(key);
+        failingLines.add(key);
+      }
+      if (!isWanted || draft.lines.length === 0) continue;
+      selected.add(draft);
+      const sender = draft.lines.findLast((line) => line.messages.some((id) => followed?.has(id)));
+      if (sender === undefined) continue;
+      for (const origin of this.#follow(sender, origins)) selected.add(origin.draft);
+    }
+    return this.#records.drafts
+      .filter((draft) => selected.has(draft))
+      .map((draft) => ({ ...finishDraft(draft, this.#records, until), at: this.#toTraceTime(draft.at) }));
+  }
+
+  /** Links a send, and the statements on the way to it, to lines of other executions. Returns those. */
+  #follow(sender: DraftLine, origins: Origins): DraftLine[] {
+    const isOwn = (line: DraftLine): boolean => chooseRole(line, this.#records) !== "plumbing";
+    const end = sender.sentAtOrder ?? sender.order;
+    const earlier = sender.draft.lines.filter((line) => line.order <= end && isOwn(line));
+    const latestVisits = [...new Map(earlier.map((line) => [line.statement, line])).values()];
+    for (const line of latestVisits) line.origins = origins.find(line).filter(isOwn);
+    sender.retry = findRetry(sender, isOwn);
+    return [...latestVisits.flatMap((line) => line.origins ?? []), ...(sender.retry ? [sender.retry] : [])];
+  }
+
+  #findLine(visit: Visit): DraftLine | undefined {
+    const { drafts } = this.#records;
+    // A goroutine's number is exact. Otherwise the message tells handlers apart, if a draft is known to be its.
+    const handlers = visit.goroutine === undefined ? drafts.filter((draft) => handles(draft, visit)) : [];
+    return this.#findLatestLine(visit, handlers) ?? this.#findLatestLine(visit, drafts);
+  }
+
+  #findLatestLine(visit: Visit, drafts: readonly Draft[]): DraftLine | undefined {
+    let latest: DraftLine | undefined;
+    for (const draft of drafts) {
+      if (draft.node !== visit.node) continue;
+      for (const line of draft.lines) {
+        const isSameGoroutine = visit.goroutine === undefined || visit.goroutine === line.thread;
+        const hasBegun = this.#toTraceTime(line.at) <= visit.by + ROUNDING_NS;
+        if (isSameGoroutine && hasBegun && covers(line.statement, visit) && line.at >= (latest?.at ?? 0))
+          latest = line;
+      }
+    }
+    return latest;
+  }
+
+  #toTraceTime(clockTime: Nanoseconds): Nanoseconds {
+    return Math.max(0, clockTime - this.#origin);
+  }
+}
+
+/** The callback of a reply belongs to the draft that sent the request. */
+function handles({ message, lines }: Draft, visit: Visit): boolean {
+  const id = visit.message;
+  return id !== undefined && (message === id || lines.some(({ messages }) => messages.includes(id)));
+}

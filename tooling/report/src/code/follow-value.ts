@@ -1,0 +1,127 @@
+/**
+ * Follows a wrong or missing value from the handler that sent it back to those that stored, merged or dropped it.
+ *
+ * Two kinds of evidence lead there. The finding cites the messages that brought the value, and the recording knows
+ * which lines last changed the state that the sender read.
+ */
+import { type ExecutedLine, type Execution, type Run, typeOf } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
+import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
+
+/** A value usually enters a node in two ways: from a client, and from a peer. */
+const MAX_SOURCES = 2;
+
+export interface Source {
+  readonly execution: Execution;
+  /** The store, or the condition that kept it from running. */
+  readonly anchor: ExecutedLine;
+  /** Whether the sender read what this line, in some execution, stores or skips. */
+  readonly isRead: boolean;
+}
+
+/** Returns one execution for each type of message, the one with the most evidence first. */
+export function findSources(sender: Execution, executions: readonly Execution[], run: Run): Source[] {
+  const originOrders = new Set(sender.lines.flatMap(({ origins }) => origins ?? []));
+  const isOrigin = ({ order }: ExecutedLine): boolean => order !== undefined && originOrders.has(order);
+  const originPlaces = new Set(executions.flatMap(({ lines }) => lines.filter(isOrigin).map(formatSource)));
+  const senderPlaces = new Set(sender.lines.map(formatSource));
+  const end = sender.lines.at(-1)?.order ?? 0;
+
+  const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
+  for (const execution of executions) {
+    if (execution === sender || (isSetup(execution, run) && !hasLeftEmpty(execution, sender))) continue;
+    const lines = listStatements(execution).filter(({ order = end }) => order < end);
+    const origin = lines.findLast(isOrigin);
+    if (origin === undefined && execution.isWitness !== true) continue;
+    const anchor =
+      origin ??
+      lines.findLast((line) => originPlaces.has(formatSource(line))) ??
+      findLastEffect(
+        lines.filter((line) => !senderPlaces.has(formatSource(line))),
+        run,
+      );
+    if (anchor === undefined) continue;
+    const isRead = originPlaces.has(formatSource(anchor));
+    // Another read of the story, say, would only repeat the sender's code.
+    const isWriter = isStore(anchor) || callsServer(anchor, run);
+    if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
+    const evidence = [
+      execution.node === sender.node,
+      execution.wasGivenValue === true,
+      execution.isWitness === true,
+      origin !== undefined && !isStore(origin),
+      origin !== undefined,
+      anchor.order,
+    ].map(Number);
+    candidates.push({ execution, anchor, isRead, evidence });
+  }
+
+  const byType = new Map<string | null, Source>();
+  for (const candidate of candidates.sort((a, b) => compareLists(b.evidence, a.evidence))) {
+    const type = getType(candidate.execution, run);
+    const rival = byType.get(type);
+    if (
+      rival === undefined ||
+      (rival.execution.node === candidate.execution.node && showsMore(candidate.anchor, rival.anchor))
+    )
+      byType.set(type, candidate);
+  }
+  return [...byType.values()].slice(0, MAX_SOURCES);
+}
+
+/** Returns the timer's work that looked at what the sender of a lost message had stored, and so might have resent it. */
+export function findRetry(
+  { retry }: ExecutedLine,
+  executions: readonly Execution[],
+): Omit<Source, "isRead"> | undefined {
+  if (retry === undefined) return undefined;
+  for (const execution of executions) {
+    const anchor = listStatements(execution).find(({ order }) => order === retry);
+    if (anchor !== undefined) return { execution, anchor };
+  }
+  return undefined;
+}
+
+/** Whether a handler has only passed on what the source left in the state, so that the mistake cannot be its own. */
+export function onlyReveals(sender: Execution, source: Source, run: Run): boolean {
+  const shapesValue = (line: ExecutedLine): boolean =>
+    line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
+  return source.isRead && !listStatements(sender).some(shapesValue);
+}
+
+/** Of two visits of a store, the one that changed its target says more. */
+function showsMore(a: ExecutedLine, b: ExecutedLine): boolean {
+  const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
+  return formatSource(a) === formatSource(b) && isStore(b) && hasChanged(a) && !hasChanged(b);
+}
+
+function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {
+  return (
+    lines.findLast(hasFact) ??
+    lines.findLast(isStore) ??
+    lines.findLast((line) => callsServer(line, run)) ??
+    lines.find(isTurn) ??
+    lines.at(-1)
+  );
+}
+
+function getType({ message }: Execution, run: Run): string | null {
+  const handled = message === null ? undefined : run.messages.get(message);
+  return handled === undefined ? null : typeOf(handled);
+}
+
+/** Nearly every handler reads the node's name or its peers. */
+function isSetup(execution: Execution, run: Run): boolean {
+  const type = getType(execution, run);
+  return type === "init" || type === "topology" || (type === null && execution.at === 0);
+}
+
+/** Whether the sender looped in vain over something that the execution had stored, such as a list of neighbours. */
+function hasLeftEmpty({ lines }: Execution, sender: Execution): boolean {
+  const origins = sender.lines.flatMap(({ action, origins }) => (action === "loop" ? (origins ?? []) : []));
+  return lines.some(({ order }) => order !== undefined && origins.includes(order));
+}
+
+function compareLists(a: readonly number[], b: readonly number[]): number {
+  return a.map((item, index) => item - (b[index] ?? 0)).find((difference) => difference !== 0) ?? 0;
+}

@@ -1,0 +1,45 @@
+/** Classifies the lines of an execution. */
+import {
+  bodyField,
+  type ExecutedLine,
+  type Execution,
+  involvesClient,
+  type Run,
+} from "@gossip-glomers/history";
+
+/** Returns the lines of an execution without the boilerplate that succeeded. */
+export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
+  // The story names a line if it is about a race or a wait.
+  const areLocksInQuestion = lines.some(isNamed);
+  return lines.filter((line) => {
+    const isIdleLock = line.action === "lock" && !areLocksInQuestion && line !== lines.at(-1);
+    const isBoilerplate = line.role === "plumbing" || line.role === "minor" || isIdleLock;
+    return !isBoilerplate || isNamed(line) || hasFact(line) || line.messages.length > 0;
+  });
+}
+
+export function isNamed({ visits }: ExecutedLine): boolean {
+  return visits.length > 0;
+}
+
+export function hasFact({ facts }: ExecutedLine): boolean {
+  return facts.length > 0;
+}
+
+export function isStore({ role }: ExecutedLine): boolean {
+  return role === "major";
+}
+
+/** Whether the line kept other code from running: an early exit, a skipped body, or a loop without a pass. */
+export function isTurn({ action, isFalse }: ExecutedLine): boolean {
+  if (action === "guard" || action === "check") return isFalse !== true;
+  return action === "loop" || (action === "branch" && isFalse === true);
+}
+
+/** Whether the line sent a node or a service anything but a reply. */
+export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
+  return messages.some((id) => {
+    const message = run.messages.get(id);
+    return message !== undefined && !involvesClient(message) && !bodyField(message, "in_reply_to");
+  });
+}
