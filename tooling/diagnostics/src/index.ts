@@ -38,6 +38,7 @@ export {
 export { renderPropagation } from "./performance/render-propagation.ts";
 export { explainUnmatchedReplies } from "./replies/explain-unmatched-replies.ts";
 export { findCallBlockingInit } from "./replies/failed-operation.ts";
+export { abridgeFindings } from "./results/abridge.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
@@ -50,7 +51,7 @@ export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { describeLoggedErrors } from "./triage/logged-errors.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
-export { triage } from "./triage/triage.ts";
+export { listIndependentErrors, triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
 export {

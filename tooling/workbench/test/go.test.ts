@@ -143,7 +143,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const out = await testFromAbove("no-reply");
     expect(out).toContain('sizes = {"queue":2}');
     expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
-    expect(out).toMatch(/Never answered: \d+ "generate" \(client → node\)\./);
+    expect(out).toMatch(/answered generate client → node \d+ none/);
   });
 
   test("shows the pass of a loop that panics", async () => {

@@ -103,7 +103,7 @@ describe.concurrent("a finished run", () => {
     const { code, out } = await run(replayEnv(valid, { STAND_IN_LOG: log }), ...echo, "--", "never");
     expect(code).toBe(0);
     expect(out).toMatch(/WARNING {2}n1 printed text to stdout, which is only for messages\./);
-    expect(out).toContain("stdout: got an echo");
+    expect(out).toContain('n1 prints "got an echo"');
     expect(out).toMatch(/Maelstrom ignores the\s+node.s output/);
   });
 

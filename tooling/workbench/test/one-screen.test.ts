@@ -37,7 +37,7 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
 it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
-  expect(out).toContain("No message between the setup and the failure is left out.");
+  expect(out).toMatch(/^Shrunk to a smaller run/m);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);

@@ -22,8 +22,9 @@ import { findHandling } from "../evidence/handling.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { type Cause, stateCause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
+import type { Quote } from "../finding/story.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import {
   boundPartialSums,
   isAcknowledged,
@@ -150,11 +151,11 @@ function findCause(run: Run, { read: operation, sums }: JudgedRead): Cause | und
 }
 
 /** Lets the reader check a total by hand. */
-function describeAcknowledgedAdds(run: Run): readonly Phrase[] {
+function describeAcknowledgedAdds(run: Run): readonly Quote[] {
   const sums = [];
   for (const node of listCounterNodes(run)) {
     const adds = listAddsAt(run, node).filter(isAcknowledged);
     if (adds.length > 0) sums.push({ node, count: adds.length, sum: sumDeltas(adds) });
   }
-  return sums.length === 0 ? [] : [phrase("detail-acknowledged-adds", { sums })];
+  return sums.length === 0 ? [] : [{ ...phrase("detail-acknowledged-adds", { sums }), repeats: "run" }];
 }

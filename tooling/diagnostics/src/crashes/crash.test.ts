@@ -38,7 +38,7 @@ test("a crash shows the error and the request that was still open", () => {
   );
   expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [openRequest] });
   expect(formatStory(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
-It had not answered an echo from c2 yet. Maelstrom gives no verdict if a node exits.
+It had not answered an echo from c2 yet.
 0.020 request: c2 sends n0 "echo"
 0.100 killed: n0 exits ←`);
 });
@@ -65,7 +65,7 @@ test("a node that kept working after an open request is shown with the last mess
     script.message(30, "n0", "n1", { type: "append" });
     script.message(40, "n1", "n0", { type: "appended" });
   });
-  expect(story.because).toMatch(/^It had last received an appended from n1\. /);
+  expect(story.because).toMatch(/^It had last received an appended from n1\.$/);
   expect(messages).toEqual([3]);
 });
 
@@ -85,7 +85,7 @@ test.each<[exit: Exit, headline: string]>([
 ])("the headline for the exit %j is %s", (exit, headline) => {
   const { story } = explainExit(exit);
   expect(story.headline).toBe(headline);
-  expect(story.because).toMatch(/n0 had not received any message yet\. /);
+  expect(story.because).toMatch(/n0 had not received any message yet\.$/);
 });
 
 test("the quotation of a Go panic includes the line in the author's code", () => {

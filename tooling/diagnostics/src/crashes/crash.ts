@@ -105,8 +105,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
       unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
     facts: [...facts, circumstance],
     lines,
-    advice:
-      adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? phrase("advice-exit-means-no-verdict"),
+    advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
     steps: listWitnessSteps(run, { events: [exitStep], messages: fatal === null ? [] : [fatal.message] }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),

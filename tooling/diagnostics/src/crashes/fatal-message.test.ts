@@ -33,9 +33,7 @@ test("the message that the last log line quotes is the fatal one, even if others
     `2030/01/01 00:00:00 No handler for {"id":${reply},"src":"n1","dest":"n0","body":{"type":"share_ok"}}`,
   ]);
   expect(explain(run)).toEqual({
-    text:
-      'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1, then 1 more. ' +
-      "Maelstrom gives no verdict if a node exits.",
+    text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1, then 1 more.',
     messages: [reply],
   });
 });

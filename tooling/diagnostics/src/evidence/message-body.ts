@@ -41,6 +41,18 @@ export function fingerprintFields({ body }: SendEvent): string {
   return printExactJson(sortFields(body, ENVELOPE_FIELDS));
 }
 
+/** Maps the path of each field of some messages, at any depth, to its JSON. A list counts as one field. */
+export function flattenFields(messages: readonly Pick<SendEvent, "body">[]): ReadonlyMap<string, string> {
+  const fields = new Map<string, string>();
+  function visit(path: string, value: ExactJson): void {
+    const entries = isExactRecord(value) ? Object.entries(value) : [];
+    if (entries.length === 0) fields.set(path, printExactJson(value));
+    for (const [name, field = null] of entries) visit(`${path}/${name}`, field);
+  }
+  for (const [index, { body }] of messages.entries()) visit(String(index), sortFields(body, ENVELOPE_FIELDS));
+  return fields;
+}
+
 /** Sorts the fields of objects by name, at every depth. `omitted` applies to the top level only. */
 function sortFields(value: ExactJson, omitted: readonly string[] = []): ExactJson {
   if (isExactList(value)) return value.map((element) => sortFields(element));

@@ -40,6 +40,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
     case "not-json":
       return explainNonJsonLine(run, event, fault.line, fault.reason);
     case "malformed-message": {
+      if (isJsonLog(fault.line)) return explainLogLine(run, event, fault.line);
       const reason = capitalize(firstWords(fault.reason, MAX_ENVELOPE_ERROR_WORDS));
       return {
         ...showLine(run, event, fault.line),
@@ -114,20 +115,31 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
     const advice = [MUTED, phrase("advice-print-only-messages")];
     return { ...evidence, headline: phrase("stdout-has-empty-line", { node }), advice };
   }
-  if (!startsLikeMessage(line)) {
-    return {
-      ...evidence,
-      headline: phrase("stdout-has-text", { node }),
-      facts: [phrase("first-text-line", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) })],
-      advice: [MUTED, phrase("advice-log-to-stderr")],
-    };
-  }
+  if (!startsLikeMessage(line)) return explainLogLine(run, event, line);
   return {
     ...evidence,
     headline: phrase("message-not-json", { node }),
     facts: [phrase("parse-error", { node, reason: capitalize(firstWords(reason, MAX_JSON_ERROR_WORDS)) })],
     advice: MUTED,
   };
+}
+
+function explainLogLine(run: Run, event: NodeFaultEvent, line: string): CaseDraft {
+  const { node } = event;
+  const evidence = showLine(run, event, line);
+  const excerpt = quoteExcerpt(line, MAX_LINE_WORDS);
+  return {
+    ...evidence,
+    headline: phrase("stdout-has-text", { node }),
+    facts: [phrase("first-text-line", { node, excerpt })],
+    advice: [MUTED, phrase("advice-log-to-stderr")],
+    quotes: excerpt.includes(line) ? [] : evidence.details,
+  };
+}
+
+/** Whether a line of JSON has no part of a message. With `in_reply_to`, it is a reply that lacks its envelope. */
+function isJsonLog(line: string): boolean {
+  return !/"(src|dest|body|in_reply_to)"\s*:/i.test(line);
 }
 
 /** A message is an object, possibly after a byte order mark. A line such as "[n0] ready" is a log. */

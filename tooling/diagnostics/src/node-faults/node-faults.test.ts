@@ -53,7 +53,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
         severity: "error",
         at: 10_000_000,
         node: "n0",
-        story: { quotes: ["stdout: got an echo!"] },
+        story: { phrases: { quotes: [] } },
         details: [
           "stdout: got an echo!",
           "stderr of n0 at 0.003 s: step 3",
@@ -86,8 +86,20 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "After that, the real Maelstrom ignores the node's output.",
     ],
     [
+      "a log as JSON",
+      { fault: "malformed-message", line: '{"level":"info"}', reason: "/src must be present" },
+      "n0 printed text to stdout, which is only for messages.",
+      "Print everything else to stderr.",
+    ],
+    [
+      "a reply without an envelope",
+      { fault: "malformed-message", line: '{"in_reply_to":1}', reason: "/src must be present" },
+      "n0 sent a message whose envelope is wrong.",
+      "A message has src, dest and body",
+    ],
+    [
       "an extra field in the envelope",
-      { fault: "malformed-message", line: "{}", reason: "/time must not be there" },
+      { fault: "malformed-message", line: '{"src":"n0","time":1}', reason: "/time must not be there" },
       "n0 sent a message whose envelope is wrong.",
       "/time must not be there. A message has src, dest and body",
     ],

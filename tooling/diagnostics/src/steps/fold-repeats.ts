@@ -1,13 +1,15 @@
 /**
  * Folds the repeats among the events of a run, so that a timer's hundred messages take one step.
  *
- * An event that equals the previous one of its series is always folded into that. Gossip whose values drift never
- * repeats itself, so if that is not enough, only the first few and the last of the values between two writes or faults keep
- * their steps.
+ * An event that equals the previous one of its series is always folded into that. Gossip with a round number or a clock
+ * never repeats itself: such a field *drifts*, and has a new value in every message. If room is short, messages that
+ * differ only in drifting fields are folded too. A message in which any other field changes keeps its step, unless the
+ * run could not be shown otherwise.
  *
  * Invariant: each event is either drawn or counted, by exactly one step of its series.
  */
-import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
+import { groupBy, type Nanoseconds, type SendEvent } from "@gossip-glomers/history";
+import { flattenFields } from "../evidence/message-body.ts";
 import type { Step } from "../finding/story.ts";
 
 /** A message, a request with its immediate reply, or a fault. */
@@ -16,6 +18,8 @@ export interface Foldable {
   /** Events may be folded only within a series, such as one type of message on one link. Null never folds. */
   readonly series: string | null;
   readonly content: string;
+  /** The messages whose fields make up the content. */
+  readonly messages?: readonly Pick<SendEvent, "body">[];
   /** The client that sent or received it. A series may span several. */
   readonly client?: string | undefined;
   /** Whether it comes from outside the nodes, as an operation or a fault does. Its content is never left out. */
@@ -34,11 +38,15 @@ export interface Fold {
   readonly epoch: number;
 }
 
-/**
- * The numbers of values that a series may show between two writes or faults, in order of preference. A series always
- * shows its last value.
- */
-const VALUE_LIMITS = [Number.POSITIVE_INFINITY, 3, 2];
+/** Consecutive steps of one series that may be folded into fewer. */
+interface Stretch {
+  readonly folds: readonly Fold[];
+  /** Whether the last value says nothing new: one field drifts, beside a payload that stays the same. */
+  readonly isSteady: boolean;
+}
+
+/** The numbers of steps that a stretch may have, in order of preference. */
+const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
 
 /**
  * Returns all events, folded no more than necessary, or null if they cannot fit.
@@ -51,13 +59,19 @@ export function foldRepeats(
   maxSteps: number,
   preferredSteps: number = maxSteps,
 ): readonly Fold[] | null {
-  let folds: readonly Fold[] = [];
   const distinct = foldEqualEvents(events);
-  for (const limit of VALUE_LIMITS) {
-    folds = foldDriftingValues(distinct, limit);
-    if (folds.length <= Math.min(preferredSteps, maxSteps)) return folds;
+  const messages = distinct.filter(({ first }) => first.series !== null && !first.isInput);
+  const groups = [...groupBy(messages, ({ epoch, first }) => `${epoch} ${first.series}`).values()];
+  const unsplit = groups.map((folds) => ({ folds, isSteady: false }));
+  for (const stretches of [groups.flatMap(splitAtChanges), unsplit]) {
+    let folds = distinct;
+    for (const limit of STEP_LIMITS) {
+      folds = foldStretches(distinct, stretches, limit);
+      if (folds.length <= Math.min(preferredSteps, maxSteps)) break;
+    }
+    if (folds.length <= maxSteps) return folds;
   }
-  return folds.length <= maxSteps ? folds : null;
+  return null;
 }
 
 function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
@@ -79,16 +93,34 @@ function foldEqualEvents(events: readonly Foldable[]): readonly Fold[] {
   return folds;
 }
 
-function foldDriftingValues(folds: readonly Fold[], limit: number): readonly Fold[] {
-  const stretches = groupBy(folds, (fold) => {
-    const { series, isInput } = fold.first;
-    return series === null || isInput ? fold : `${fold.epoch} ${series}`;
-  });
+/** Begins a new stretch wherever a field changes that does not drift. */
+function splitAtChanges(folds: readonly Fold[]): readonly Stretch[] {
+  // No field drifts if a message was repeated, and two messages do not show a drift.
+  if (folds.length <= 2 || folds.some(({ repeats }) => repeats.length > 0)) return [];
+  const rows = folds.map((fold) => ({ fold, fields: flattenFields(fold.first.messages ?? []) }));
+  const hasDrift = (path: string): boolean =>
+    new Set(rows.map(({ fields }) => fields.get(path))).size === rows.length;
+  const drifting = new Set([...(rows[0]?.fields.keys() ?? [])].filter(hasDrift));
+
+  const stretches: { folds: Fold[]; isSteady: boolean; payload: string }[] = [];
+  for (const { fold, fields } of rows) {
+    const payload = [...fields].filter(([path]) => !drifting.has(path)).join("\n");
+    const current = stretches.at(-1);
+    if (current?.payload === payload) current.folds.push(fold);
+    else stretches.push({ folds: [fold], isSteady: drifting.size === 1 && payload !== "", payload });
+  }
+  return stretches;
+}
+
+function foldStretches(
+  folds: readonly Fold[],
+  stretches: readonly Stretch[],
+  limit: number,
+): readonly Fold[] {
   const replacements = new Map<Fold, Fold | null>();
-  for (const stretch of stretches.values()) {
-    if (stretch.length <= limit) continue;
-    // The last value has a step of its own. The step before it counts all values that are hidden.
-    const [kept, ...hidden] = stretch.slice(limit - 2, -1);
+  for (const { folds: stretch, isSteady } of stretches) {
+    // As a rule, the last value has a step of its own. The step before it counts all values that are hidden.
+    const [kept, ...hidden] = limit === 1 && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
     if (kept === undefined) continue;
     const absorbed = hidden.flatMap(({ first, repeats }) => [first, ...repeats]);
     replacements.set(kept, { ...kept, repeats: [...kept.repeats, ...absorbed] });

@@ -30,6 +30,7 @@ import { renderStep } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
+import { formatTime } from "../wording/time.ts";
 import { annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
@@ -80,7 +81,6 @@ export function expandToWholeRun(
     renderStep(run, appendRepeats(step, fold)),
   );
   const quotes = [
-    phrase("detail-whole-run"),
     ...story.phrases.quotes.filter(({ repeats }) => repeats !== "run"),
     ...describeReusedId(run, steps),
   ];
@@ -150,6 +150,7 @@ function appendRepeats(step: Step, { first, repeats }: Fold): Step {
     step: step.phrase,
     count: repeats.length,
     until: last.at,
+    isAtOnce: formatTime(last.at) === formatTime(step.at),
     hasOtherValues: repeats.some(({ content }) => content !== first.content),
     otherClients,
   });
@@ -260,6 +261,7 @@ function toFoldable(run: Run, message: SendEvent): Foldable {
     at: message.at,
     series: `${nameSeries(run, message)} ${call && typeOf(call)}`,
     content: `${fingerprintFields(message)} ${call && fingerprintFields(call)}`,
+    messages: call === undefined ? [message] : [message, call],
     isInput: false,
     draw: () => ({ ...quotedStep(run, message), ...(call?.source && { source: call.source }) }),
   };

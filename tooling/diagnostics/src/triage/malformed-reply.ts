@@ -112,7 +112,7 @@ function adviseOnViolation({ violation, shape }: InvalidReply): readonly Phrase[
       return [phrase("advice-reply-type")];
     case "missing-field":
     case "extra-field":
-      return [phrase("advice-reply-has-schema-fields")];
+      return [];
     default: {
       // The fields without a shape are `msg_id` and `in_reply_to`.
       const { sketch = "integer", entry } = shape[violation.field] ?? {};

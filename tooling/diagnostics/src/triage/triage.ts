@@ -48,6 +48,38 @@ export function triage(
   return isCutShort ? leadWithStorm(ranked) : ranked;
 }
 
+/** Lists the errors beside the lead that neither follow from an error before them, nor restate one. */
+export function listIndependentErrors(lead: Finding, findings: readonly Finding[]): readonly Finding[] {
+  const earlier = [lead];
+  const independent: Finding[] = [];
+  for (const finding of findings) {
+    if (finding === lead || finding.severity !== "error" || getTraits(finding).absence === "read") continue;
+    if (!earlier.some((other) => accountsFor(other, finding))) independent.push(finding);
+    earlier.push(finding);
+  }
+  return independent;
+}
+
+function accountsFor(first: Finding, second: Finding): boolean {
+  if (classifyFailure(first) === classifyFailure(second)) return true;
+  if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);
+  if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;
+  // An update that was acknowledged is not missing because its request failed.
+  if (getTraits(first).reach === "requests" && getTraits(second).absence === "update") return false;
+  return mayCause(first, second);
+}
+
+/** One bug usually shows as several findings of a class, such as G1a and G1c, or a lost and a stale value. */
+function classifyFailure(
+  finding: Finding,
+): FindingKind | "failed-requests" | "wrong-answer" | "missing-update" {
+  const { absence } = getTraits(finding);
+  const isFailureKind = [...FAILURE_KINDS, "no-final-answer", "echo-refused"].includes(finding.kind);
+  if (absence === "reply" || isFailureKind) return "failed-requests";
+  if (rank(finding) < ANOMALY_RANK) return finding.kind;
+  return violatesSafety(finding) ? "wrong-answer" : "missing-update";
+}
+
 /** Other findings may only reflect that a run is incomplete, but a storm is certain, and may be why it is. */
 function leadWithStorm(findings: readonly Finding[]): readonly Finding[] {
   return [...findings.filter(isStormFinding), ...findings.filter((finding) => !isStormFinding(finding))];

@@ -41,8 +41,8 @@ export function listMessageNotes(line: ExecutedLine, node: string, run: Run | nu
   return notes;
 }
 
-/** Lists a line's values, without those that its code spells out. */
-export function listValueNotes(line: ExecutedLine, code: RunCode): string[] {
+/** Lists a line's values, without those that its code spells out, or that the reader has just seen. */
+export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly string[] = []): string[] {
   const notes: string[] = [];
   const source = quoteSource(code, line)
     .replace(":=", "=")
@@ -50,7 +50,7 @@ export function listValueNotes(line: ExecutedLine, code: RunCode): string[] {
   if (line.isFalse === true && line.action !== "check") notes.push("false");
   for (const { name, text, before } of line.values) {
     const note = `${name} = ${text}${typeof before === "string" ? ` (was ${before})` : ""}`;
-    if (!source.endsWith(note)) notes.push(note);
+    if (!source.endsWith(note) && !seen.includes(note)) notes.push(note);
   }
   return notes;
 }

@@ -8,7 +8,7 @@ import {
   listValueNotes,
   quoteSource,
 } from "../code/describe-code.ts";
-import { hasFact, listStatements } from "../code/lines.ts";
+import { hasFact, isStore, listStatements } from "../code/lines.ts";
 import { rankCuts } from "../code/rank-lines.ts";
 import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
@@ -104,6 +104,7 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
     const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
     rows.push(INDENT + palette.bold(title));
     const statements = listStatements(execution);
+    let valuesAbove: readonly string[] = [];
     for (const line of listed) {
       const earlier = statements.slice(0, statements.indexOf(line));
       const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
@@ -112,8 +113,10 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
       // A fact is about the values, so its line gives up only its messages.
       const isBrief = hasFact(line) && layout.compact.has(line);
-      const notes = { messages: isBrief ? [] : messages, values: listValueNotes(line, code).map(clean) };
+      const values = listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove);
+      const notes = { messages: isBrief ? [] : messages, values: values.map(clean) };
       rows.push(...renderLine(line, place, ofUnknownPass.has(line) ? NO_NOTES : notes, layout));
+      valuesAbove = ofUnknownPass.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
     }
   }
   return rows;

@@ -91,6 +91,11 @@ export function renderBeneathLead(sentence: Phrase, style: Style): string {
   return renderStatusLine("", quoteSentence(render(sentence)), style);
 }
 
+/** Renders a further error to stand under the headline and the cause. */
+export function renderAlsoFound({ story }: Finding, style: Style): string {
+  return renderStatusLine("", quoteSentence(`Also found: ${story.headline}`), style);
+}
+
 export function renderWarning({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), renderHeadline(story, style.palette), style);
 }

@@ -6,7 +6,7 @@
  * is true.
  */
 
-import { preferWholeRun, render } from "@gossip-glomers/diagnostics";
+import { abridgeFindings, preferWholeRun, render } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
@@ -77,7 +77,11 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
   const ending = joinParagraphs([fields, [renderClosingLine(judged, style.palette)]]);
 
-  const lead = renderRunVerdict(judged, colours, style.columns);
+  const lead = renderRunVerdict(
+    { ...judged, findings: abridgeFindings(judged.findings) },
+    colours,
+    style.columns,
+  );
   const reservedRows = countRows(ending) + 1;
   const screen = renderScreen(judged, { lead, finding, code, reservedRows, shrunk: options.shrunk }, style);
   return `${screen}\n\n${ending}`;

@@ -1,14 +1,16 @@
 /**
- * Fits a failure on one screen: its headline and cause, logged errors, its story, and then the guilty handler or, if no
- * code was recorded, the rows of the conversation. Those get the rows that the story leaves, but requests that nobody
- * answered always get a line. `glomers check` has the rest.
+ * Fits a failure on one screen: its headline and cause, logged errors, other failures, its story, the code, and the
+ * conversation. The last two get the rows that the story leaves, but requests that nobody answered always get a line.
+ * `glomers check` has the rest.
  *
  * A long story first loses references, and is folded further. It never loses a step: then the screen grows instead.
  */
 import {
+  abridgeFindings,
   describeLoggedErrors,
   expandToWholeRun,
   type Finding,
+  listIndependentErrors,
   preferWholeRun,
   type Story,
 } from "@gossip-glomers/diagnostics";
@@ -18,18 +20,24 @@ import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { quoteSentence } from "./escape.ts";
-import { renderBeneathLead, renderQuotes } from "./findings.ts";
+import { renderAlsoFound, renderBeneathLead, renderQuotes } from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { countRows, joinParagraphs, wrapText } from "./text.ts";
 
 const SCREEN_ROWS = 30;
 
-/** A listing with fewer rows would not show a handler, so after a long story the screen grows instead. */
-const MIN_LISTING_ROWS = 6;
+/** A listing that is short of rows may take this many beyond the screen. A terminal of 35 still has room for `--watch`. */
+const SPARE_ROWS = 2;
 
-/** Around the steps of a whole run stand two blank lines, the names of the lanes, and the note that it is complete. */
-const WHOLE_RUN_FRAME_ROWS = 4;
+/**
+ * The story and the conversation make room for the preferred rows, which show two handlers. The adequate ones show one,
+ * and are worth the spare rows. For the minimum, the screen grows.
+ */
+const LISTING_ROWS = { min: 4, adequate: 6, preferred: 8 };
+
+/** Above the steps stand a blank line and the names of the lanes. */
+const DIAGRAM_FRAME_ROWS = 2;
 
 /** A smaller run with the same failure. */
 export interface ShrunkRun {
@@ -66,16 +74,21 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
     // Correct nodes log refusals and missing keys too, and the line does not say which call it is about.
     if (!isEcho) opening.push(renderBeneathLead(sentence, style));
   }
+  for (const error of listIndependentErrors(screen.finding, judged.findings)) {
+    // The lead has a race already, with its lines.
+    if (error.kind !== "data-race") opening.push(renderAlsoFound(error, style));
+  }
   const lead = opening.join("\n");
-  const freeSteps = SCREEN_ROWS - reservedRows - countRows(lead) - WHOLE_RUN_FRAME_ROWS;
+  const codeRows = (shrunk ?? screen).code === null ? 0 : LISTING_ROWS.preferred + 1;
+  const freeSteps = SCREEN_ROWS - reservedRows - countRows(lead) - DIAGRAM_FRAME_ROWS - codeRows;
 
   if (!shrunk || shrunkFinding === undefined) {
     const { run } = judged;
     const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen", freeSteps);
     return renderContent(judged, { ...screen, run, lead, caption: [], finding }, style);
   }
-  const { headline, because } = shrunkFinding.story;
-  const original = screen.finding.story;
+  const { headline, because } = abridgeStory(shrunkFinding);
+  const original = abridgeStory(screen.finding);
   const news = [headline, because].filter(
     (text) => !["", original.headline, original.because].includes(text),
   );
@@ -85,6 +98,11 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   // In a small run, a cause may fit by coincidence, so the run is shown in full even if it has one.
   const finding = expandToWholeRun(run, shrunkFinding, "screen", freeSteps - caption.length) ?? shrunkFinding;
   return renderContent(judged, { run, lead, caption, finding, code: shrunk.code, reservedRows }, style);
+}
+
+function abridgeStory(finding: Finding): Story {
+  const [abridged = finding] = abridgeFindings([finding]);
+  return abridged.story;
 }
 
 function renderContent(judged: Judged, content: Content, style: Style): string {
@@ -102,10 +120,11 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
 
   if (code !== null) {
     const quotes = renderQuotes(listQuotesBesideCode(story));
-    const diagram = renderDiagram(countFreeRows(quotes, notes) - MIN_LISTING_ROWS - 1);
-    const maxRows = Math.max(countFreeRows(diagram, quotes, notes), MIN_LISTING_ROWS);
-    const listing = renderExecutedLines(story.steps, code, run, style, maxRows);
-    if (listing.length > 0) return joinParagraphs([[lead], diagram, quotes, listing, notes]);
+    const diagram = renderDiagram(countFreeRows(quotes, notes) - LISTING_ROWS.preferred - 1);
+    const renderListing = (rows: number) => renderExecutedLines(story.steps, code, run, style, rows);
+    const traffic = renderTraffic(countFreeRows(diagram, quotes, renderListing(LISTING_ROWS.preferred)));
+    const listing = renderListing(countListingRows(countFreeRows(diagram, quotes, traffic)));
+    if (listing.length > 0) return joinParagraphs([[lead], diagram, quotes, listing, traffic]);
   }
   const quotes = renderQuotes(story.quotes ?? []);
   const allSendingLines = code === null ? [] : renderSendingLines(story, code, style);
@@ -114,6 +133,11 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
     code === null ? [] : renderSendingLines(story, code, style, countFreeRows(diagram, quotes, notes));
   const traffic = renderTraffic(countFreeRows(diagram, quotes, sendingLines));
   return joinParagraphs([[lead], diagram, quotes, sendingLines, traffic]);
+}
+
+function countListingRows(freeRows: number): number {
+  const withSpareRows = Math.min(freeRows + SPARE_ROWS, LISTING_ROWS.adequate);
+  return Math.max(freeRows, withSpareRows, LISTING_ROWS.min);
 }
 
 /** The listing has the lines that the story of a race or a deadlock quotes. */

@@ -1,5 +1,5 @@
 /** Words the failure of a challenge. */
-import type { Finding } from "@gossip-glomers/diagnostics";
+import { abridgeFindings, type Finding } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
   type Evidence,
@@ -110,7 +110,7 @@ function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): str
   }
   if (isVerbose)
     return `This short run does what the official run may do, but seldom does. ${hardRun.difference}`;
-  return `${hardRun.difference} The official run may do so, too.`;
+  return hardRun.difference;
 }
 
 function findReason(judged: RunResult, { objection, evidence, verdict }: Failure): Reason {
@@ -147,10 +147,11 @@ function renderBriefly(
   const { row, folder, store, page, basis, shrunk } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
   const { finding } = reason;
+  const abridged = abridgeFindings(judged.findings);
   const headline = renderLead(
     style.palette.red(`✗ ${row.id}`),
-    reason,
-    judged.findings,
+    abridged.find(({ story }) => story.headline === reason.headline)?.story ?? reason,
+    abridged,
     style,
     findEarlierRace(failure),
   );

@@ -37,6 +37,8 @@ export const RESULT_WORDING = {
   "stricter-than-maelstrom": "Stricter than Maelstrom, which accepts this history.",
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
     `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
+  "maelstrom-verdict": ({ valid }: { readonly valid: boolean }): string =>
+    `(Maelstrom ${formatMaelstromVerdict(valid)} this run.)`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
     `Maelstrom ${formatMaelstromVerdict(valid)} this history, as "glomers check --maelstrom-compat" shows.`,
 } as const;

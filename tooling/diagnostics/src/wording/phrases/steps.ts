@@ -40,6 +40,8 @@ interface LateArrival extends InnerStep {
 interface RepeatedStep extends InnerStep {
   readonly count: number;
   readonly until: Nanoseconds;
+  /** Whether the repeats have the time of the step. */
+  readonly isAtOnce?: boolean;
   readonly hasOtherValues: boolean;
   /** The repeats that belong to another client than the step's. They are part of `count`. */
   readonly otherClients: readonly ClientCount[];
@@ -184,9 +186,11 @@ export const STEP_WORDING = {
   // A whole run
   "step-and-reply": (p: AnsweredStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}; ${renderer.phrase(p.reply)}`,
-  "step-repeated": (p: RepeatedStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}; ${p.count} ${p.hasOtherValues ? "similar" : "more"} until ${formatTime(p.until)}${formatOtherClients(p.otherClients)}`,
-  "detail-whole-run": "No message between the setup and the failure is left out.",
+  "step-repeated": (p: RepeatedStep, renderer: Renderer): string => {
+    const repeats = `${p.count} ${p.hasOtherValues ? "similar" : "more"}`;
+    const period = p.isAtOnce ? "" : ` until ${formatTime(p.until)}`;
+    return `${renderer.phrase(p.step)}; ${repeats}${period}${formatOtherClients(p.otherClients)}`;
+  },
 
   // Calls to key-value services
   "step-service-read": (p: ServiceAccess): string => `${p.node} asks ${p.service} for ${formatServiceKey(p)}`,

@@ -183,7 +183,6 @@ export const TRIAGE_WORDING = {
   "still-logged": (_: { node: string }): string => "It still wrote to stderr.",
   "last-rejection": (p: { text: string }): string => `The last was ${p.text}.`,
 
-  "advice-exit-means-no-verdict": "Maelstrom gives no verdict if a node exits.",
   "advice-read-lines": "Two messages arrived together, and so may share one chunk: read stdin by lines.",
   "advice-guard-map": "Handlers run concurrently: guard the map with a mutex.",
   "advice-json-numbers-are-floats": "In an interface value, every JSON number is a float64.",
