@@ -166,3 +166,10 @@ it.each(["challenges", "test -w unique-ids --time-limit 1", "sweep -w unique-ids
     expect(git(path, "status", "--short", "--untracked-files", "store")).toBe("?? store/store.go\n");
   },
 );
+
+it("CMake's own files are not offered", async () => {
+  const path = createProject({ "echo.cpp": '"echo_ok"', "build/CMakeFiles/compiler_depend.ts": "" });
+  const { code, err } = await glomers(path, "challenges");
+  expect(code).toBe(254);
+  expect(err).not.toContain("CMakeFiles");
+});

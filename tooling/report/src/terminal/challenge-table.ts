@@ -49,7 +49,8 @@ export function renderRows(
   if (passedIds === null) return lines.join("\n");
   if (passedIds.length > 0) lines.push(`Your program has passed ${passedIds.join(", ")}.`);
   if (outdatedIds.length > 0) lines.push(`Your code has changed since it passed ${outdatedIds.join(", ")}.`);
-  if (passedIds.length === 0 && outdatedIds.length === 0) lines.push("Your program has passed no row yet.");
+  if (passedIds.length === 0 && outdatedIds.length === 0)
+    lines.push("Your program has passed none of these yet.");
   return lines.join("\n");
 }
 

@@ -4,6 +4,7 @@ import type { Context } from "../cli/context.ts";
 import {
   type Command,
   createNoChoiceError,
+  ENTRY_RULES,
   introduceEntries,
   pickProgram,
   suggestEntry,
@@ -192,6 +193,7 @@ function createUnassignedError(
       "Your choice is remembered for this folder. --solutions runs those that come with glomers.",
       introduceEntries(folder.config !== null),
       suggestEntry(row.id, choice),
+      ENTRY_RULES,
     ].join("\n"),
   );
 }

@@ -3,7 +3,8 @@ import { withoutTargets } from "@gossip-glomers/engine";
 import { renderRows } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Output } from "../cli/context.ts";
-import type { ProgramRequest, ProgramTable } from "./assign-programs.ts";
+import { CONFIG_FILE } from "../program/config/config.ts";
+import { listUnassigned, type ProgramRequest, type ProgramTable } from "./assign-programs.ts";
 import { renderProgramTable } from "./render-program-table.ts";
 
 interface Passes {
@@ -27,5 +28,9 @@ export function renderList(
   const details = hasRows
     ? catalogue
     : `For a challenge's tests and limits: ${getCliName()} challenges 3 --list`;
-  return `${renderProgramTable(table, marks)}\n\n${details}`;
+  const hasGaps = listUnassigned(table).some(([, { isUnattempted }]) => !isUnattempted);
+  const advice = hasGaps
+    ? [`To name the missing programs in ${CONFIG_FILE}: ${getCliName()} challenges --save`]
+    : [];
+  return [renderProgramTable(table, marks), "", ...advice, details].join("\n");
 }

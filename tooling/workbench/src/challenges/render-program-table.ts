@@ -63,7 +63,7 @@ function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<
   });
   const shown =
     names.length > MAX_NAMED_CONTENDERS ? [...names.slice(0, MAX_NAMED_CONTENDERS - 1), "…"] : names;
-  const reason = contenders.length > 1 ? "level" : "not certain";
+  const reason = contenders.length > 1 ? "they fit equally well" : "not certain";
   return { ids: [id], program: `${shown.join(" or ")}?`, reason };
 }
 

@@ -25,11 +25,14 @@ export function renderVerdicts(
     listUnassigned(table)
       .filter(([, choice]) => classifyGap(choice) === gap)
       .map(([row]) => row.id);
+  // After an interruption, the later programs have no results at all.
+  const endedIds = [...unstartedIds, ...listIds("passed"), ...listIds("failed"), ...listIds("not judged")];
+  const assignedIds = [...table].filter(([, choice]) => "subject" in choice).map(([row]) => row.id);
   const verdicts = [
     { label: "Passed", paint: green, ids: listIds("passed") },
     { label: "Failed", paint: red, ids: listIds("failed") },
     { label: "Not judged", paint: yellow, ids: listIds("not judged") },
-    { label: "Not run", paint: yellow, ids: listIds("not run") },
+    { label: "Not run", paint: yellow, ids: assignedIds.filter((id) => !endedIds.includes(id)) },
     { label: "Not started", paint: yellow, ids: unstartedIds },
     { label: "Not chosen", paint: yellow, ids: listUnassignedIds("unclear") },
     { label: "Not attempted", paint: dim, ids: listUnassignedIds("unattempted") },

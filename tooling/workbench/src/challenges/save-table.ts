@@ -6,7 +6,7 @@ import { CHALLENGES, OptionError, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { writeOutputFile } from "../files.ts";
-import { introduceEntries, suggestEntry } from "../program/ask-for-program.ts";
+import { ENTRY_RULES, introduceEntries, suggestEntry } from "../program/ask-for-program.ts";
 import { CONFIG_FILE, findEntry, getChallengeNumber } from "../program/config/config.ts";
 import { parseConfig } from "../program/config/parse-config.ts";
 import { readConfigText } from "../program/config/read-config.ts";
@@ -78,13 +78,14 @@ function toPortable(options: Subject, directory: string): Subject {
 
 function describeGaps(table: ProgramTable): readonly string[] {
   const unassigned = listUnassigned(table);
-  if (unassigned.length === 0) return [];
+  if (unassigned.length === 0) return [ENTRY_RULES];
   const questions = listOpenQuestions(table);
   const shown = questions.length > 0 ? questions : unassigned.slice(0, 1);
   return [
     `\nWithout an entry, ${unassigned.map(([row]) => row.id).join(" ")} will not be attempted.`,
     introduceEntries(true),
     ...shown.map(([row, choice]) => suggestEntry(row.id, choice)),
+    ENTRY_RULES,
   ];
 }
 

@@ -80,6 +80,12 @@ export function introduceEntries(hasConfig: boolean): string {
     : `Or run ${getCliName()} challenges --save, and ${addition}`;
 }
 
+/** Owners copy their entries from a Makefile or a README, where neither of these holds. */
+export const ENTRY_RULES = [
+  "No shell reads an entry: for &&, cd or $, write sh -c '…'.",
+  'A "bin" of several words starts in this folder, and a lone file in a temporary one.',
+].join("\n");
+
 /** Returns an indented command for each program on offer. */
 export function listProgramCommands(choice: NoChoice, command: Command): readonly string[] {
   const offered = listOffers(choice);

@@ -100,3 +100,15 @@ describe("a new entry", () => {
     },
   );
 });
+
+it.each([
+  [{ bin: "$(cabal list-bin echo)" }, `"bin": "sh -c 'exec $(cabal list-bin echo)'"`],
+  [{ bin: "a.py", env: { PYTHONPATH: "$PWD" } }, `"bin": "sh -c 'PYTHONPATH=$PWD exec PROGRAM'"`],
+])("an entry that needs a shell, %j, gets the line to write", (entry, line) => {
+  expect(() => parseConfig(JSON.stringify({ parts: { 1: entry } }))).toThrow(line);
+});
+
+it.each(["java Main$Node", "sh -c 'exec $PWD/node'"])("the $ in %s is no mistake", (bin) => {
+  const config = parseConfig(JSON.stringify({ parts: { 1: { bin } } }));
+  expect(config?.parts.get("1")?.options.file).toBe(bin);
+});

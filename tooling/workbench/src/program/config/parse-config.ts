@@ -27,6 +27,9 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...CHALLENGES.map(({ challenge, id }) => [challenge, getChallengeNumber(id)] as const),
 ]);
 
+/** Any other `$` in a value may be meant literally. */
+const FOLDER_VARIABLE = /\$\{?(PWD|HOME|PATH)\b\}?/;
+
 class Mistake extends Error {
   readonly offset: number;
 
@@ -79,7 +82,7 @@ function readEntry(node: Node, knownKeys: readonly string[]): Subject {
   }
   return {
     kind: bin === undefined ? "module" : "bin",
-    file: readCommand(program),
+    file: bin === undefined ? readCommand(program) : readBin(bin),
     args: args === undefined ? [] : readArguments(args),
     ...(build !== undefined && { build: readBuild(build) }),
     ...(env !== undefined && { env: readVariables(env) }),
@@ -93,6 +96,13 @@ function readCommand(node: Node): string {
   if (command.trim() === "")
     throw new Mistake(node, "Expected a path or a command, but the string is empty.");
   return toForwardSlashes(command);
+}
+
+function readBin(node: Node): string {
+  const command = readCommand(node);
+  if (!command.startsWith("$")) return command;
+  const wrapped = JSON.stringify(wrapInShell(`exec ${command}`));
+  throw new Mistake(node, `No shell starts the program, but $ needs one. Write:\n  "bin": ${wrapped}`);
 }
 
 function readBuild(node: Node): string {
@@ -116,6 +126,13 @@ function readVariables(node: Node): Readonly<Record<string, string>> {
   for (const [name, value] of variables) {
     if (!/^[^=\0]+$/.test(name))
       throw new Mistake(value, `${JSON.stringify(name)} is no name of a variable.`);
+    const [variable] = FOLDER_VARIABLE.exec(readString(value)) ?? [];
+    if (variable === undefined) continue;
+    const wrapped = JSON.stringify(wrapInShell(`${name}=${readString(value)} exec PROGRAM`));
+    throw new Mistake(
+      value,
+      `No shell expands ${variable} in "env". Set it in the command:\n  "bin": ${wrapped}`,
+    );
   }
   return Object.fromEntries(variables.map(([name, value]) => [name, readString(value)]));
 }

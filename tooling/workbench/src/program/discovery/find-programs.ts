@@ -15,6 +15,9 @@ import { findOwnerCommands, type OwnerCommand } from "./owner-commands.ts";
 import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
+/** CMake keeps its probes of the compiler here, and timestamps that end in `.ts`. */
+const CMAKE_FILES = /(^|\/)CMakeFiles\//;
+
 export interface FolderContents {
   /** Whether anything here may be the user's program, also in a language that is not recognised. */
   readonly hasCode: boolean;
@@ -75,7 +78,7 @@ export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = proces
     ...findScripts(tree),
     ...findJavaPrograms(tree),
     ...findExecutables(tree),
-  ].filter(({ entry }) => isInside(tree, entry));
+  ].filter(({ entry }) => !CMAKE_FILES.test(entry) && isInside(tree, entry));
 }
 
 /** Most owners ignore what they build. If a command names such a file, it can still be offered. */
