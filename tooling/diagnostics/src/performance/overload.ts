@@ -58,7 +58,12 @@ export function diagnoseSlowStart(
   symptoms: string | null,
 ): readonly Phrase[] {
   if (machineLoad === null || machineLoad.seconds < MIN_SLOW_START_SECONDS) return [];
-  return symptoms === null ? [] : [phrase("overload-machine"), ...describeSymptoms(symptoms)];
+  if (symptoms === null) return [];
+  return [
+    phrase("overload-machine"),
+    phrase("overload-symptoms", { text: symptoms }),
+    phrase("advice-close-other-programs"),
+  ];
 }
 
 function describeSymptoms(symptoms: string): readonly Phrase[] {

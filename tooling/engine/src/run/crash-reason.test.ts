@@ -108,3 +108,9 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
     "It wrote nothing to stderr.",
   ]);
 });
+
+test("a busy machine does not excuse idle nodes", () => {
+  const error = new SetupError("n0", "did not reply", [], { isInitTimeout: true, wereNodesIdle: true });
+  const run = runOfEvents(initRequest);
+  expect(mayBeSlowStart(error, run)).toBe(false);
+});

@@ -30,6 +30,9 @@ const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
 const NO_OUTPUT_ADVICE =
   "It printed nothing to stdout. Output in a buffer does not count, so a node must flush stdout after each line.";
 
+/** Beside a log, which may well have the cause, the buffer is only mentioned. */
+const NO_OUTPUT_NOTE = "It printed nothing to stdout, or did not flush it.";
+
 interface CrashWording {
   readonly isBrief?: boolean;
   /** Whether the run ignored a node after its first fault, as Maelstrom does. */
@@ -77,7 +80,7 @@ export function explainCrash(
   const stderr = readStderrTail(run, thrown.node);
   const typeScriptAdvice = adviseOnTypeScript([...faults, ...stderr].join("\n"));
   if (typeScriptAdvice !== null) lines.push(typeScriptAdvice);
-  else if (wasSilentAtInit(thrown, run)) lines.push(NO_OUTPUT_ADVICE);
+  else if (wasSilentAtInit(thrown, run)) lines.push(stderr.length === 0 ? NO_OUTPUT_ADVICE : NO_OUTPUT_NOTE);
 
   const exitCause = describeExitCause(run, thrown.node);
   lines.push(...faults);
@@ -113,9 +116,10 @@ export function identifyCrash(thrown: unknown, run: Run): string {
   return thrown.isTimeout ? "no reply in the setup" : "wrong reply in the setup";
 }
 
-/** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
+/** Whether a slow machine can explain the error. It cannot make a node exit, print something wrong, or sit idle. */
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
+  if (thrown.wereNodesIdle) return false;
   if (explainServiceRequests(run).length > 0) return false;
   const hasFault = run.nodeFaults.some(
     ({ node, fault }) => node === thrown.node && fault.fault !== "late-reply",

@@ -21,7 +21,7 @@ function setUp() {
   const network = new SimulatedNetwork({ clock, latency, random, trace });
   for (const node of NODES) network.attach(node, () => {});
   const connect = () => new NetworkClient("c0", network, clock);
-  const context = { workload: createEchoWorkload(0), nodes: NODES, network, connect };
+  const context = { clock, workload: createEchoWorkload(0), nodes: NODES, network, connect };
   const cluster = new Cluster(context, new FakeHost(clock, echoNode), new NodeRecorder(clock, trace));
   const nemesis = new Nemesis({ network, nodes: NODES, random }, cluster);
   const perform = async (f: string, value: Datum) => (await nemesis.perform({ f, value })).outcome.value;

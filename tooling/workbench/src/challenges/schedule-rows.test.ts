@@ -75,9 +75,7 @@ it("a challenge that failed on a busy machine is retried alone", async () => {
   );
   expect(concurrentIds).toEqual(["3d", "4", "3d"]);
   expect(out).toMatch(/✗ 3d .*msgs\/op < 30, not 40.*\n\nVALID {2}broadcast\n/);
-  expect(out).toContain(
-    "↻ 3d  the machine was too busy: timers were up to 900 ms late; running this row again alone",
-  );
+  expect(out).toContain("↻ 3d  the machine was too busy; running this row again alone");
 });
 
 it("retries stop if the machine stays busy", async () => {

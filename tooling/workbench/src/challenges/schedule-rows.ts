@@ -19,7 +19,6 @@ import type {
 } from "./challenge-result.ts";
 import type { Company } from "./execute-plan.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
-import { describeDoubt } from "./tabulate.ts";
 import { addWarning, describeUnrepeatedFailure } from "./warnings.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
@@ -136,7 +135,9 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     if (first?.kind !== "decided" || isInterrupted()) continue;
     const { doubt } = first.verdict;
     if (doubt === null || !curableDoubts.has(doubt.kind)) continue;
-    output.print(`↻ ${task.row.id}  ${describeDoubt(doubt)}; running this row again alone`);
+    output.print(
+      `↻ ${task.row.id}  ${doubt.kind === "load" ? "the machine was too busy" : doubt.reason}; running this row again alone`,
+    );
     const second = await runAttempt(task, "none");
     if (second.kind !== "decided") continue;
     results.set(task.row.id, { ...second, report: noteRetry(doubt, first, second) });
@@ -148,7 +149,11 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
 }
 
 function noteRetry({ kind, reason }: Doubt, first: DecidedRow, { verdict, report }: DecidedRow): Report {
-  if (kind === "load") return { ...report, notes: [`run again alone, because ${reason}`, ...report.notes] };
+  if (kind === "load") {
+    // If the load has lasted, the row's own note describes it.
+    const note = verdict.doubt?.kind === "load" ? "run again alone" : `run again alone, because ${reason}`;
+    return { ...report, notes: [note, ...report.notes] };
+  }
   // Other rows are load, too, so a figure that they have spoilt needs no warning.
   if (verdict.outcome !== "passed" || first.report.findings[0]?.kind === "missed-limit") return report;
   return addWarning(report, describeUnrepeatedFailure(first.verdict.run, first.report.findings));

@@ -37,7 +37,7 @@ function tabulateRow({ row }: Solution, results: ChallengeResults, lookUpMetrics
   return { row, outcome, judgement: { shortfalls, unjudged }, measures, tookMs: result.tookMs, notes };
 }
 
-export function describeDoubt({ kind, reason }: Doubt): string {
+function describeDoubt({ kind, reason }: Doubt): string {
   return kind === "load" ? `the machine was too busy: ${reason}` : reason;
 }
 

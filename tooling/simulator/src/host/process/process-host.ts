@@ -13,6 +13,7 @@ import type { SimulatedNetwork } from "../../network/simulated-network.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { classifyOverlongLine, quoteLine, quotePrefix, sendOutputLine } from "../node-output.ts";
+import { isGroupIdle } from "./idle-group.ts";
 import { adoptGroup, killGroup, signalGroup, withMarker } from "./process-groups.ts";
 import { DEFAULT_RATE_LIMIT, type RateLimit } from "./rate-limiter.ts";
 import { type LineReader, type OutputListener, type ReadLimits, readLines } from "./read-lines.ts";
@@ -160,6 +161,10 @@ class NodeProcess implements HostedNode {
   get unfinishedLine(): string | undefined {
     const { unfinished } = this.#stdout;
     return unfinished === "" ? undefined : quoteLine(unfinished);
+  }
+
+  isIdle(): boolean {
+    return isGroupIdle(this.pid);
   }
 
   deliver({ id, src, dest, body }: Envelope): void {
