@@ -38,6 +38,7 @@ it("a shrunk run with endless gossip is folded to fit, and keeps the two message
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
   expect(out).toMatch(/^Shrunk to a smaller run/m);
+  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom accepts this run.)"]);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);
@@ -123,4 +124,44 @@ it.each([
   expect(out.replace(/\s+/g, " ")).toMatch(
     /n0 logged \d+ errors like "ReferenceError: mesage is not defined", from typo\.mjs:5\./,
   );
+});
+
+/** Runs nodes that never talk to each other. `fields` is the code for the payload of a reply. */
+async function runLoners(command: string, fields: string): Promise<string> {
+  const source = `import { createInterface } from "node:readline";
+    let count = 0;
+    createInterface({ input: process.stdin }).on("line", (line) => {
+      const { src, dest, body } = JSON.parse(line);
+      if (body.type === "broadcast") console.log("a stray line");
+      const fields = ["generate", "read"].includes(body.type) ? ${fields} : {};
+      const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, ...fields };
+      console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+    });`;
+  writeFileSync(join(directory.path, "loner.mjs"), source);
+  const { out } = await glomers(
+    directory.path,
+    ...command.split(" "),
+    "--module",
+    "loner.mjs",
+    "--seed",
+    "1",
+  );
+  return out;
+}
+
+it.each([
+  ["challenges 2", "count++ === 0 ? { id: 0, first: true } : { id: count }", "gave out the same id"],
+  ["challenges 3a", "{ messages: [] }", "although it was acknowledged"],
+])(
+  "in %s, a protocol error leaves one line for an independent failure",
+  async (command, fields, headline) => {
+    const out = await runLoners(command, fields);
+    expect(out.match(/Also found.*/g)).toEqual([expect.stringContaining(headline)]);
+  },
+);
+
+it("the consequences of a failure get no line, and Maelstrom's reaction is left to --verbose", async () => {
+  const fields = "{ id: dest + count++, extra: true }";
+  expect(await runLoners("challenges 2", fields)).not.toMatch(/Also found|Maelstrom/);
+  expect(await runLoners("challenges 2 --verbose", fields)).toContain("Maelstrom cannot use this reply.");
 });

@@ -112,6 +112,10 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
 
   const evidence = showLine(run, event, line);
   if (line.trim() === "") {
+    // A logger may put an empty line before its text, and only the text leads the author to it.
+    const next = run.nodeFaults.slice(run.nodeFaults.indexOf(event) + 1).find((later) => later.node === node);
+    if (next?.fault.fault === "not-json" && next.fault.line.trim() !== "")
+      return explainNonJsonLine(run, next, next.fault.line, next.fault.reason);
     const advice = [MUTED, phrase("advice-print-only-messages")];
     return { ...evidence, headline: phrase("stdout-has-empty-line", { node }), advice };
   }

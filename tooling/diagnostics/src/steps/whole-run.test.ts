@@ -143,3 +143,21 @@ test("a cited operation keeps its two steps, unless room is short", () => {
   expect(countSteps(4)).toBe(4);
   expect(countSteps(3)).toBe(3);
 });
+
+test("a message that differs in more than its round number keeps its step, however short the room", () => {
+  const story = expand((run) => {
+    for (let round = 1; round <= 33; round++)
+      run.wait(10).send("n0", "n1", { type: "share", state: { round, count: round === 12 ? 21 : 3 } });
+  }, 1);
+  const shares = story?.steps.map(({ sentence }) => sentence).filter((text) => text.includes("share"));
+  expect(shares).toEqual([
+    expect.stringContaining("10 similar"),
+    expect.stringMatching(/"count":21[^;]*$/),
+    expect.stringContaining("20 similar"),
+  ]);
+});
+
+test("repeats at the time of their step do not say until when", () => {
+  const sentences = listSentences((run) => run.send("n0", "n1", { type: "state", total: 1 }));
+  expect(sentences).toContain('n0 sends n1 "state": total 1; 1 more');
+});

@@ -341,3 +341,10 @@ test.each([
   const sentence = 'All 2 unanswered requests of that type were "generate": offsets {}.';
   expect(run.diagnose(checkUniqueIds)[0]?.story.because.includes(sentence)).toBe(isQuoted);
 });
+
+test("a stray line with text is quoted in place of the empty one before it", () => {
+  const run = new RunBuilder();
+  generate(run, "n0", 1);
+  for (const line of ["", "[info] ready"]) run.fault("n0", { fault: "not-json", line, reason: "it is not" });
+  expect(run.diagnose(checkUniqueIds)[0]?.story.because).toContain("[info] ready");
+});

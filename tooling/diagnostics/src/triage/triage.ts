@@ -64,6 +64,8 @@ function accountsFor(first: Finding, second: Finding): boolean {
   if (classifyFailure(first) === classifyFailure(second)) return true;
   if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);
   if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;
+  // All nodes run one program, so the mistake that failed some requests may fail the others too.
+  if (getTraits(first).reach !== null && classifyFailure(second) === "failed-requests") return true;
   // An update that was acknowledged is not missing because its request failed.
   if (getTraits(first).reach === "requests" && getTraits(second).absence === "update") return false;
   return mayCause(first, second);
