@@ -1,5 +1,6 @@
 /** The data of a run's page, and the code that builds it. This entry point also runs in a browser. */
 
+export { withExecutedLines } from "./code/cite-lines.ts";
 export { listStepMessages } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";

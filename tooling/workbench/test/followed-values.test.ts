@@ -134,3 +134,34 @@ test("a stack names a function as its author did", async () => {
   );
   expect(out).toContain("at on.state (merges.mjs:");
 });
+
+test("of a long loop, the pass that turned the value away is listed", async () => {
+  const source = `import { answer, on, post, self } from "./wire.mjs";
+    const seen = new Set();
+    on.broadcast = (request) => { seen.add(request.body.message); answer(request); };
+    on.read = (request) => answer(request, { messages: [...seen] });
+    on.state = ({ body }) => {
+      for (const value of body.values) {
+        if (value === 70) continue;
+        seen.add(value);
+      }
+    };
+    setInterval(() => post(self.peers[0], { type: "state", values: [...seen] }), 1000);`;
+  const args = [...script("broadcast", 2), "--rate", "100", "--time-limit", "3"];
+  const { out } = await runFixture("merges.mjs", args, () => source);
+  expect(out).toMatch(/\/\/ value = 70\n.* if \(value === 70\) continue;$/m);
+});
+
+test("a returned reply is cited with the line that ran, and not with a function of its name", async () => {
+  const source = `import { answer, on } from "./wire.mjs";
+    const unused = { read() { return 0; } };
+    const reply = (request, handle) => answer(request, handle(request.body));
+    function sum() {
+      return { value: 99 };
+    }
+    const handlers = new Map([["add", () => ({})], ["read", sum]]);
+    for (const [type, handle] of handlers) on[type] = (request) => reply(request, handle);`;
+  const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(out).toMatch(/n0 answers 99 .*merges\.mjs:5\)/);
+  expect(out).not.toContain("merges.mjs:2");
+});

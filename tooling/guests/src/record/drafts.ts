@@ -49,6 +49,7 @@ export interface DraftLine {
   origins?: readonly DraftLine[];
   retry?: DraftLine | undefined;
   isFalse?: true;
+  returnsReply?: boolean;
   hasFailedCall?: boolean;
   decoding?: { readonly shape: string; readonly input: string };
 }
@@ -115,6 +116,10 @@ export class Tallies {
 
 /** The state that the processes of a run share. */
 export interface RunRecords {
+  /** The ids of the messages that the story cites. */
+  cited: ReadonlySet<number>;
+  /** The missing value that the story is about, as it is printed. */
+  value?: string | undefined;
   readonly drafts: Draft[];
   readonly messages: Map<number, SendEvent>;
   readonly calls: Tallies;
@@ -130,4 +135,9 @@ export interface RunRecords {
 /** Stands for a line that has sent a message, but has no statement of its own. */
 export function createSendStatement({ file, line }: SourceLocation): Statement {
   return { file, line, lastLine: line, role: "normal", action: "call", reads: [], writes: [], declares: [] };
+}
+
+/** Whether a line of one of the story's handlers has the missing value in a variable. */
+export function hasMissingValue({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
+  return draft.message !== null && cited.has(draft.message) && values.some(({ text }) => text === value);
 }

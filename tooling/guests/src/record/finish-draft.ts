@@ -11,6 +11,7 @@ import {
   covers,
   type Draft,
   type DraftLine,
+  hasMissingValue,
   isSameText,
   MAIN_GOROUTINE,
   type RunRecords,
@@ -62,6 +63,8 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       origins: origins.map(findMergedOrder),
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(isFalse && { isFalse }),
+      ...(draftLine.returnsReply && { returnsReply: true }),
+      ...(hasMissingValue(draftLine, run) && { hasMissingValue: true }),
     };
   });
   return {
@@ -147,6 +150,7 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
       ...first,
       ...(saysMore && { role: line.role }),
       ...(line.retry !== undefined && { retry: line.retry }),
+      ...(line.returnsReply && { returnsReply: true }),
       ...(action && { action }),
       ...(isFalse && line.isFalse && { isFalse }),
       values: keepLatest([...first.values, ...line.values], ({ name }) => name),

@@ -1,6 +1,6 @@
 /** Collects the executions of one process, in any language. Its caller knows for which of them a statement runs. */
 import { bodyField, getOrAdd, type SendEvent, typeOf } from "@gossip-glomers/history";
-import type { Draft, DraftLine, RunRecords, Statement } from "./drafts.ts";
+import { type Draft, type DraftLine, hasMissingValue, type RunRecords, type Statement } from "./drafts.ts";
 
 /** An execution lists no more visits of one line than this, except the last and those that send a message. */
 const MAX_VISITS_PER_LINE = 30;
@@ -75,6 +75,16 @@ export class ProcessLog {
     return draft;
   }
 
+  /**
+   * Whether a visit may go unrecorded: it is a late pass of a long loop, for a message outside the story. A node that
+   * gossips its whole state spends nearly all of its statements there.
+   */
+  isDispensable({ message, counts }: Draft, statement: Statement): boolean {
+    return (
+      message !== null && (counts.get(statement) ?? 0) >= MAX_VISITS_PER_LINE && !this.run.cited.has(message)
+    );
+  }
+
   addLine(draft: Draft, statement: Statement, thread: number): DraftLine {
     const count = (draft.counts.get(statement) ?? 0) + 1;
     draft.counts.set(statement, count);
@@ -91,18 +101,18 @@ export class ProcessLog {
       visits: [],
     };
     draft.lines.push(line);
-    if (line.isSurplus) replaceSurplusVisit(line);
+    if (line.isSurplus) replaceSurplusVisit(line, this.run);
     return line;
   }
 }
 
 /** A long loop keeps its latest pass, because that is the one in which it panics, blocks or returns. */
-function replaceSurplusVisit(line: DraftLine): void {
+function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const { draft, thread, statement } = line;
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
   const previous = latestByThread.get(thread);
   latestByThread.set(thread, line);
-  if (previous === undefined || previous.messages.length > 0) return;
+  if (previous === undefined || previous.messages.length > 0 || hasMissingValue(previous, run)) return;
   draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
   draft.omittedLineCount += 1;
 }

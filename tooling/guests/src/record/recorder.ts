@@ -27,6 +27,7 @@ interface Wanted {
 
 export class Recorder {
   readonly #records: RunRecords = {
+    cited: new Set(),
     drafts: [],
     messages: new Map(),
     calls: new Tallies(),
@@ -43,6 +44,12 @@ export class Recorder {
 
   get lineCount(): number {
     return this.#records.lineCount;
+  }
+
+  /** The handlers of other messages are recorded in less detail, and a loop keeps its pass with the value. */
+  focusOn(messages: ReadonlySet<number>, value: string | undefined): void {
+    this.#records.value = value;
+    this.#records.cited = messages;
   }
 
   addProcess<Observer extends ProcessObserver>(

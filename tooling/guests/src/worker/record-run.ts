@@ -17,6 +17,8 @@ export interface RecordingRequest {
   readonly messages: ReadonlySet<number>;
   /** The ids of those messages whose values are to be followed back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
+  /** The missing value that the story is about, as it is printed. */
+  readonly value?: string | undefined;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
   /** The second run ends after this time. */
@@ -37,6 +39,7 @@ export async function recordExecutions(
   repeat: Repeat,
 ): Promise<readonly Execution[]> {
   const { until, digest } = request;
+  recorder.focusOn(request.messages, request.value);
   const end = new AbortController();
   const write = (event: TraceEvent): void => {
     recorder.write(event);

@@ -66,6 +66,10 @@ export type ExecutedLine = SourceLocation & {
   readonly action?: LineAction;
   /** Set if the line is an `if` whose condition was false. */
   readonly isFalse?: boolean;
+  /** Set if the handler ended here, and its caller sent the reply. The trace has another line for that, or none. */
+  readonly returnsReply?: boolean;
+  /** Set if a variable of the line holds the value that the finding misses. */
+  readonly hasMissingValue?: boolean;
   /** The goroutine, or the call of an `async` function. */
   readonly thread?: number;
   /** The line's position among all that the run executed. */

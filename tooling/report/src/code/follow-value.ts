@@ -33,15 +33,18 @@ export function findSources(sender: Execution, executions: readonly Execution[],
     const lines = listStatements(execution).filter(({ order = end }) => order < end);
     const origin = lines.findLast(isOrigin);
     if (origin === undefined && execution.isWitness !== true) continue;
+    const store = origin ?? lines.findLast((line) => originPlaces.has(formatSource(line)));
+    // In a loop, the last store is about another value than the one that was turned away.
+    const refusal = lines.findLast((line) => line.hasMissingValue === true && isTurn(line));
     const anchor =
-      origin ??
-      lines.findLast((line) => originPlaces.has(formatSource(line))) ??
+      refusal ??
+      store ??
       findLastEffect(
         lines.filter((line) => !senderPlaces.has(formatSource(line))),
         run,
       );
     if (anchor === undefined) continue;
-    const isRead = originPlaces.has(formatSource(anchor));
+    const isRead = store !== undefined;
     // Another read of the story, say, would only repeat the sender's code.
     const isWriter = isStore(anchor) || callsServer(anchor, run);
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;

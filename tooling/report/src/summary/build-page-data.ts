@@ -1,4 +1,5 @@
 /** Builds the data of a run's page from the judged run. */
+
 import { latencies, quantiles } from "@gossip-glomers/checkers";
 import { expandToWholeRun, preferWholeRun } from "@gossip-glomers/diagnostics";
 import {
@@ -21,6 +22,7 @@ import {
   traceHeaderLine,
   traceLine,
 } from "@gossip-glomers/history";
+import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, NS_PER_MS } from "../format.ts";
 import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
 import {
@@ -78,7 +80,7 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
     .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
   return {
     caption: describeShrunkRun(judged),
-    data: { ...data, findings, ...(code !== null && { code }) },
+    data: { ...data, findings: withExecutedLines(findings, code), ...(code !== null && { code }) },
     trace: [traceHeaderLine(judged.header), ...judged.run.events.map(traceLine)].join("\n"),
   };
 }

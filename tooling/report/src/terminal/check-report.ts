@@ -15,6 +15,7 @@ import {
   type RunCode,
   wireJson,
 } from "@gossip-glomers/history";
+import { withExecutedLines } from "../code/cite-lines.ts";
 import { pluralize, truncate } from "../format.ts";
 import { explainOverload } from "../summary/overload.ts";
 import { describeOperations } from "../summary/run-summary.ts";
@@ -78,7 +79,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   return joinParagraphs([
     [...overload, renderVerdict(valid, summary, findings, style)],
     ...renderEvidence(
-      preferWholeRun(checked.run, findings, "full-report"),
+      withExecutedLines(preferWholeRun(checked.run, findings, "full-report"), code),
       style,
       checked.isTimed,
       listing,

@@ -10,6 +10,7 @@ import { abridgeFindings, preferWholeRun, render } from "@gossip-glomers/diagnos
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
+import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSeconds, pluralize } from "../format.ts";
 import { explainOverload, explainSlowStart } from "../summary/overload.ts";
 import { describeOperations, REPLAY_NOTES } from "../summary/run-summary.ts";
@@ -110,9 +111,8 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
 
   const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
-  const evidence = renderEvidence(preferWholeRun(run, findings, "full-report"), style, true, code).map(
-    (paragraph) => [paragraph],
-  );
+  const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null);
+  const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
   return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
 

@@ -16,6 +16,7 @@ import {
 } from "@gossip-glomers/diagnostics";
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Run, RunCode } from "@gossip-glomers/history";
+import { citeExecutedLines } from "../code/cite-lines.ts";
 import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
@@ -114,7 +115,7 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
   const renderTraffic = (maxRows: number) => renderConversation(judged, style, maxRows, run !== judged.run);
   const renderDiagram = (rows: number) => [
     ...caption,
-    ...renderCompactDiagram(story.steps, style, rows - caption.length),
+    ...renderCompactDiagram(citeExecutedLines(story.steps, code), style, rows - caption.length),
   ];
   const notes = renderTraffic(0);
 

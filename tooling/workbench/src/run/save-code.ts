@@ -32,6 +32,7 @@ const IGNORE_REPORTS = { onEvent() {}, onNote() {} };
 interface Failure {
   readonly run: Run;
   readonly steps: readonly StoryStep[];
+  readonly value?: string | undefined;
   readonly isWorthRepeating: boolean;
   /** A storm's handlers need not ever finish, and each further moment of it is slow to repeat. */
   readonly isStorm?: boolean;
@@ -79,12 +80,20 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const isStorm = isStormFinding(first);
   // The story of a storm is over before the storm is. Any other story may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || judged.findings.some(isStormFinding));
-  return { run: judged.run, steps: first.story.steps, isWorthRepeating: isFailure && !isSlow, isStorm };
+  const { headline } = first.story.phrases;
+  const value = headline.id === "value-missing" ? headline.params.value : undefined;
+  return {
+    run: judged.run,
+    steps: first.story.steps,
+    value,
+    isWorthRepeating: isFailure && !isSlow,
+    isStorm,
+  };
 }
 
 async function recordStory(
   completed: CompletedRun,
-  { run, steps, isStorm }: Failure,
+  { run, steps, value, isStorm }: Failure,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
   if (steps.length === 0) return [];
@@ -96,7 +105,7 @@ async function recordStory(
     steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
   );
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const request = { messages, followed, visits, until, digest: digestRun(run.events, until) };
+  const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(completed, request, signal).catch((): Execution[] => []);
   return executions.map((execution) => markMissingReply(markWitness(execution, steps, run), run));

@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
 import { printTrace, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
-import { buildPageData, buildShrunkPage, type PageData } from "@gossip-glomers/report";
+import { buildPageData, buildShrunkPage, type PageData, withExecutedLines } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser.ts";
@@ -24,8 +24,10 @@ const MAX_TRACE_BYTES = 150_000_000;
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
+  const page = buildPageData(judged, debugCommand);
   const data = {
-    ...buildPageData(judged, debugCommand),
+    ...page,
+    findings: withExecutedLines(page.findings, code),
     ...(code !== null && { code }),
     ...loadShrunkRun(runPath),
   };

@@ -46,6 +46,8 @@ class Call {
   readonly #getProcess: () => ScriptRecorder | undefined;
   readonly #thread: number;
   #line: DraftLine | undefined;
+  /** The line that takes the values of the running statement, unless that goes unrecorded. */
+  #openLine: DraftLine | undefined;
   #isSuspended = false;
 
   constructor(getProcess: () => ScriptRecorder | undefined, thread: number) {
@@ -63,7 +65,8 @@ class Call {
   line(description: string): void {
     // An `await` that throws does not get to call this.
     this.resume(undefined);
-    this.#line = this.#getProcess()?.addLine(description, this.#thread);
+    this.#openLine = this.#getProcess()?.addLine(description, this.#thread);
+    this.#line = this.#openLine ?? this.#line;
   }
 
   suspend(awaited: unknown): unknown {
@@ -78,25 +81,26 @@ class Call {
   }
 
   test(condition: unknown): unknown {
-    if (!condition && this.#line !== undefined) this.#line.isFalse = true;
+    if (!condition && this.#openLine !== undefined) this.#openLine.isFalse = true;
     return condition;
   }
 
   before(name: string, read: () => unknown): void {
     const text = this.#print(read);
-    if (text !== null && this.#line !== undefined) this.#line.before = { name, text };
+    if (text !== null && this.#openLine !== undefined) this.#openLine.before = { name, text };
   }
 
   value(name: string, read: () => unknown): void {
     const text = this.#print(read);
-    if (text !== null) this.#line?.values.push({ name, text });
+    if (text !== null) this.#openLine?.values.push({ name, text });
   }
 
   #print(read: () => unknown): string | null {
+    if (this.#openLine === undefined) return null;
     try {
       const value = read();
       // Printing a collection in each pass of a long loop would take most of a recording's time.
-      return typeof value === "object" && this.#line?.isSurplus ? null : printValue(value);
+      return typeof value === "object" && this.#openLine.isSurplus ? null : printValue(value);
     } catch {
       // The variable does not exist yet. Whether that is an error is up to the statement itself.
       return null;
@@ -113,6 +117,8 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #senders = new Set<string>();
   /** The execution that handles each decoded message, and its body. */
   readonly #handlers = new WeakMap<object, Draft>();
+  /** The executions that have sent more than a reply. The story may cite a message of any of their passes. */
+  readonly #callers = new Set<Draft>();
   readonly #unread = new Set<unknown>();
   #current: Draft | undefined;
   #initialization: Draft | undefined;
@@ -174,10 +180,14 @@ export class ScriptRecorder implements ProcessObserver {
     if (line.messages.length > 0 || (!draft.isSetup && draft.message !== null)) this.#current = draft;
   }
 
-  addLine(description: string, thread: number): DraftLine {
+  addLine(description: string, thread: number): DraftLine | undefined {
     const statement = getOrAdd(this.#statements, description, () => this.#parseStatement(description));
     this.#current ??= this.#log.createDraft();
     this.#thread = thread;
+    if (this.#log.isDispensable(this.#current, statement) && !this.#callers.has(this.#current)) {
+      this.#current.omittedLineCount += 1;
+      return undefined;
+    }
     // What runs for `init` and for other messages alike only reads, dispatches or answers them.
     const servesAll =
       !this.#current.isSetup && this.#current.message !== null && this.#initialization?.counts.has(statement);
@@ -197,17 +207,21 @@ export class ScriptRecorder implements ProcessObserver {
     const [draft] = drafts;
     const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, source));
     if (line === undefined) return;
+    if (request === undefined) this.#callers.add(line.draft);
+    else if (source === undefined || !covers(line.statement, source)) line.returnsReply = true;
     this.#log.noteSend(line, message);
     this.#noteHelpers(line);
   }
 
   #findEndOfHandler(draft: Draft, source: SourceLocation | undefined): DraftLine | undefined {
     const { lines } = draft;
-    if (source === undefined) return undefined;
+    const lastOwn = lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    if (source === undefined)
+      return lastOwn !== undefined && isReturn(lastOwn.statement) ? lastOwn : undefined;
     // A reply that a handler returns has the line on which the handler begins.
     const last = lines.findLast(({ statement }) => isInFunctionAt(statement, source));
-    if (last === undefined) return lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
-    if (isInFunctionAt(last.statement, source) && last.statement.isReturn) return last;
+    if (last === undefined) return lastOwn;
+    if (isReturn(last.statement)) return last;
     return this.#log.addLine(draft, createSendStatement(source), last.thread);
   }
 
@@ -238,8 +252,12 @@ export class ScriptRecorder implements ProcessObserver {
   }
 }
 
-function isInFunctionAt(statement: Statement, { file, line }: SourceLocation): statement is ScriptStatement {
+function isInFunctionAt(statement: Statement, { file, line }: SourceLocation): boolean {
   return statement.file === file && "functionLine" in statement && statement.functionLine === line;
+}
+
+function isReturn(statement: Statement): boolean {
+  return "isReturn" in statement && statement.isReturn === true;
 }
 
 function toFunctionKey({ file, functionOffset }: ScriptStatement): string {

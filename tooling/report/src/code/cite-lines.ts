@@ -1,0 +1,36 @@
+/**
+ * A JavaScript handler that returns its reply has left the stack when that is sent, so the trace has only the line of a
+ * function with a fitting name, or none. The recording knows which line ran.
+ */
+import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
+import type { Execution, RunCode } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
+
+/** Returns the findings with the recorded lines in the story of the first, which is the one that was recorded. */
+export function withExecutedLines(findings: readonly Finding[], code: RunCode | null): readonly Finding[] {
+  const [first, ...others] = findings;
+  if (first === undefined || code === null) return findings;
+  return [
+    { ...first, story: { ...first.story, steps: citeExecutedLines(first.story.steps, code) } },
+    ...others,
+  ];
+}
+
+/** A reply that was not recorded loses its line, if that has turned out to be a guess for another reply. */
+export function citeExecutedLines(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+  const corrected = new Map<StoryStep, StoryStep>();
+  const guesses = new Set<string>();
+  for (const step of steps) {
+    const isOwn = ({ node }: Execution): boolean => node === step.node;
+    const lines = code?.executions.filter(isOwn).flatMap((execution) => execution.lines);
+    const sender = lines?.find(({ messages }) => messages.some((id) => id === step.message));
+    if (sender?.returnsReply !== true) continue;
+    corrected.set(step, { ...step, source: { file: sender.file, line: sender.line } });
+    if (step.source !== undefined) guesses.add(formatSource(step.source));
+  }
+  return steps.map((step) => {
+    const { source, ...withoutSource } = step;
+    const isGuess = source !== undefined && guesses.has(formatSource(source));
+    return corrected.get(step) ?? (isGuess ? withoutSource : step);
+  });
+}
