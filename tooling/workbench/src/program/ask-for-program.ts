@@ -80,8 +80,9 @@ export function introduceEntries(hasConfig: boolean): string {
     : `Or run ${getCliName()} challenges --save, and ${addition}`;
 }
 
-/** Owners copy their entries from a Makefile or a README, where neither of these holds. */
+/** Owners copy their entries from a Makefile or a README, where a shell runs each command in the project. */
 export const ENTRY_RULES = [
+  'An entry may also have "args": ["-v"] and "env": { "NAME": "value" }.',
   "No shell reads an entry: for &&, cd or $, write sh -c '…'.",
   'A "bin" of several words starts in this folder, and a lone file in a temporary one.',
 ].join("\n");

@@ -1,5 +1,6 @@
 /** Tells which other nodes of a project are no part of a program, so that an edit of one leaves its passes valid. */
 import { basename, dirname, join, resolve } from "node:path";
+import { splitShellWords } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { isWithin } from "../project-files.ts";
 import { isSource } from "../source-tree.ts";
@@ -16,9 +17,14 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
     return join(root, entry) === path || (resolve(root, start.file) === path && isGoProgram(path));
   });
   if (own === undefined) return [];
-  // A second `main` in a Go package breaks its build.
   const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));
-  return entries.filter((entry) => dirname(entry) !== path);
+  // A script may import the module that an argument or a variable names.
+  const settings = [...subject.args, ...Object.values(subject.env ?? {})];
+  const words = new Set(
+    [...splitShellWords(subject.file).slice(1), ...settings].flatMap((word) => word.split(/[=.:]/)),
+  );
+  // A second `main` in a Go package breaks its build.
+  return entries.filter((entry) => dirname(entry) !== path && !words.has(getStem(entry)));
 }
 
 /** An import names the file and, unless that is beside or above the importer, its folder. Go cannot import a `main`. */

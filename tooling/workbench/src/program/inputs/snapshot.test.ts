@@ -47,6 +47,7 @@ const SUBJECTS = {
   Go: { kind: "module", file: "go/a", args: [] },
   "a nested module": { kind: "module", file: "shared/cmd", args: [] },
   Python: { kind: "bin", file: "second.py", args: [] },
+  "a dispatcher": { kind: "bin", file: "first.py", args: ["third"] },
   "a launcher": { kind: "bin", file: "run.sh", args: [] },
   C: { kind: "bin", file: "build/node", build: "make", args: [] },
 } as const;
@@ -71,6 +72,7 @@ it.each([
   ["Go", "go/a/main.go go/a/new.go go/local/generated.go shared/shared.go", "go/b/main.go"],
   ["a nested module", "shared/shared.go", "first.py"],
   ["Python", "second.py first.py .env", "third.py README.md glomers.json store/passed.json"],
+  ["a dispatcher", "third.py", "second.py"],
   ["a launcher", "out/Main.class", "build/node"],
   ["C", "node.c", "build/node"],
 ] as const)("the digest of %s covers %s, and not %s", async (name, covered, uncovered) => {
