@@ -36,6 +36,17 @@ describe("findSolutions", () => {
     expect(await find("module", below)).toMatchObject({ file: join(below, "index.js"), args: [] });
   });
 
+  it("holds a workspace to the targets for bytes only if glomers.json lists its solutions", async () => {
+    const rows = CHALLENGES.filter(({ id }) => id === "5c");
+    async function findTargets() {
+      const [solution] = await findSolutions(rows, "bin", false, { directory: root, installDirectory: root });
+      return solution?.row.targets;
+    }
+    expect(await findTargets()).toMatchObject([{ measure: "msgs/op" }, { measure: "worst lag" }]);
+    write("glomers.json", JSON.stringify({ solutions: true, parts: { 5: { module: "packages/kafka" } } }));
+    expect(await findTargets()).toEqual(rows[0]?.targets);
+  });
+
   it("says whether the package, its bin or its build is missing", async () => {
     const none = (reason: string) => ({ outcome: "not solved", reason });
     expect(await find("bin")).toMatchObject(none("no packages/echo"));

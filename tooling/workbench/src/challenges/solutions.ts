@@ -93,8 +93,9 @@ export async function findSolutions(
       continue;
     }
     hasProgram = true;
-    const { file, args, open } = lookup;
-    if (open === null || includeOpen) entries.push({ row, file, args });
+    const { file, args, open, isDeclared } = lookup;
+    if (open === null || includeOpen)
+      entries.push({ row: isDeclared ? row : omitByteTargets(row), file, args });
     else entries.push({ row, outcome: "not solved", reason: open });
   }
   if (hasProgram) return entries;
@@ -103,6 +104,12 @@ export async function findSolutions(
       `Run this in a folder with packages/<challenge>/package.json that defines a ${kind}, and build it first. ` +
       `Or test a single program: ${getCliName()} test -w echo --bin FILE --node-count 1`,
   );
+}
+
+/** A workspace without `glomers.json` was written for a release without these targets, and must keep passing. */
+function omitByteTargets(row: Challenge): Challenge {
+  const targets = row.targets.filter((target) => !("measure" in target) || target.measure !== "server bytes");
+  return { ...row, targets };
 }
 
 /** The shipped solutions are used only if the user has none: in a mix, a pass might not be the user's own. */
@@ -134,7 +141,9 @@ export function describeSolutions(context: Pick<Context, "directory" | "installD
   return `Program  the solutions in ${displayPath(folder, context.directory)}`;
 }
 
-type ProgramLookup = ({ readonly file: string } & ChallengeSettings) | { readonly missing: string };
+type ProgramLookup =
+  | ({ readonly file: string; readonly isDeclared: boolean } & ChallengeSettings)
+  | { readonly missing: string };
 
 async function findProgram(
   { id, challenge }: Challenge,
@@ -160,7 +169,12 @@ async function findProgram(
   if (!isFile(file)) return { missing: `${name} is not built` };
   try {
     const { args, open } = readChallengeSettings(manifest, id, CHALLENGE_IDS);
-    return { file, open, args: args.length > 0 ? args : (entry?.args ?? []) };
+    return {
+      file,
+      open,
+      isDeclared: entry !== undefined,
+      args: args.length > 0 ? args : (entry?.args ?? []),
+    };
   } catch (error) {
     if (error instanceof InvalidValue) throw new OptionError(`${manifestPath}: ${error.message}`);
     throw error;
