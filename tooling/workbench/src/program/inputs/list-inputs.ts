@@ -53,7 +53,8 @@ export function listInputs(scope: InputScope, disk: DiskCache): Inputs | null {
 class InputSearch {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
-  readonly #isBuilt: boolean;
+  /** A build remakes its products from the sources. Without one, such files are the program, even if ignored. */
+  readonly #hasBuild: boolean;
   readonly #otherEntries: Set<string>;
   readonly #files = new Set<string>();
   /** The files whose mentions are followed. */
@@ -65,7 +66,7 @@ class InputSearch {
   constructor(scope: InputScope, disk: DiskCache) {
     this.#scope = scope;
     this.#disk = disk;
-    this.#isBuilt = scope.subject.build !== undefined;
+    this.#hasBuild = scope.subject.build !== undefined;
     this.#otherEntries = new Set(listOtherEntries(scope, disk));
   }
 
@@ -121,7 +122,7 @@ class InputSearch {
       const isStored = isWithin(path, this.#scope.store) && !isSource(path);
       if (isStored || NOTES.test(path)) continue;
       const isCode = isSource(path) || MANIFESTS.test(path);
-      const isRelevant = TASK_FILES.test(path) ? this.#isBuilt : isCode;
+      const isRelevant = TASK_FILES.test(path) ? this.#hasBuild : isCode;
       this.#addFile(path, isInProject(path, this.#scope) ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
   }
@@ -129,7 +130,7 @@ class InputSearch {
   #addFile(path: string, isFollowed: boolean): void {
     // A part's entry is hashed as its command, so that an edit of one line leaves the other parts alone.
     if (basename(path) === CONFIG_FILE || this.#otherEntries.has(path)) return;
-    if ((this.#isBuilt || this.#scope.subject.kind === "module") && isCompiled(path)) return;
+    if ((this.#hasBuild || this.#scope.subject.kind === "module") && isCompiled(path)) return;
     this.#files.add(path);
     if (isFollowed && !VENDORED.test(relative(this.#scope.root, path))) this.#texts.add(path);
   }
@@ -139,7 +140,7 @@ class InputSearch {
     this.#namedPaths.add(path);
     const { root, directory, store } = this.#scope;
     const isOutput = OUTPUT_FOLDERS.test(relative(root, path));
-    if (this.#isBuilt && isOutput) return;
+    if (this.#hasBuild && isOutput) return;
     const stats = statIfPresent(path);
     if (stats?.isFile()) {
       this.#addFile(path, !NOTES.test(path));
@@ -148,7 +149,7 @@ class InputSearch {
     } else if (stats?.isDirectory()) {
       if (isWithin(root, path) || isWithin(path, store) || TOOL_FOLDERS.test(path)) return;
       this.#addFolder(path);
-      if (this.#isBuilt || !this.#isComplete) return;
+      if (this.#hasBuild || !this.#isComplete) return;
       for (const name of this.#disk.listFiles(path).ignored) {
         if (!NOTES.test(name)) this.#addFile(join(path, name), false);
       }

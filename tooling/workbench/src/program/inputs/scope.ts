@@ -4,6 +4,7 @@ import { isWithin } from "../project-files.ts";
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
   readonly subject: Subject;
+  /** The working directory, which may hold several projects. */
   readonly directory: string;
   readonly store: string;
   /** The program's entry, Go package or executable. */

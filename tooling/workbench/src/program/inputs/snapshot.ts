@@ -1,4 +1,7 @@
-/** Hashes all that a pass depends on: a program's code and data, its build, its arguments and its environment. */
+/**
+ * Hashes all that a pass depends on: a program's code and data, its build, its arguments and its environment.
+ * `list-inputs.ts` finds the files, and `challenges/passed-rows.ts` stores the digests with each pass.
+ */
 import { createHash } from "node:crypto";
 import { relative, resolve } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
@@ -20,9 +23,9 @@ const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
 export interface InputSnapshot {
-  /** Survives a move of the folder. */
+  /** Decides whether `--changed` skips a part. It survives a move of the folder. */
   readonly digest: string;
-  /** Covers only the named files, so that a report or a log in the folder leaves it alone. */
+  /** Decides, with the code, whether `--list` marks a pass. A new report in the folder leaves it alone. */
   readonly namedDigest: string;
   /** By absolute path. */
   readonly hashes: ReadonlyMap<string, string>;
@@ -48,9 +51,9 @@ export async function snapshotInputs(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
 
-  const mayBeRead = (name: string): boolean =>
+  const isUsed = (name: string): boolean =>
     TOOL_VARIABLES.test(name) || inputs.mentions.some(({ words }) => words.has(name));
-  const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && mayBeRead(name));
+  const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && isUsed(name));
   const variables = Object.entries(subject.env ?? {});
   // Another version of glomers may judge more strictly.
   const facts = [
