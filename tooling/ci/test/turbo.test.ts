@@ -71,7 +71,7 @@ test.each(solutions.map(({ manifest }) => manifest.name))(
   (name) => {
     const { inputs, dependencies, outputs } = findTask(`${name}#maelstrom`);
     expect([...dependencies].sort()).toEqual([`${name}#build`, "@gossip-glomers/workbench#build"].sort());
-    // The manifest holds the flags for each challenge.
+    // The flags for each challenge are in glomers.json, which is a global dependency.
     expect(Object.keys(inputs)).toEqual(["package.json"]);
     expect(outputs).toEqual(["maelstrom/**"]);
   },

@@ -196,7 +196,7 @@ export const runOptions = {
     flags: "--nemesis <faults>",
     // Maelstrom has had kill and pause since July 2026.
     parse: listOf(oneOf(["partition", "kill", "pause"])),
-    description: "comma-separated faults: partition, kill, pause",
+    description: "comma-separated faults: partition, kill, pause; Maelstrom 0.2.4 has only the first",
   }),
   nemesisIntervalSeconds: option({
     flags: "--nemesis-interval <s>",
