@@ -98,7 +98,7 @@ export const REPLY_WORDING = {
     return `${p.node} answers${p.to === null ? "" : ` ${p.to}`}, ${reference}`;
   },
   "advice-use-known-error-code":
-    "Maelstrom must assume that the operation may have happened, which makes the check weaker. If nothing was done, answer with a code that says so, such as 11.",
+    "The checker must assume that the operation may have happened, which makes the check weaker. If nothing was done, answer with a code that says so, such as 11.",
 
   // How an operation failed, as verb phrases
   "outcome-malformed-reply": "gave a malformed answer",
