@@ -85,7 +85,14 @@ export {
   type NemesisAct,
   wasAttempted,
 } from "./model/nemesis.ts";
-export { type CallOutcome, findOutcome, hasReturned } from "./model/outcomes.ts";
+export {
+  type CallOutcome,
+  findOutcome,
+  hasReturned,
+  isIgnored,
+  isUnanswered,
+  isUnread,
+} from "./model/outcomes.ts";
 export { findPartitions, type Partition, summarizePartition } from "./model/partitions.ts";
 export { perRun } from "./model/per-run.ts";
 export { type ClientRequest, clientRequests } from "./model/requests.ts";

@@ -29,6 +29,8 @@ interface Match {
 /** A request may be retransmitted before its reply comes. This many earlier copies are remembered. */
 const MAX_EARLIER_COPIES = 10;
 
+const ENVELOPE_FIELDS: ReadonlySet<string> = new Set(["type", "msg_id", "in_reply_to"]);
+
 /** A single id may match by chance. */
 const MIN_DISTINCT_IDS = 2;
 
@@ -39,7 +41,7 @@ const MAX_ID_TUPLE_LENGTH = 4;
 /**
  * Returns a map from each reply to its request.
  *
- * @param messages messages between nodes, in the order of sending
+ * @param messages messages between nodes that have no `in_reply_to`, in the order of sending
  * @param arrivedBefore whether the request had arrived when the reply was sent
  */
 export function matchRepliesByCorrelationId(
@@ -88,12 +90,12 @@ function toLinkKey({ src, dest }: Pick<SendEvent, "src" | "dest">, field: string
   return `${src} ${dest} ${field} ${id}`;
 }
 
-/** Lists the fields that are small enough to be an id. A message with `in_reply_to` needs none. */
+/** Lists the fields that are small enough to be an id. */
 function listPossibleIds({ body }: SendEvent): readonly (readonly [field: string, json: string])[] {
-  if (!isExactRecord(body) || body.in_reply_to !== undefined) return [];
+  if (!isExactRecord(body)) return [];
   const ids: [string, string][] = [];
   for (const [field, value] of Object.entries(body)) {
-    if (field === "type" || field === "msg_id" || value === undefined) continue;
+    if (ENVELOPE_FIELDS.has(field) || value === undefined) continue;
     const isPayload = isExactRecord(value) || (isExactList(value) && value.length > MAX_ID_TUPLE_LENGTH);
     if (isPayload) continue;
     const json = printExactJson(value);

@@ -25,17 +25,27 @@ export interface Delivery {
   readonly position: TracePosition;
 }
 
-/** Maps "src dest" and a msg_id to the latest message with them. A restarted node reuses its msg_ids. */
-type RequestsByLink = Map<string, Map<number, SendEvent>>;
+/** The messages on one link that have the same msg_id. A retry may reuse one, and so does a restarted node. */
+interface IdGroup {
+  /** The last that arrived, or else the first that was sent. */
+  latest: SendEvent;
+  /** The requests that have arrived and have no reply yet, once for each delivery. */
+  readonly waiting: SendEvent[];
+  lastReply: SendEvent | undefined;
+}
+
+/** Indexed by "src dest", and then by msg_id. */
+type GroupsByLink = Map<string, Map<number, IdGroup>>;
 
 export class Journal {
   static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
 
   readonly #run: Run;
-  // Message ids count from 0, so these three are arrays indexed by id.
+  // Message ids count from 0, so these four are arrays indexed by id.
   readonly #sendPositions: TracePosition[] = [];
   readonly #arrivalPositions: TracePosition[] = [];
   readonly #requestByReplyId: (SendEvent | undefined)[] = [];
+  readonly #groups: (IdGroup | undefined)[] = [];
   readonly #bySender = new Map<string, SendEvent[]>();
   readonly #byReceiver = new Map<string, Delivery[]>();
   /** A request that is delivered twice may get two replies. This holds the first. */
@@ -44,9 +54,9 @@ export class Journal {
 
   private constructor(run: Run) {
     this.#run = run;
-    const requestsByLink: RequestsByLink = new Map();
+    const groupsByLink: GroupsByLink = new Map();
     run.events.forEach((event, position) => {
-      if (event.kind === "send") this.#addSend(event, position, requestsByLink);
+      if (event.kind === "send") this.#addSend(event, position, groupsByLink);
       else if (event.kind === "recv") this.#addDelivery(event.id, position);
     });
   }
@@ -118,35 +128,51 @@ export class Journal {
     return this.#requestByReplyId[reply.id] ?? this.#getCorrelated().requestByReply.get(reply);
   }
 
-  #addSend(message: SendEvent, position: TracePosition, requestsByLink: RequestsByLink): void {
+  /**
+   * Whether a message has an `in_reply_to`. Serializers write an unset field as null, and Go's as 0, which counts
+   * only if there is such a request.
+   */
+  isReply(message: SendEvent): boolean {
+    const inReplyTo = bodyField(message, "in_reply_to") ?? null;
+    return inReplyTo === 0 ? this.#requestByReplyId[message.id] !== undefined : inReplyTo !== null;
+  }
+
+  /** Whether a message asks for a reply: it has a numeric `msg_id`, and is no reply itself. */
+  isRequest(message: SendEvent): boolean {
+    return this.#groups[message.id] !== undefined && !this.isReply(message);
+  }
+
+  /** Whether any reply named a request's msg_id after it had arrived. If the id was reused, it may mean another. */
+  mayBeAnswered(request: SendEvent): boolean {
+    const reply = this.#groups[request.id]?.lastReply;
+    return reply !== undefined && this.sendPosition(reply) > this.arrivalPosition(request);
+  }
+
+  #addSend(message: SendEvent, position: TracePosition, groupsByLink: GroupsByLink): void {
     const { id, src, dest } = message;
     this.#sendPositions[id] = position;
     getOrAdd(this.#bySender, src, (): SendEvent[] => []).push(message);
     // The lookup comes first. A node's reply to itself may reuse the request's msg_id, and must not match itself.
-    this.#matchRequest(message, requestsByLink);
+    this.#matchRequest(message, groupsByLink);
     const msgId = bodyField(message, "msg_id");
     if (typeof msgId !== "number") return;
-    const requests = getOrAdd(requestsByLink, `${src} ${dest}`, () => new Map<number, SendEvent>());
-    const earlier = requests.get(msgId);
-    // A reply that copies its request's msg_id must not displace a waiting request of its sender with that id.
-    const isWaiting = earlier !== undefined && !this.#isReply(earlier) && !this.#replyByRequest.has(earlier);
-    if (!(isWaiting && this.#isReply(message))) requests.set(msgId, message);
+    const groups = getOrAdd(groupsByLink, `${src} ${dest}`, () => new Map<number, IdGroup>());
+    this.#groups[id] = getOrAdd(groups, msgId, () => ({
+      latest: message,
+      waiting: [],
+      lastReply: undefined,
+    }));
   }
 
-  #isReply({ id }: SendEvent): boolean {
-    return this.#requestByReplyId[id] !== undefined;
-  }
-
-  #matchRequest(message: SendEvent, requestsByLink: RequestsByLink): void {
+  #matchRequest(message: SendEvent, groupsByLink: GroupsByLink): void {
     const { id, src, dest } = message;
     const inReplyTo = bodyField(message, "in_reply_to");
     // An `in_reply_to` such as "7" shows which request the node meant, but its receiver does not accept it.
     const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
-    const requestMsgId = isMistyped ? Number(inReplyTo) : inReplyTo;
-    const request =
-      typeof requestMsgId === "number"
-        ? requestsByLink.get(`${dest} ${src}`)?.get(requestMsgId)
-        : this.#findRequestWithoutId(message);
+    const msgId = isMistyped ? Number(inReplyTo) : inReplyTo;
+    const group = typeof msgId === "number" ? groupsByLink.get(`${dest} ${src}`)?.get(msgId) : undefined;
+    if (group !== undefined) group.lastReply = message;
+    const request = group?.waiting.pop() ?? group?.latest ?? this.#findRequestWithoutId(message);
     this.#requestByReplyId[id] = request;
     if (request === undefined || isMistyped) return;
     if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
@@ -166,6 +192,10 @@ export class Journal {
     if (message === undefined) return;
     this.#arrivalPositions[id] ??= position;
     getOrAdd(this.#byReceiver, message.dest, (): Delivery[] => []).push({ message, position });
+    const group = this.#groups[id];
+    if (group === undefined) return;
+    group.latest = message;
+    if (!this.isReply(message)) group.waiting.push(message);
   }
 
   /** Matches the replies that have no `in_reply_to`. See correlation-ids.ts. */
@@ -173,7 +203,7 @@ export class Journal {
     // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
     // would pass for the reply to `{"type":"backup","key":0}`.
     const unmatched = [...this.#run.messages.values()].filter(
-      (message) => isBetweenNodes(message) && !this.#replyByRequest.has(message),
+      (message) => isBetweenNodes(message) && !this.isReply(message) && !this.#replyByRequest.has(message),
     );
     const requestByReply = matchRepliesByCorrelationId(
       unmatched,

@@ -1,13 +1,17 @@
 /**
  * The outcome of a call: whether its sender got a reply that it could use, and if not, why. The sender may be
  * a client, or a node that calls a peer or a service. For the fate of a single message, see fate.ts.
+ *
+ * Whatever a report says about a reply comes from here. The messages alone would mislead: a late reply is
+ * recorded as a fault, and the network delivers to a process that has exited.
  */
 import { getOrAdd } from "../collections/get-or-add.ts";
 import type { Nanoseconds } from "../operation.ts";
 import type { DropReason, SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
 import { findFate } from "./fate.ts";
-import { Journal } from "./journal.ts";
+import { listStops } from "./faults.ts";
+import { Journal, type TracePosition } from "./journal.ts";
 import { perRun } from "./per-run.ts";
 import { bodyField, type Run, typeOf } from "./run.ts";
 import { findUnmatchedReplies } from "./unmatched-replies.ts";
@@ -21,10 +25,17 @@ export type CallOutcome =
   | { readonly kind: "undelivered"; readonly reply?: undefined }
   /** A reply to a client that has left never enters the network, so there may be no message. */
   | { readonly kind: "late"; readonly reply: SendEvent | undefined }
+  /** Beyond the first few, a node's late replies are only counted, so this one's may be among them. */
+  | { readonly kind: "possibly-late"; readonly reply?: undefined }
+  /** The request arrived after its receiver had exited. */
+  | { readonly kind: "unread"; readonly reply?: undefined }
   /** A node replied, but its client could not match the reply. See unmatched-replies.ts. */
   | { readonly kind: "unmatched"; readonly reply: SendEvent }
   /** The request arrived, and no reply was ever sent. */
   | { readonly kind: "unanswered"; readonly reply?: undefined };
+
+/** A node that had less time for a request may have been about to reply. */
+const TIME_TO_REPLY_NS: Nanoseconds = 1e9;
 
 /** @param deadline the last time at which the sender could use a reply; by default, the end of the run */
 export function findOutcome(
@@ -48,13 +59,50 @@ export function hasReturned({ kind }: CallOutcome): boolean {
   return kind === "answered" || kind === "refused";
 }
 
+/** Whether a message asked for a reply and arrived, and its receiver sent none, not even a late or misaddressed one. */
+export function isUnanswered(run: Run, message: SendEvent): boolean {
+  return Journal.of(run).isRequest(message) && findOutcome(run, message).kind === "unanswered";
+}
+
+/** Whether a request is unanswered, and neither the end of the run nor a stop of either party can be why. */
+export function isIgnored(run: Run, request: SendEvent): boolean {
+  const arrivedAt = run.deliveries.get(request.id);
+  if (arrivedAt === undefined || !isUnanswered(run, request)) return false;
+  const dueAt = arrivedAt + TIME_TO_REPLY_NS;
+  if (dueAt > (run.events.at(-1)?.at ?? 0)) return false;
+  const stops = [...listStops(run, request.src), ...listStops(run, request.dest)];
+  return !stops.some(({ from, to }) => from <= dueAt && arrivedAt <= to);
+}
+
+/** Whether a message arrived after its receiver had exited. */
+export function isUnread(run: Run, message: SendEvent): boolean {
+  const exit = indexExits(run).get(message.dest);
+  if (exit === undefined || !run.deliveries.has(message.id)) return false;
+  return Journal.of(run).arrivalPosition(message) > exit;
+}
+
 function explainMissingReply(run: Run, request: SendEvent, deadline: Nanoseconds): CallOutcome {
   const fate = findFate(run, request);
   if (fate.kind === "dropped") return { kind: "request-lost", reason: fate.reason };
   if (fate.kind === "in-flight" || fate.at > deadline) return { kind: "undelivered" };
-  const reply = isClient(request.src) ? indexUnmatchedReplies(run).get(request) : undefined;
-  return reply === undefined ? { kind: "unanswered" } : { kind: "unmatched", reply };
+  if (isUnread(run, request)) return { kind: "unread" };
+  if (!isClient(request.src)) return { kind: "unanswered" };
+  const reply = indexUnmatchedReplies(run).get(request);
+  if (reply !== undefined) return { kind: "unmatched", reply };
+  return { kind: findOftenLateNodes(run).has(request.dest) ? "possibly-late" : "unanswered" };
 }
+
+const indexExits = perRun((run): ReadonlyMap<string, TracePosition> => {
+  const exits = run.nodeFaults.filter(({ fault }) => fault.fault === "exited");
+  return new Map(exits.map((exit) => [exit.node, run.events.indexOf(exit)]));
+});
+
+const findOftenLateNodes = perRun((run): ReadonlySet<string> => {
+  const counts = run.nodeFaults.filter(
+    ({ fault }) => fault.fault === "repeated" && fault.of === "late-reply",
+  );
+  return new Set(counts.map(({ node }) => node));
+});
 
 function identifyRequest(request: SendEvent): string {
   const msgId = bodyField(request, "msg_id");

@@ -10,7 +10,8 @@
  * The search uses only messages, so it also works on a journal of the real Maelstrom.
  */
 
-import { getOrAdd } from "../collections/get-or-add.ts";
+import { countBefore } from "../collections/count-before.ts";
+import { getOrAdd, groupBy } from "../collections/get-or-add.ts";
 import { type ExactJson, printExactJson } from "../exact-json.ts";
 import type { SendEvent } from "../trace/events.ts";
 import { isClient } from "./address.ts";
@@ -60,16 +61,24 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
   const messages = [...run.messages.values()];
   const index = new ReplyIndex(messages);
   const requests = listClientRequests(messages);
+  if (requests.every((pending) => index.isAnswered(pending))) return [];
+  const requestsByClient = groupBy(requests, ({ request }) => request.src);
+  const byReceiver = groupBy(messages, ({ dest }) => dest);
+  const byInReplyTo = groupBy(messages, (message) => bodyField(message, "in_reply_to"));
   const attributed = new Set<SendEvent>();
   const unmatched: UnmatchedReply[] = [];
   for (const pending of requests) {
     if (index.isAnswered(pending)) continue;
     const { id, src: client } = pending.request;
     // A client that sends its next request has stopped waiting.
-    const next = requests.find(({ request }) => request.src === client && request.id > id);
+    const ofClient = requestsByClient.get(client) ?? [];
+    const next = ofClient[countBefore(ofClient, ({ request }) => request.id, id + 1)];
     const endId = next?.request.id ?? Number.POSITIVE_INFINITY;
-    const reply = messages.find((message) => {
-      if (message.id <= id || message.id >= endId) return false;
+    // A message with neither the right receiver nor the right id cannot be told from any other.
+    const candidates = [byReceiver.get(client), byInReplyTo.get(pending.msgId)]
+      .flatMap((group = []) => sliceByIds(group, id + 1, endId))
+      .sort((a, b) => a.id - b.id);
+    const reply = candidates.find((message) => {
       // Several clients may wait with the same msg_id, but a misaddressed reply was meant for only one.
       if (message.dest !== client && attributed.has(message)) return false;
       return isMeantAsReply(run, index, message, pending);
@@ -80,6 +89,11 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
   }
   return unmatched;
 });
+
+function sliceByIds(messages: readonly SendEvent[], from: number, to: number): readonly SendEvent[] {
+  const locate = (limit: number) => countBefore(messages, ({ id }) => id, limit);
+  return messages.slice(locate(from), locate(to));
+}
 
 function listClientRequests(messages: readonly SendEvent[]): readonly ClientRequest[] {
   const requests: ClientRequest[] = [];
