@@ -5,6 +5,7 @@ export {
   type ConversationRow,
   countConversation,
   countServerConversation,
+  listMixedRows,
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";

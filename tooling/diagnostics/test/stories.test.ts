@@ -10,6 +10,7 @@ import { join } from "node:path";
 import { runOfEvents } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
+import { countConversation } from "../src/conversation/conversation.ts";
 import type { Finding } from "../src/finding/finding.ts";
 import { renderFinding } from "../src/finding/render-finding.ts";
 import type { Story } from "../src/finding/story.ts";
@@ -17,6 +18,8 @@ import { expandToWholeRun } from "../src/steps/whole-run.ts";
 import { judgeAndDiagnose } from "./checkers-with-findings.ts";
 import { chooseChecker } from "./choose-checker.ts";
 import { formatStory } from "./format-story.ts";
+import { verifyConversation } from "./proofs/messages.ts";
+import { readRawTrace } from "./proofs/raw-trace.ts";
 import { chooseDecoder } from "./proofs/value-decoders.ts";
 import { verifyFindings } from "./proofs/verify-findings.ts";
 import { verifyWholeRun } from "./proofs/whole-run.ts";
@@ -52,6 +55,12 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   test("says nothing false", () => {
     const { problems } = verifyFindings(findings, events, chooseDecoder(header.workload, events));
     expect(problems).toEqual([]);
+    expect(
+      verifyConversation(
+        countConversation(run),
+        readRawTrace(events, () => []),
+      ),
+    ).toEqual([]);
   });
 
   test("names the node that the diagram marks", () => {
@@ -88,7 +97,7 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
 test("a story says if the messages that it quotes may belong to other requests", () => {
   const quotesOf = (text: string) => stories.find(({ headline }) => headline.includes(text))?.quotes ?? [];
   expect(quotesOf("No write ever succeeded, of 45")).toEqual([
-    expect.stringContaining("n0 was also handling"),
+    expect.stringContaining("may belong to another request"),
   ]);
   expect(quotesOf("answered 28, but the adds sum to 18")).toEqual([expect.stringMatching(/^acknowledged/)]);
 });

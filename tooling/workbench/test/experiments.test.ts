@@ -20,9 +20,10 @@ test("names the one fault that the failure needs, also when the run is checked a
   expect((await glomers(path, "check", "store/latest")).out).toMatch(result);
 });
 
-test("does not call a partition unofficial", async () => {
+test("does not call a partition unofficial, nor repeat that it is the cause", async () => {
   const { out } = await testScript("broadcast", "send-once.mjs", "0-2s cut n0", "1s n0 broadcast 1");
-  expect(out).toContain("The same run passes without partitions.");
+  expect(out).toMatch(/^▶ .* but the message is lost/m);
+  expect(out).not.toContain("The same run passes");
   expect(out).not.toContain("No official challenge");
 });
 

@@ -104,16 +104,16 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     expect(code).toBe(exitCode.crashed);
   });
 
-  async function testFromAbove(variant: string): Promise<string> {
+  async function testFromAbove(variant: string, timeLimit = "1", workload = "unique-ids"): Promise<string> {
     const args = [
       "-w",
-      "unique-ids",
+      workload,
       "--module",
       "go-node",
       "--node-count",
       "1",
       "--time-limit",
-      "1",
+      timeLimit,
       "--seed",
       "1",
     ];
@@ -144,6 +144,13 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     expect(out).toContain('sizes = {"queue":2}');
     expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
     expect(out).toMatch(/answered generate client → node \d+ none/);
+  });
+
+  // A client of echo leaves after a timeout, and one of unique-ids stays.
+  test.each(["echo", "unique-ids"])("does not call a late reply missing in %s", async (workload) => {
+    const out = await testFromAbove("late-reply", "12", workload);
+    expect(out).toContain("▲ The reply is late");
+    expect(out).not.toMatch(/never answered|no answer(?! in time)/i);
   });
 
   test("shows the pass of a loop that panics", async () => {

@@ -49,6 +49,12 @@ function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
 
 /** Says that a service gave the handler of a wrong read an old value, or that the handler did not ask it. */
 export function explainReadOfService(run: Run, read: Operation, key: string): Cause | undefined {
+  if (findHandling(run, read) === null) return undefined;
+  return explainStaleInput(run, read, key) ?? explainReadWithoutServiceCall(run, read);
+}
+
+/** Says that a service gave the handler of a wrong reply an old value. */
+export function explainStaleInput(run: Run, read: Operation, key: string): Cause | undefined {
   const reading = findHandling(run, read);
   if (reading === null) return undefined;
   // A node may read until it gets a fresh value, so only its last read of each of the service's keys counts.
@@ -58,7 +64,7 @@ export function explainReadOfService(run: Run, read: Operation, key: string): Ca
     const stale = explainStaleServiceRead(call, key);
     if (stale !== undefined) return stale;
   }
-  return explainReadWithoutServiceCall(run, read);
+  return undefined;
 }
 
 function explainFate(

@@ -14,7 +14,7 @@ import {
   type Operation,
   type Run,
 } from "@gossip-glomers/history";
-import type { ServiceCall } from "../evidence/service-calls.ts";
+import { isStaleRead, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { bodyValue, phrase } from "../wording/phrase.ts";
 
@@ -28,8 +28,7 @@ import { bodyValue, phrase } from "../wording/phrase.ts";
  */
 export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause | undefined {
   const { node, service, previousUpdate: missed, reply } = read;
-  if (read.type !== "read" || missed === undefined) return undefined;
-  if (isSameDatum(read.value ?? null, missed.value)) return undefined;
+  if (missed === undefined || !isStaleRead(read)) return undefined;
 
   const fact = phrase("stale-service-read", {
     node,

@@ -13,9 +13,11 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
+  groupBy,
   isFromPeer,
   Journal,
   type Operation,
+  printExactJson,
   type Run,
   type SendEvent,
   typeOf,
@@ -23,7 +25,12 @@ import {
 import { listHandlerCalls } from "../evidence/handler-activity.ts";
 import { findHandling } from "../evidence/handling.ts";
 import { mentions } from "../evidence/message-body.ts";
-import { KEY_DOES_NOT_EXIST, listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import {
+  KEY_DOES_NOT_EXIST,
+  listChangesBefore,
+  listServiceCalls,
+  type ServiceCall,
+} from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -32,17 +39,56 @@ import { explainStaleServiceRead } from "./service-reads.ts";
 /** Maelstrom's error code for a cas that found another value. */
 const PRECONDITION_FAILED = 22;
 
-/** Finds a plain write about `key`, by the handler of one of these operations, over a value that it had not read. */
+/**
+ * Finds the plain write about `key` that lost an update of these operations' handlers. If they guard the key with a
+ * cas, it is anybody's write that undid one. Otherwise it is their own write over a value that they had not read.
+ */
 export function explainLostUpdate(
   run: Run,
   operations: readonly Operation[],
   key: string,
 ): Cause | undefined {
   const handlings = operations.flatMap((operation) => findHandling(run, operation) ?? []);
-  const write = handlings
+  const calls = handlings
     .flatMap((handling) => listHandlerCalls(run, handling))
-    .find((call) => overwritesUnreadValue(call) && mayConcernKey(run, call.key, key));
-  return write && explainOverwrite(write);
+    .filter((call) => mayConcernKey(run, call.key, key));
+  const write = calls.find(overwritesUnreadValue);
+  return explainUndoneCas(run, calls) ?? (write && explainOverwrite(write));
+}
+
+/** The ABA problem: the same cas succeeds twice, because a write has restored an earlier value in between. */
+function explainUndoneCas(run: Run, calls: readonly ServiceCall[]): Cause | undefined {
+  const swaps = [...new Set(calls)].filter(isSuccessfulCas).sort((a, b) => b.reply.id - a.reply.id);
+  const identify = ({ service, key, from = null, value = null }: ServiceCall) =>
+    printExactJson([service, key, from, value]);
+  for (const [second, first] of groupBy(swaps, identify).values()) {
+    if (first === undefined || second === undefined || isLock(run, first)) continue;
+    const earlier = listChangesBefore(first);
+    const write = listChangesBefore(second, first).find(
+      ({ type, value }) => type === "write" && earlier.some((update) => isSameDatum(update.value, value)),
+    );
+    if (write?.previousUpdate === undefined) continue;
+    const overwrite = getOverwriteParams(write, write.previousUpdate);
+    return {
+      facts: [
+        phrase("write-undid-cas", { ...overwrite, from: bodyValue(first.from), to: bodyValue(first.value) }),
+      ],
+      cited: [first.reply, second.reply, write.request],
+      effect: describeEffect(write, write.previousUpdate),
+    };
+  }
+  return undefined;
+}
+
+function isSuccessfulCas({ type, isOk }: ServiceCall): boolean {
+  return type === "cas" && isOk;
+}
+
+/** A lock is always taken from the same value, and is meant to return to it. */
+function isLock(run: Run, { key, from }: ServiceCall): boolean {
+  return listServiceCalls(run)
+    .filter((call) => call.key === key && isSuccessfulCas(call))
+    .every((call) => isSameDatum(call.from, from));
 }
 
 function overwritesUnreadValue({ type, isOk, previousUpdate, lastRead }: ServiceCall): boolean {
@@ -163,7 +209,8 @@ export function explainForwardedRefusal(
     .filter((call) => call.node === errorReply.src && (hasFailedPrecondition(call) || hasMissedKey(call)))
     .findLast((call) => isDuringRequest(call) && repeatsError(errorReply, call.reply));
   if (refusal === undefined) return undefined;
-  if (hasMissedKey(refusal)) return { facts: [], advice: phrase("advice-missing-key-is-empty") };
+  if (hasMissedKey(refusal))
+    return explainStaleServiceRead(refusal) ?? { facts: [], advice: phrase("advice-missing-key-is-empty") };
   return { ...describeRefusedCas(refusal), advice: phrase("advice-retry-instead-of-failing") };
 }
 

@@ -7,9 +7,10 @@
 
 import {
   type BlockedHandler,
-  bodyField,
   delaysMessages,
+  findOutcome,
   type GoroutineWait,
+  isUnanswered,
   Journal,
   listFaults,
   type Nanoseconds,
@@ -115,14 +116,8 @@ export function explainBlockedHandler(
 function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
   return handlers.flatMap(({ message, age }) => {
     const request = message === null ? undefined : run.messages.get(message);
-    return request !== undefined && awaitsReply(run, request) ? [{ request, age }] : [];
+    return request !== undefined && isUnanswered(run, request) ? [{ request, age }] : [];
   });
-}
-
-function awaitsReply(run: Run, message: SendEvent): boolean {
-  const isRequest =
-    bodyField(message, "msg_id") !== undefined && bodyField(message, "in_reply_to") === undefined;
-  return isRequest && Journal.of(run).replyTo(message) === undefined;
 }
 
 /** Finds the request that was sent from the waiting line as the wait began, if no reply to it has arrived. */
@@ -132,19 +127,12 @@ function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: GoroutineWa
   const waitLine = formatLine(wait.source);
   for (const request of journal.sentDuring(node, start - ROUNDING_NS, start + ROUNDING_NS)) {
     const isFromWaitLine = request.source !== undefined && formatLine(request.source) === waitLine;
-    const expectsReply = bodyField(request, "msg_id") !== undefined;
-    if (!isFromWaitLine || !expectsReply) continue;
-    const reply = journal.replyTo(request);
-    const lastMessage = reply ?? request;
-    if (wasLost(run, lastMessage)) return { request, lost: lastMessage };
+    if (!isFromWaitLine || !journal.isRequest(request)) continue;
+    const { kind, reply } = findOutcome(run, request);
+    if (kind === "request-lost" || kind === "reply-lost") return { request, lost: reply ?? request };
     if (reply === undefined) return { request, lost: undefined };
   }
   return null;
-}
-
-/** The network may duplicate a message, and drop only one of the copies. */
-function wasLost(run: Run, { id }: SendEvent): boolean {
-  return run.drops.has(id) && !run.deliveries.has(id);
 }
 
 /** Whether a fault was in force shortly before the end, so that a retry or a late reply may be on its way. */

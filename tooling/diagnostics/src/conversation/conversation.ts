@@ -16,7 +16,9 @@ import {
   getOrAdd,
   involvesClient,
   isBetweenNodes,
+  isIgnored,
   isService,
+  Journal,
   perRun,
   printExactJson,
   type Run,
@@ -36,12 +38,14 @@ export interface ConversationRow {
   /** The messages that the network delivered twice. */
   readonly repeated: number;
   /**
-   * The messages that arrived and asked for a reply, by a `msg_id` without an `in_reply_to`. Zero if the nodes
+   * The messages that arrived and asked for a reply, unless their receiver had exited. Zero if the nodes
    * may acknowledge them in a way of their own, which the model cannot match.
    */
   readonly awaited: number;
   /** The messages to which a reply other than an error was sent, whether or not that arrived. */
   readonly answered: number;
+  /** The requests that got no reply, although their receiver had the time. */
+  readonly ignored: number;
   /** The number of error replies for each `code`, as JSON. */
   readonly refused: ReadonlyMap<string, number>;
 }
@@ -52,6 +56,9 @@ export type Regularity = "always-lost" | "always-repeated" | "always-refused" | 
 type Counts = { -readonly [field in keyof ConversationRow]: ConversationRow[field] } & {
   refused: Map<string, number>;
 };
+
+/** These errors report the state of a key, so they are ordinary results of a forwarded read or cas. */
+const RESULT_CODES: ReadonlySet<string> = new Set(["20", "21", "22"]);
 
 /** Returns the rows in the order of their first messages. */
 export const countConversation: (run: Run) => readonly ConversationRow[] = perRun((run) =>
@@ -65,6 +72,7 @@ export function countServerConversation(run: Run): readonly ConversationRow[] {
 }
 
 function countMessages(run: Run, messages: Iterable<SendEvent>): readonly ConversationRow[] {
+  const journal = Journal.of(run);
   const rows = new Map<string, Counts>();
   // Between nodes, any message without `in_reply_to` may be an acknowledgement.
   const possibleAcks = new Set<Counts>();
@@ -73,18 +81,32 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
     const from = nameParty(message.src);
     const to = nameParty(message.dest);
     const row = getOrAdd(rows, `${from} ${to} ${type}`, (): Counts => {
-      return { type, from, to, sent: 0, lost: 0, repeated: 0, awaited: 0, answered: 0, refused: new Map() };
+      return {
+        type,
+        from,
+        to,
+        sent: 0,
+        lost: 0,
+        repeated: 0,
+        awaited: 0,
+        answered: 0,
+        ignored: 0,
+        refused: new Map(),
+      };
     });
     row.sent += 1;
-    const isReply = bodyField(message, "in_reply_to") !== undefined;
+    const isReply = journal.isReply(message);
     if (!isReply && isBetweenNodes(message)) possibleAcks.add(row);
     const fate = findFate(run, message);
     if (fate.kind === "dropped") row.lost += 1;
     if (fate.kind !== "delivered") continue;
     if (fate.repeatedAt !== null) row.repeated += 1;
     if (isReply) continue;
-    if (asksForReply(message)) row.awaited += 1;
-    countReply(row, findOutcome(run, message));
+    const outcome = findOutcome(run, message);
+    if (outcome.kind === "unread" || outcome.kind === "possibly-late") continue;
+    if (journal.isRequest(message)) row.awaited += 1;
+    if (isIgnored(run, message)) row.ignored += 1;
+    countReply(row, outcome);
   }
   for (const row of possibleAcks) {
     const hasMatchedReply = row.answered > 0 || row.refused.size > 0;
@@ -105,16 +127,41 @@ export function listRegularities(row: ConversationRow): readonly Regularity[] {
   return regularities;
 }
 
+/**
+ * Returns the types of request between nodes that are answered, refused or ignored, but not all alike. A service's
+ * refusals are ordinary results, and the history has the outcomes of clients' requests.
+ */
+export const listMixedRows: (run: Run) => readonly ConversationRow[] = perRun((run) =>
+  countConversation(run).filter(({ from, to, answered, refused, ignored }) => {
+    const failures = [...refused.keys()].filter((code) => !RESULT_CODES.has(code));
+    const outcomes = [answered, failures.length, ignored].filter((count) => count > 0);
+    return from === "node" && to === "node" && outcomes.length > 1;
+  }),
+);
+
+export function findMixedRow(run: Run, message: SendEvent): ConversationRow | undefined {
+  if (!isBetweenNodes(message) || !Journal.of(run).isRequest(message)) return undefined;
+  return listMixedRows(run).find(({ type }) => type === typeOf(message));
+}
+
+/** Says how a request failed, if others of its type fared differently. */
+export function findOddOutcome(run: Run, message: SendEvent): "refused" | "ignored" | undefined {
+  if (findMixedRow(run, message) === undefined) return undefined;
+  const { kind, reply } = findOutcome(run, message);
+  if (kind === "refused") return RESULT_CODES.has(printCode(reply)) ? undefined : "refused";
+  return isIgnored(run, message) && !Journal.of(run).mayBeAnswered(message) ? "ignored" : undefined;
+}
+
 function countRefusals({ refused }: ConversationRow): number {
   return [...refused.values()].reduce((sum, count) => sum + count, 0);
 }
 
-function nameParty(address: string): string {
-  return isService(address) ? address : classifyAddress(address);
+function printCode(error: SendEvent): string {
+  return printExactJson(bodyField(error, "code") ?? null);
 }
 
-function asksForReply(message: SendEvent): boolean {
-  return (bodyField(message, "msg_id") ?? null) !== null;
+function nameParty(address: string): string {
+  return isService(address) ? address : classifyAddress(address);
 }
 
 /** A reply counts whether or not it arrived. One that came after its client had left has no message. */
@@ -124,6 +171,6 @@ function countReply(row: Counts, { kind, reply }: CallOutcome): void {
     row.answered += 1;
     return;
   }
-  const code = printExactJson(bodyField(reply, "code") ?? null);
+  const code = printCode(reply);
   row.refused.set(code, (row.refused.get(code) ?? 0) + 1);
 }

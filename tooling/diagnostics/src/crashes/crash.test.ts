@@ -65,7 +65,7 @@ test("a node that kept working after an open request is shown with the last mess
     script.message(30, "n0", "n1", { type: "append" });
     script.message(40, "n1", "n0", { type: "appended" });
   });
-  expect(story.because).toMatch(/^It had last received an appended from n1\.$/);
+  expect(story.because).toMatch(/^It had received an appended from n1\.$/);
   expect(messages).toEqual([3]);
 });
 

@@ -89,9 +89,10 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const lacksType = unhandled !== null && isFromPeerWithoutType(unhandled.message);
   const circumstance = lacksType
     ? phrase("sent-without-type", { node: unhandled.message.src })
-    : describeFatalMessage(run, node, fatal, at);
+    : describeFatalMessage(node, fatal);
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
+  const suspects = fatal === null ? [] : [...fatal.alternatives, fatal.message];
   const exitStep: Step = {
     role: "killed",
     phrase: phrase("step-exits", { node }),
@@ -106,13 +107,13 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     facts: [...facts, circumstance],
     lines,
     advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
-    steps: listWitnessSteps(run, { events: [exitStep], messages: fatal === null ? [] : [fatal.message] }),
+    steps: listWitnessSteps(run, { events: [exitStep], messages: suspects }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
       ...quoteOutput("stderr", exit.stderr),
     ],
     quotes: quoteEvidence(exit, error, unhandled),
-    messages: fatal === null ? [] : [fatal.message.id],
+    messages: suspects.map(({ id }) => id),
     signature: error === null ? identifyExit(exit, unhandled) : identifyError(error),
   };
 }
@@ -227,21 +228,13 @@ export const listErrorsByNode: (run: Run) => ReadonlyMap<string, readonly Logged
 });
 
 /** Says how the fatal message relates to the exit, without claiming that it caused it. */
-function describeFatalMessage(
-  run: Run,
-  node: string,
-  fatal: FatalMessage | null,
-  exitAt: Nanoseconds,
-): Phrase {
+function describeFatalMessage(node: string, fatal: FatalMessage | null): Phrase {
   if (fatal === null) return phrase("exited-before-any-message", { node });
-  const { message, awaitsReply } = fatal;
+  const { message, alternatives, awaitsReply } = fatal;
+  if (alternatives.length > 0)
+    return phrase("several-arrived-before-exit", { count: alternatives.length + 1 });
   const params = { type: typeOf(message), sender: message.src };
-  if (awaitsReply) return phrase("request-open-at-exit", params);
-  const journal = Journal.of(run);
-  const deliveries = journal.deliveriesTo(node).filter(({ position }) => journal.timeAt(position) <= exitAt);
-  const laterCount =
-    deliveries.length - 1 - deliveries.findLastIndex((delivery) => delivery.message === message);
-  return phrase("received-before-exit", { ...params, laterCount });
+  return phrase(awaitsReply ? "request-open-at-exit" : "received-before-exit", params);
 }
 
 const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;

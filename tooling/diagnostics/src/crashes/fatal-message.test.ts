@@ -33,7 +33,7 @@ test("the message that the last log line quotes is the fatal one, even if others
     `2030/01/01 00:00:00 No handler for {"id":${reply},"src":"n1","dest":"n0","body":{"type":"share_ok"}}`,
   ]);
   expect(explain(run)).toEqual({
-    text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1, then 1 more.',
+    text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1.',
     messages: [reply],
   });
 });
@@ -70,7 +70,7 @@ test("a message that arrived after the error was logged is not blamed", () => {
   run.log("n0", ...stderr);
   run.wait(5).send("n2", "n0", { type: "ping" });
   run.fault("n0", { fault: "exited", code: 2, signal: null, stdout: [], stderr });
-  expect(explain(run).text).toContain("It had received a sync from n1, then 1 more.");
+  expect(explain(run).text).toContain("It had received a sync from n1.");
 });
 
 const TRACEBACK = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];
@@ -111,5 +111,5 @@ test("a peer's message is not said to await an answer, although it has a msg_id"
   const run = new RunBuilder();
   run.send("n1", "n0", { type: "broadcast_ok", msg_id: 1 });
   exit(run, panic("panic: boom"));
-  expect(explain(run).text).toContain("It had last received a broadcast_ok from n1.");
+  expect(explain(run).text).toContain("It had received a broadcast_ok from n1.");
 });

@@ -7,12 +7,13 @@
  * 1. They quote the message:    No handler for {"id":14,"src":"n0",…}
  * 2. They quote its type:       No handler for request type 'broadcast_ok'
  * 3. They name its handler:     main.(*server).handlePoll(…)
- * 4. Otherwise it is taken to be the last message that arrived.
+ * 4. Otherwise it may be any of the last messages that arrived together.
  */
 
 import {
-  bodyField,
   isClient,
+  isUnanswered,
+  isUnread,
   Journal,
   type Nanoseconds,
   type Run,
@@ -22,6 +23,8 @@ import {
 
 export interface FatalMessage {
   readonly message: SendEvent;
+  /** Earlier messages that may as well be the fatal one. The node may then never have read `message`. */
+  readonly alternatives: readonly SendEvent[];
   /** Whether it is a client's request that the node had not replied to. A peer's `msg_id` need not ask for a reply. */
   readonly awaitsReply: boolean;
   /** The line of the node's output that quotes the message or its type, if there is one. */
@@ -40,16 +43,20 @@ export interface LastWords {
 /** The start of a message as the node received it, in JSON or as a Python dictionary. */
 const QUOTED_ENVELOPE = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/;
 
+/** In real time, messages go on arriving while a runtime prepares its stack trace. */
+const UNWINDING_NS: Nanoseconds = 5e7;
+
 /** Returns null if the node had received no message. */
 export function findFatalMessage(run: Run, node: string, lastWords: LastWords): FatalMessage | null {
   const journal = Journal.of(run);
   const received = journal
     .deliveriesTo(node)
-    .filter(({ position }) => journal.timeAt(position) <= lastWords.at)
+    .filter(({ message, position }) => journal.timeAt(position) <= lastWords.at && !isUnread(run, message))
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
-    awaitsReply: isClient(message.src) && isOpenRequest(journal, message),
+    alternatives: [],
+    awaitsReply: isClient(message.src) && isUnanswered(run, message),
     quotedIn,
   });
 
@@ -59,23 +66,31 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   }
 
   const [error = ""] = lastWords.lines;
-  const quotedMessage = listUnhandled(journal, node, received).findLast((message) =>
-    quotesType(error, message),
-  );
+  const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
+  const unhandled = received.slice(lastAnswered + 1);
+  const quotedMessage = unhandled.findLast((message) => quotesType(error, message));
   if (quotedMessage !== undefined) return blame(quotedMessage, error);
 
   const frameWords = splitIdentifiers(lastWords.frame);
-  const inHandler = received.findLast(
-    (message) => isNamedIn(frameWords, message) && isOpenRequest(journal, message),
-  );
-  const message = inHandler ?? received.at(-1);
-  return message === undefined ? null : blame(message, null);
+  const batch = listLastBatch(journal, unhandled);
+  const named = received.filter((message) => isNamedIn(frameWords, message));
+  const namedInBatch = batch.filter((message) => isNamedIn(frameWords, message));
+  const open = named.findLast((message) => isUnanswered(run, message));
+  if (open !== undefined) return blame(open, null);
+  const suspects = namedInBatch.length > 0 ? namedInBatch : batch;
+  const message = suspects.at(-1) ?? received.at(-1);
+  return message === undefined ? null : { ...blame(message, null), alternatives: suspects.slice(0, -1) };
 }
 
-function isOpenRequest(journal: Journal, message: SendEvent): boolean {
-  const isRequest =
-    bodyField(message, "msg_id") !== undefined && bodyField(message, "in_reply_to") === undefined;
-  return isRequest && journal.replyTo(message) === undefined;
+/** Returns the last messages, between whose arrivals the node gave no sign of life. */
+function listLastBatch(journal: Journal, received: readonly SendEvent[]): readonly SendEvent[] {
+  const last = received.at(-1);
+  if (last === undefined) return [];
+  const end = journal.arrivalPosition(last);
+  const earliest = journal.positionAt(journal.timeAt(end) - UNWINDING_NS);
+  const lastSent = journal.sentBetween(last.dest, earliest, end).at(-1);
+  const start = lastSent === undefined ? earliest : journal.sendPosition(lastSent);
+  return received.filter((message) => journal.arrivalPosition(message) >= start);
 }
 
 /** A delivered message has the id that the trace gives it. */
@@ -102,15 +117,4 @@ function splitIdentifiers(frame: string): string {
 
 function isNamedIn(frameWords: string, request: SendEvent): boolean {
   return typeOf(request) !== "" && frameWords.includes(splitIdentifiers(typeOf(request)));
-}
-
-/** Returns the messages that arrived after the last request that the node replied to. */
-function listUnhandled(journal: Journal, node: string, received: readonly SendEvent[]): readonly SendEvent[] {
-  const repliedTo = new Set(
-    journal
-      .sentBy(node)
-      .filter((message) => bodyField(message, "in_reply_to") !== undefined)
-      .map((reply) => journal.requestOf(reply)),
-  );
-  return received.slice(received.findLastIndex((message) => repliedTo.has(message)) + 1);
 }

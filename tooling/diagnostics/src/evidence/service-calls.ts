@@ -4,6 +4,8 @@
  * In a lost update, a node reads a value, and the key has another by the time the node writes. So each call
  * links to the node's last read and to the key's previous update.
  */
+
+import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
   countBefore,
@@ -89,6 +91,40 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
   }
   return calls;
 });
+
+const indexServiceCalls = perRun((run): ReadonlyMap<SendEvent | undefined, ServiceCall> => {
+  const calls = new Map<SendEvent, ServiceCall>();
+  for (const call of listServiceCalls(run)) {
+    calls.set(call.reply, call);
+    // A request that the network duplicated is executed twice.
+    if (!calls.has(call.request)) calls.set(call.request, call);
+  }
+  return calls;
+});
+
+/** Returns the call of which a message is the request or the reply. */
+export function findServiceCall(run: Run, message: SendEvent | undefined): ServiceCall | undefined {
+  return indexServiceCalls(run).get(message);
+}
+
+export function isStaleRead({ type, value, previousUpdate }: ServiceCall): boolean {
+  return (
+    type === "read" &&
+    previousUpdate !== undefined &&
+    !isSameDatum(value ?? null, previousUpdate.value ?? null)
+  );
+}
+
+/** Lists the updates that changed the value of a call's key before it, and after `since`. The latest comes first. */
+export function listChangesBefore(call: ServiceCall, since?: ServiceCall): readonly ServiceCall[] {
+  const changes: ServiceCall[] = [];
+  let update = call.previousUpdate;
+  while (update !== undefined && update.reply.id > (since?.reply.id ?? -1)) {
+    if (!isSameDatum(update.value, update.previousUpdate?.value)) changes.push(update);
+    update = update.previousUpdate;
+  }
+  return changes;
+}
 
 /** Parses a string that holds a JSON list or object. Many nodes store their whole database that way. */
 export function parseEmbeddedJson(value: ExactJson | undefined): ExactJson | undefined {

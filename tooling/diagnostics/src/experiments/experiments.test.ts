@@ -15,6 +15,7 @@ test("no finding blames a fault if the run fails without it", () => {
   const findings = run.diagnose(checkEcho).filter(({ kind }) => kind === "never-ok");
   const experiments = {
     withoutFaults: "failed",
+    reproduced: ["never-ok"],
     needed: [],
     unofficial: [],
     withoutPreemption: null,

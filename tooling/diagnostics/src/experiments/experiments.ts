@@ -2,14 +2,15 @@
  * Puts the results of experiments into the story of a failure.
  *
  * A trace shows that a fault touched a message, but not that the failure needed it. In virtual time, the run
- * can be repeated without its faults, or without preemption. Either is named as the cause only if the run then
- * passes. The workbench makes those runs, and only after a failure.
+ * can be repeated without its faults, or without preemption. Either is named as the cause only if the failure
+ * is then gone. The workbench makes those runs, and only after a failure.
  */
 
 import type { Run } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding/finding.ts";
+import { getTraits } from "../finding/traits.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { FaultName } from "../wording/phrases/experiments.ts";
 import { render } from "../wording/render.ts";
@@ -21,6 +22,8 @@ export type Trial = "passed" | "failed" | "raced" | "undecided";
 export type Experiments = {
   /** Null if the run had no faults. */
   readonly withoutFaults: Trial | null;
+  /** The kinds of error that the run without faults had. Earlier releases did not store them. */
+  readonly reproduced?: readonly string[];
   /** The kinds of fault of which each is needed: the run passes without that kind alone. */
   readonly needed: readonly FaultName[];
   /** Those of the needed kinds that no official challenge has, if the workload is that of a challenge. */
@@ -29,48 +32,74 @@ export type Experiments = {
   readonly withoutPreemption: Trial | null;
 };
 
-/** The first finding gets the results. The others change only if they blame a fault that the failure does not need. */
+/** The first finding gets the results. Another changes only if it blames a fault, and recurred without any. */
 export function applyExperiments(
   run: Run,
   findings: readonly Finding[],
-  { withoutFaults, needed, unofficial, withoutPreemption }: Experiments,
+  experiments: Experiments,
 ): readonly Finding[] {
-  let [finding] = findings;
-  let others = findings.slice(1);
-  if (finding?.severity !== "error") return findings;
-  if (withoutPreemption === "passed") {
-    finding = addQuotes(addPreemption(run, finding), [phrase("passes-without-preemption")]);
+  let [first] = findings;
+  if (first?.severity !== "error") return findings;
+  if (experiments.withoutPreemption === "passed") {
+    first = addQuotes(addPreemption(run, first), [phrase("passes-without-preemption")]);
   }
+  const others = findings.slice(1).map((other) => {
+    const hasRecurred = other.severity === "error" && experiments.reproduced?.includes(other.kind);
+    return hasRecurred && blamesFault(run, other.story)
+      ? clearFaults(run, other, phrase("fails-without-faults"))
+      : other;
+  });
+  return [applyFaultlessTrial(run, first, experiments), ...others];
+}
 
-  if (withoutFaults === "passed") {
-    const note = unofficial.length === 0 ? [] : [phrase("faults-unofficial", { faults: unofficial })];
-    finding = addQuotes(finding, [phrase("passes-without-faults", { faults: needed }), ...note]);
-  } else if (withoutFaults === "raced") {
-    // The wrong result did need the faults, so the story keeps its cause.
-    finding = addQuotes(finding, [phrase("races-without-faults")]);
-  } else if (withoutFaults !== null) {
-    const result = phrase(withoutFaults === "failed" ? "fails-without-faults" : "undecided-without-faults");
-    const withdraw = (blaming: Finding) => leadCauseWith(withdrawDiagnosis(blaming), result);
-    finding = blamesFault(run, finding.story) ? withdraw(finding) : addQuotes(finding, [result]);
-    others = others.map((other) =>
-      other.severity === "error" && blamesFault(run, other.story) ? withdraw(other) : other,
-    );
+function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiments): Finding {
+  const { withoutFaults, reproduced = [finding.kind], needed, unofficial } = experiments;
+  switch (withoutFaults) {
+    case null:
+      return finding;
+    case "passed": {
+      const result = phrase("passes-without-faults", { faults: needed });
+      if (unofficial.length > 0)
+        return addQuotes(finding, [result, phrase("faults-unofficial", { faults: unofficial })]);
+      const repeatsCause = needed.length === 1 && blamesFault(run, finding.story);
+      return repeatsCause ? addDetails(finding, [result]) : addQuotes(finding, [result]);
+    }
+    case "raced":
+      // The wrong result did need the faults, so the story keeps its cause.
+      return addQuotes(finding, [phrase("races-without-faults")]);
+    case "undecided":
+      return clearFaults(run, finding, phrase("undecided-without-faults"));
+    case "failed":
+      if (reproduced.includes(finding.kind)) return clearFaults(run, finding, phrase("fails-without-faults"));
+      return addQuotes(finding, [phrase("fails-otherwise-without-faults")]);
   }
-  return [finding, ...others];
+}
+
+/** Says that the faults are not to blame, the more prominently the more a reader would suspect them. */
+function clearFaults(run: Run, finding: Finding, result: Phrase): Finding {
+  if (blamesFault(run, finding.story)) return leadCauseWith(withdrawDiagnosis(finding), result);
+  const isBadOutput = getTraits(finding).question === "bad-output";
+  return isBadOutput ? addDetails(finding, [result]) : addQuotes(finding, [result]);
+}
+
+function addDetails(finding: Finding, added: readonly Phrase[]): Finding {
+  const { details, phrases } = finding;
+  return {
+    ...finding,
+    details: [...added.map((detail) => render(detail)), ...details],
+    phrases: { ...phrases, details: [...added, ...phrases.details] },
+  };
 }
 
 function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {
-  const { story, phrases } = finding;
-  const lines = added.map((quote) => render(quote));
+  const { story } = finding;
   return {
-    ...finding,
+    ...addDetails(finding, added),
     story: {
       ...story,
-      quotes: [...lines, ...(story.quotes ?? [])],
+      quotes: [...added.map((quote) => render(quote)), ...(story.quotes ?? [])],
       phrases: { ...story.phrases, quotes: [...added, ...story.phrases.quotes] },
     },
-    details: [...lines, ...finding.details],
-    phrases: { ...phrases, details: [...added, ...phrases.details] },
   };
 }
 

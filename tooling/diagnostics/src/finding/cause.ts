@@ -4,6 +4,8 @@
  *
  *     if (!areNodesIsolated(run)) return undefined;
  *     return cause(phrase("no-messages-between-nodes", { node }));
+ *
+ * Readers follow advice, so it never names something that the code may already try to do, such as to retry.
  */
 import type { SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Advice, Phrase } from "../wording/phrase.ts";

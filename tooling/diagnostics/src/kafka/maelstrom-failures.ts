@@ -19,6 +19,7 @@ import {
   type MaelstromFailureKind,
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { explainStaleInput } from "../causes/missed-write.ts";
 import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { nameReplier } from "./log-steps.ts";
@@ -78,7 +79,9 @@ function buildFailureCase(analysis: LogAnalysis, kind: MaelstromFailureKind, log
   const { key, values, operations } = logCase;
   const record = { key, value: values[0] ?? null };
   const headline = describeFailure(analysis, kind, logCase, record);
-  return buildRecordCase(analysis, { headline, record, operations });
+  const poll = kind === "phantom" ? operations[0] : undefined;
+  const cause = poll && explainStaleInput(analysis.run, poll, String(key));
+  return buildRecordCase(analysis, { headline, record, operations, cause });
 }
 
 function describeFailure(

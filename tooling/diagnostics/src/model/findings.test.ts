@@ -148,7 +148,7 @@ describe("a history that contradicts a model", () => {
     expect(story?.steps.map(({ role }) => role)).toEqual(["request", "told", "lost", "answer"]);
     expect(story?.phrases.quotes).toContainEqual({
       id: "detail-other-requests",
-      params: { node: "n0" },
+      params: { node: "n0", messages: [expect.any(Number)] },
       repeats: "run",
     });
   });

@@ -18,6 +18,7 @@ import {
   isBetweenNodes,
   isDefaultNodeName,
   isExactRecord,
+  Journal,
   type Nanoseconds,
   printExactJson,
   type Run,
@@ -50,7 +51,7 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
   // The advice is about gossip, so it rests only on the requests between nodes.
   const requests = messages
     .filter(isBetweenNodes)
-    .filter(({ body }) => isExactRecord(body) && body.in_reply_to === undefined);
+    .filter((message) => isExactRecord(message.body) && !Journal.of(run).isReply(message));
 
   // Empty requests belong to no value, so a cost per value would mislead. They are weighed against all
   // messages, as the limit is, but the sentence gives them as a part of the requests, as no reply is empty.
@@ -129,10 +130,10 @@ function countEarlyRetries(run: Run, requests: readonly SendEvent[]): number {
   return count;
 }
 
-/** Whether a message is a request that cannot contain a value. Replies need none, so they never count. */
+/** Whether a request cannot contain a value. */
 function isEmptyRequest(body: SendEvent["body"]): boolean {
-  if (!isExactRecord(body) || body.in_reply_to !== undefined) return false;
-  const { type: _type, msg_id: _msgId, ...payload } = body;
+  if (!isExactRecord(body)) return false;
+  const { type: _type, msg_id: _msgId, in_reply_to: _inReplyTo, ...payload } = body;
   return !mayEncodeValue(payload);
 }
 

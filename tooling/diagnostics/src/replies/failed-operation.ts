@@ -15,7 +15,6 @@
  */
 
 import {
-  bodyField,
   type CallOutcome,
   exchangeOf,
   findFailedFollowUp,
@@ -41,6 +40,7 @@ import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
 import { describeError } from "../steps/describe-operation.ts";
 import { drawStart } from "../steps/fault-steps.ts";
+import { mayBeAnsweredLate } from "../steps/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Params, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
@@ -82,7 +82,11 @@ export function explainFailedOperation(run: Run, completion: Operation): CauseWi
   const node = nameNode(run, completion);
   return {
     ...explanation,
-    facts: [phrase(hasNoReply ? "sent-no-reply" : "failed-without-reason", { node })],
+    facts: [
+      hasNoReply
+        ? phrase("sent-no-reply", { node, isLate: mayBeAnsweredLate(run, completion) })
+        : phrase("failed-without-reason", { node }),
+    ],
   };
 }
 
@@ -165,7 +169,7 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
  */
 export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
   for (const call of listReactions(run, request)) {
-    if (call.at > until || call.dest === request.dest || bodyField(call, "msg_id") === undefined) continue;
+    if (call.at > until || call.dest === request.dest || !Journal.of(run).isRequest(call)) continue;
     const outcome = findOutcome(run, call, until);
     if (!hasReturned(outcome)) return describeUnansweredCall(call, outcome);
   }

@@ -2,6 +2,7 @@
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
 import { type Datum, type Operation, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { appendDeliveryOutcome } from "../steps/quoted-steps.ts";
+import { findReusedId } from "../steps/reused-ids.ts";
 import type { MessageWording, Witness, WitnessOperation } from "../steps/witness-steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
@@ -38,14 +39,13 @@ export function buildMissingValueWitness(
   cause: MissingValueCause,
   operations: readonly WitnessOperation[],
 ): Witness {
-  const { flow, value, arrivals } = missing;
+  const { flow, value } = missing;
   const { read, omission, messages = [] } = cause;
   const drops: WitnessOperation[] = [];
   if (read !== undefined) {
     const drop = describeRead(flow.run, read, value, false);
     drops.push(cause.faultSteps === undefined ? { ...drop, reply: { ...drop.reply, isGuilty: true } } : drop);
   }
-  const otherRoutes = flow.nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? arrivals.values() : [];
   // The step of a read's reply names its client, so the requests that the cause cites need no steps.
   const cited = (cause.cited ?? []).filter(
     ({ id }) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id)),
@@ -54,10 +54,27 @@ export function buildMissingValueWitness(
     operations: [...drops, ...operations],
     cause: { ...cause, cited },
     rootCause: cause.rootCause,
-    messages: [...messages, ...listRoute(missing, cause.node), ...otherRoutes],
+    messages: [...messages, ...listRoute(missing, cause.node), ...listContext(missing, cause, operations)],
     describeMessage: (message) =>
       message === omission ? describeOmission(missing, message) : describeCarrier(missing, message),
   };
+}
+
+/** Once a lost message explains the failure, the value's way to nodes that have no part in it is beside the point. */
+function listContext(
+  missing: MissingValue,
+  { cited = [], messages = [], rootCause = cited.at(-1) }: MissingValueCause,
+  operations: readonly WitnessOperation[],
+): readonly SendEvent[] {
+  const { run, nodes } = missing.flow;
+  if (rootCause === undefined || run.deliveries.has(rootCause.id))
+    return nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...missing.arrivals.values()] : [];
+  const reply = findReusedId(run, rootCause)?.nextReply;
+  const replies = reply === undefined ? [] : [reply];
+  const senders = [...cited, ...messages, ...replies].map(({ src }) => src);
+  const readers = operations.flatMap(({ operation }) => run.operationEvents.get(operation.index)?.node ?? []);
+  const shownNodes = nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...senders, ...readers] : [];
+  return [...replies, ...shownNodes.flatMap((node) => listRoute(missing, node))];
 }
 
 function isReadAt({ readsAt }: MissingValue, node: string, id: number): boolean {

@@ -1,7 +1,17 @@
 /** Selects and orders the steps of a story. */
-import { findDisturbance, Journal, type Run } from "@gossip-glomers/history";
+import {
+  bodyField,
+  findDisturbance,
+  isUnread,
+  Journal,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
+import { findMixedRow, findOddOutcome } from "../conversation/conversation.ts";
+import { findServiceCall, isStaleRead } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { StepOutcome } from "../wording/phrases/steps.ts";
 
 /** A diagram with more steps no longer fits a screen together with its explanation. */
 export const MAX_STEPS = 12;
@@ -47,11 +57,36 @@ function findPosition(run: Run, { message, operation }: Moment): number {
   return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
 }
 
-/** Says of each message whether it was repeated, held back or late. The steps must be sorted. */
+/** Says what became of each message, unless it simply arrived. The steps must be sorted. */
 export function annotateArrivals<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
-  return steps.map(
-    (step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)),
-  );
+  return steps
+    .map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)))
+    .map((step) => ({ ...step, phrase: appendOutcome(run, step) }));
+}
+
+export function findStepMessage(run: Run, { message }: Pick<Step, "message">): SendEvent | undefined {
+  return message === undefined ? undefined : run.messages.get(message);
+}
+
+function appendOutcome(run: Run, drawn: Step): Phrase {
+  const message = findStepMessage(run, drawn);
+  let step = drawn.phrase;
+  if (message === undefined || drawn.role !== "told") return step;
+  const msgId = bodyField(message, "msg_id");
+  // The envelope may be all that tells an ignored request from an answered one.
+  const areSomeIgnored = (findMixedRow(run, message)?.ignored ?? 0) > 0;
+  if (areSomeIgnored && typeof msgId === "number") step = phrase("step-with-msg-id", { step, msgId });
+  const outcome = classifyOutcome(run, message);
+  // The cause has just said so.
+  if (outcome === "stale" && drawn.isGuilty) return step;
+  return outcome === undefined ? step : phrase("step-with-outcome", { step, to: message.dest, outcome });
+}
+
+/** Returns undefined if a message's body and its arrival say all there is to say. */
+export function classifyOutcome(run: Run, message: SendEvent): StepOutcome | undefined {
+  if (isUnread(run, message)) return "unread";
+  const call = findServiceCall(run, message);
+  return call?.reply === message && isStaleRead(call) ? "stale" : findOddOutcome(run, message);
 }
 
 /**
@@ -59,7 +94,7 @@ export function annotateArrivals<S extends Step>(run: Run, steps: readonly S[]):
  * Returns undefined if it was neither.
  */
 function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
-  const message = step.message === undefined ? undefined : run.messages.get(step.message);
+  const message = findStepMessage(run, step);
   const disturbance = message && findDisturbance(run, message);
   if (message === undefined || disturbance === undefined) return undefined;
   const { kind, receivedAt: at } = disturbance;

@@ -23,6 +23,7 @@ import { fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
+import { classifyOutcome } from "./arrange.ts";
 
 /** A page has a hundred stories, and a node may have received a hundred thousand messages. */
 const MAX_SEARCHED_INPUTS = 500;
@@ -144,5 +145,6 @@ export function nameSeries(run: Run, message: SendEvent): string {
   const { src, dest } = message;
   const call = isService(src) ? (Journal.of(run).requestOf(message) ?? message) : message;
   const key = isService(call.dest) ? printExactJson(bodyField(call, "key") ?? null) : "";
-  return `${src} ${dest} ${typeOf(message)} ${key} ${findDisturbance(run, message)?.kind}`;
+  const fate = `${findDisturbance(run, message)?.kind} ${classifyOutcome(run, message)}`;
+  return `${src} ${dest} ${typeOf(message)} ${key} ${fate}`;
 }

@@ -6,18 +6,23 @@
  * 1. the operations, and the messages that a cause cites (witness-steps.ts);
  * 2. the lost messages and refused calls of those operations' handlers (handler-steps.ts);
  * 3. the faults that touched any of these (story-faults.ts), and the messages that they touched;
- * 4. the handlers' other messages and calls;
- * 5. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
+ * 4. the changes of a service's key between two steps about it (key-changes.ts);
+ * 5. without a cause, a request that fared differently from others of its type;
+ * 6. the handlers' other messages and calls;
+ * 7. the causal past of the wrong reply (causal-past.ts), unless a cause's steps lead up to it.
  *
  * A small run needs none of this, and is shown in full (whole-run.ts).
  */
-import { clientRequests, Journal, type Run } from "@gossip-glomers/history";
+import { clientRequests, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { findOddOutcome, listMixedRows } from "../conversation/conversation.ts";
+import { mayCarry } from "../evidence/carriers.ts";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
 import type { Quote, Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { walkCausalPast } from "./causal-past.ts";
 import { quoteHandlers } from "./handler-steps.ts";
+import { addKeyChanges, quoteUndrawnChanges } from "./key-changes.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
 import { findStoryFaults } from "./story-faults.ts";
@@ -42,14 +47,40 @@ export function completeStory(run: Run, ownSteps: readonly Step[], subject: Stor
   const { failures, others } = quoteHandlers(run, ownSteps, subject.key);
   const past = quoteCausalPast(run, ownSteps, [...failures, ...others], subject);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
-  const sorted = sortSteps(run, selectSteps([...ownSteps, ...failures, ...faults.steps, ...others, ...past]));
+  const odd = subject.hasCause ? [] : quoteOddRequest(run, ownSteps, subject.key);
+  const withChanges = addKeyChanges(run, selectSteps(ownSteps), subject.key);
+  const selected = selectSteps([
+    ...ownSteps,
+    ...failures,
+    ...faults.steps,
+    ...withChanges,
+    ...odd,
+    ...others,
+    ...past,
+  ]);
+  const sorted = sortSteps(run, addKeyChanges(run, selected, subject.key));
   const steps = markRootCause(annotateArrivals(run, sorted));
   const omissions = [
     ...describeReusedId(run, steps),
-    ...warnOfOtherRequests(run, steps, ownSteps),
+    ...warnOfOtherRequests(run, selected, withChanges),
+    ...quoteUndrawnChanges(run, steps),
     ...faults.quoteOmissions(steps),
   ];
   return { steps, quotes: omissions.map((quote) => ({ ...quote, repeats: "run" })) };
+}
+
+/** Quotes the last such request that the node with the wrong reply had received or, failing that, sent. */
+function quoteOddRequest(run: Run, ownSteps: readonly Step[], key: string | undefined): readonly Step[] {
+  const wrong = ownSteps.find(({ isWrong }) => isWrong);
+  if (wrong?.node === undefined || listMixedRows(run).length === 0) return [];
+  const journal = Journal.of(run);
+  const isOdd = (message: SendEvent): boolean =>
+    message.at < wrong.at &&
+    findOddOutcome(run, message) !== undefined &&
+    (key === undefined || mayCarry(message, key));
+  const received = journal.deliveriesTo(wrong.node).findLast(({ message }) => isOdd(message));
+  const request = received?.message ?? journal.sentBy(wrong.node).findLast(isOdd);
+  return request === undefined ? [] : [quotedStep(run, request, key)];
 }
 
 function quoteCausalPast(
@@ -87,15 +118,18 @@ function markRootCause(steps: readonly Step[]): readonly Step[] {
 function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonly Step[]): readonly Phrase[] {
   const journal = Journal.of(run);
   const wrong = steps.find(({ isWrong }) => isWrong);
-  if (wrong?.operation === undefined) return [];
+  // Beside a step that is to blame, the others are only context.
+  if (wrong?.operation === undefined || steps.some(({ isGuilty, isWrong }) => isGuilty && !isWrong))
+    return [];
   const { node } = run.operationEvents.get(wrong.operation) ?? {};
   if (node === undefined) return [];
 
   const ownIds = new Set(ownSteps.map(({ message }) => message));
+  const messages: number[] = [];
   for (const { message: id } of steps) {
     const added = id === undefined || ownIds.has(id) ? undefined : run.messages.get(id);
     const call = added && journal.requestOf(added);
-    if (call?.src !== node) continue;
+    if (added === undefined || call?.src !== node) continue;
     const open = clientRequests(run).filter(
       ({ request, reply }) =>
         request.dest === node &&
@@ -107,7 +141,8 @@ function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonl
     const trigger = findTrigger(run, call);
     const owner = open.find(({ request }) => request === trigger);
     const isOwn = owner !== undefined && (ownIds.has(owner.request.id) || ownIds.has(owner.reply?.id));
-    if (!isOwn) return [phrase("detail-other-requests", { node })];
+    if (!isOwn) messages.push(added.id);
   }
-  return [];
+  messages.sort((a, b) => a - b);
+  return messages.length === 0 ? [] : [phrase("detail-other-requests", { node, messages })];
 }

@@ -100,6 +100,6 @@ test.each([
     run.reply(call, { type: "generate_ok", id: 7 }, { type: "ok", value: 7 });
     run.wait(10).reply(other, { type: "generate_ok", id: 8 }, { type: "ok", value: 8 });
     const quotes = run.diagnose(checkUniqueIds)[0]?.story.quotes ?? [];
-    expect(quotes.some((quote) => quote.includes("also handling"))).toBe(isDoubtful);
+    expect(quotes.some((quote) => quote.includes("may belong to another request"))).toBe(isDoubtful);
   },
 );

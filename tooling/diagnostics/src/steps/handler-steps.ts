@@ -9,6 +9,7 @@
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
+  exchangeOf,
   groupBy,
   isService,
   Journal,
@@ -19,12 +20,19 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { listScalars, mayCarry } from "../evidence/carriers.ts";
-import { type HandlerExchange, hasFailed, listHandlerExchanges } from "../evidence/handler-exchanges.ts";
+import {
+  findTrigger,
+  type HandlerExchange,
+  hasFailed,
+  listHandlerExchanges,
+} from "../evidence/handler-exchanges.ts";
 import { containsError, fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
+import { findServiceCall } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import { bodyValue } from "../wording/phrase.ts";
+import { findStepMessage } from "./arrange.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
@@ -53,7 +61,9 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   const operations = listOperations(run, wrong === undefined ? steps : [wrong, ...steps]);
   const handlers = operations.map((operation) => ({
     operation,
-    exchanges: listHandlerExchanges(run, operation, key).toReversed(),
+    exchanges: listHandlerExchanges(run, operation, key)
+      .filter(({ request }) => !isBesideThePoint(run, request, operation, steps))
+      .toReversed(),
   }));
   const failures = handlers.flatMap((handler) => selectFailures(run, handler, steps));
   const entries = listEntries(run, handlers, steps);
@@ -72,6 +82,15 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   const rank = ({ request }: HandlerExchange) => (request.dest === wrong?.node ? 0 : 1);
   const failureSteps = quoteExchanges(failures.sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FAILURES));
   return { failures: failureSteps, others: quoteExchanges(others) };
+}
+
+/** If an update is to blame, a call about another key is drawn only if it can be traced to the operation. */
+function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps: readonly Step[]): boolean {
+  const guilty = steps.find(({ isGuilty }) => isGuilty);
+  const blamed = guilty && findServiceCall(run, findStepMessage(run, guilty));
+  if (blamed === undefined || blamed.type === "read" || !isService(call.dest)) return false;
+  if (nameEntry(call) === nameEntry(blamed.request)) return false;
+  return findTrigger(run, call) !== exchangeOf(run, operation.index).request;
 }
 
 /** Returns one event of each client's operation: its completion, if the story shows that. */
@@ -97,7 +116,7 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
       return false;
     }
     // A heartbeat may leave together with the messages that matter.
-    const isCall = bodyField(request, "msg_id") !== undefined;
+    const isCall = Journal.of(run).isRequest(request);
     const matters = isCall || hasPart(request.dest, steps) || carriesWrite(request, operation);
     return matters && !wasRepaired(run, request, operation, wrong);
   });

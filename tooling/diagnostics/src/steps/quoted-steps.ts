@@ -13,7 +13,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { KEY_DOES_NOT_EXIST, listServiceCalls, parseEmbeddedJson } from "../evidence/service-calls.ts";
+import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -107,7 +107,7 @@ function isWellFormed({ type, key = null, value = null, to = null }: ExactRecord
 }
 
 function repeatsStoredValue(run: Run, request: SendEvent): boolean {
-  const write = listServiceCalls(run).find((call) => call.request === request);
+  const write = findServiceCall(run, request);
   return write?.previousUpdate !== undefined && isSameDatum(write.value, write.previousUpdate.value);
 }
 
@@ -115,7 +115,7 @@ function repeatsStoredValue(run: Run, request: SendEvent): boolean {
 function expectsExistingValue(run: Run, request: SendEvent): boolean {
   if (bodyField(request, "type") !== "cas") return false;
   if (bodyField(request, "create_if_not_exists") !== true) return true;
-  return listServiceCalls(run).find((call) => call.request === request)?.previousUpdate !== undefined;
+  return findServiceCall(run, request)?.previousUpdate !== undefined;
 }
 
 /** Parses JSON in a string, unless that would hide something, such as a duplicate key. */

@@ -16,6 +16,8 @@ import {
   bodyField,
   exchangeOf,
   findFailedFollowUp,
+  findLastExchange,
+  findOutcome,
   isClient,
   isVector,
   type Operation,
@@ -101,7 +103,7 @@ export function replyStep(run: Run, completion: Operation, overrides: StepOverri
   return {
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
-      ? describeSilence(replier, followUp?.request)
+      ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
       : describeOutcome(run, completion, replier),
     // The send time matters: by the time the client has the reply, the node may have learned more.
     at: reply?.at ?? completion.time,
@@ -112,9 +114,16 @@ export function replyStep(run: Run, completion: Operation, overrides: StepOverri
   };
 }
 
-function describeSilence(node: string, followUp: SendEvent | undefined): Phrase {
-  if (followUp === undefined) return phrase("step-no-reply", { node });
-  return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp) });
+/** Whether a reply to an operation that timed out may have been sent after all. */
+export function mayBeAnsweredLate(run: Run, completion: Operation): boolean {
+  const { request } = findLastExchange(run, completion);
+  const kind = request && findOutcome(run, request, completion.time - 1).kind;
+  return kind === "late" || kind === "possibly-late";
+}
+
+function describeSilence(node: string, followUp: SendEvent | undefined, isLate: boolean): Phrase {
+  if (followUp === undefined) return phrase("step-no-reply", { node, isLate });
+  return phrase("step-no-reply-to-follow-up", { node, type: typeOf(followUp), isLate });
 }
 
 /** An operation without a result, such as a write, completes with the value that it was invoked with. */

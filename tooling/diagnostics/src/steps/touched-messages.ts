@@ -73,9 +73,11 @@ export function quoteTouchedMessages(
   span: Span,
 ): readonly Phrase[] {
   const undrawn = listUndrawn(run, faults, steps, span);
+  // Beside the loss that did the harm, it goes without saying that a partition loses others.
+  const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && isGuilty);
   const quotes: Phrase[] = [];
   for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
-    if (kind === undefined) continue;
+    if (kind === undefined || (kind === "lost" && blamesLoss)) continue;
     const groups = [...groupBy(messages, typeOf)].map(([type, ofType]) => ({
       type,
       count: ofType.length,

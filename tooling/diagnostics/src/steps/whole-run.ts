@@ -5,7 +5,8 @@
  * run needs no selection.
  *
  * Invariant: every message between the setup and the failure is drawn or counted by exactly one step. The step of a
- * service's reply also stands for its request, if it repeats what that asked.
+ * service's reply also stands for its request, if it repeats what that asked. The exception is a client's read at
+ * another node, if that node sends nothing before the failure.
  */
 import {
   exchangeOf,
@@ -170,7 +171,7 @@ function toUnfoldable(step: Step): Foldable {
   return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => step };
 }
 
-function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {
+function listOperations(run: Run, end: Step, cited: readonly Step[]): readonly Foldable[] {
   const drawnIds = new Set(cited.map(({ message }) => message));
   const citedIndices = new Set(cited.map(({ operation }) => operation));
   const isDrawn = ({ message, operation }: Step): boolean =>
@@ -186,11 +187,13 @@ function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly
     for (const { message } of steps) drawnIds.add(message);
     // The request of a cited reply says when that operation began, so it is not folded.
     if (citedIndices.has(op.index)) events.push(...steps.map(toUnfoldable));
-    else
+    else if (!isIdleRead(run, event, end))
       events.push(
         ...joinRequestAndReply(run, event, steps).map((step) => toOperationFoldable(run, event, step)),
       );
   }
+  // Operations of one instant complete in any order, and a step counts only the repeats that follow it.
+  events.sort((a, b) => compareMoments(run, a.draw(), b.draw()));
   // An operation may make further calls, such as the commit after a poll.
   // Calls before the first operation are the setup.
   for (const message of run.messages.values()) {
@@ -201,6 +204,20 @@ function listOperations(run: Run, end: Moment, cited: readonly Step[]): readonly
     events.push({ ...toFoldable(run, message), draw: () => messageStep(run, message, { phrase: quoted }) });
   }
   return events;
+}
+
+/** Final reads go to all nodes at once. Without its answer, such a request tells the reader nothing. */
+function isIdleRead(run: Run, { op }: OperationEvent, end: Step): boolean {
+  const { request, reply } = exchangeOf(run, op.index);
+  if (!isReadOnly(op) || request === undefined || request.dest === end.node) return false;
+  if (reply === undefined || !isSentAfter(run, reply, end)) return false;
+  const journal = Journal.of(run);
+  const sent = journal.sentBetween(
+    request.dest,
+    journal.sendPosition(request),
+    journal.positionAt(end.at + 1),
+  );
+  return sent.every((message) => isSentAfter(run, message, end));
 }
 
 /** A write is never folded: the messages that it causes would seem to belong to the earlier one. */

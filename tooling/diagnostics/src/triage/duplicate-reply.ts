@@ -16,7 +16,6 @@ import {
   bodyField,
   clientRequests,
   findUnmatchedReplies,
-  getOrAdd,
   isClient,
   Journal,
   type NodeFaultEvent,
@@ -72,29 +71,18 @@ function isContradictory({ first, second }: DuplicateReply): boolean {
   return second.kind === "send" && (typeOf(first) === "error") !== (typeOf(second) === "error");
 }
 
-interface Exchange {
-  readonly request: SendEvent;
-  reply?: SendEvent;
-}
-
 /**
  * Counts only replies from the node that was asked. A leader that replies for a follower may rightly do so
  * again when the network duplicates the forwarded request.
  */
 function findDeliveredDuplicates(run: Run): DuplicateReply[] {
-  const exchangesByClient = new Map<string, Map<unknown, Exchange>>();
+  const journal = Journal.of(run);
   const duplicates: DuplicateReply[] = [];
-  for (const message of run.messages.values()) {
-    if (isClient(message.src)) {
-      const msgId = bodyField(message, "msg_id");
-      const exchanges = getOrAdd(exchangesByClient, message.src, () => new Map<unknown, Exchange>());
-      if (msgId !== undefined) exchanges.set(msgId, { request: message });
-      continue;
-    }
-    const exchange = exchangesByClient.get(message.dest)?.get(bodyField(message, "in_reply_to"));
-    if (exchange === undefined || exchange.request.dest !== message.src) continue;
-    if (exchange.reply === undefined) exchange.reply = message;
-    else duplicates.push({ request: exchange.request, first: exchange.reply, second: message });
+  for (const second of run.messages.values()) {
+    const request = isClient(second.dest) ? journal.requestOf(second) : undefined;
+    const first = request && journal.replyTo(request);
+    if (request === undefined || first === undefined) continue;
+    if (first.id < second.id) duplicates.push({ request, first, second });
   }
   return duplicates.filter((duplicate) => !mayBeMisaddressed(run, duplicate));
 }

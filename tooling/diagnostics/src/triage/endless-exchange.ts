@@ -13,7 +13,6 @@
  */
 
 import {
-  bodyField,
   clientRequests,
   groupBy,
   isBetweenNodes,
@@ -59,28 +58,24 @@ export function sampleFinalTraffic(run: Run, traffic: readonly SendEvent[]): rea
 
 /** Returns equal messages, oldest first, each of which replies to the one before. Null if there are few. */
 export function findReplyChain(run: Run, sample: readonly SendEvent[]): readonly SendEvent[] | null {
-  const last = sample.findLast(isReply);
-  // A reply without a msg_id of its own cannot be replied to.
-  if (last === undefined || bodyField(last, "msg_id") === undefined) return null;
+  const journal = Journal.of(run);
+  const last = sample.findLast((message) => journal.isReply(message));
+  if (last === undefined) return null;
   const isCopy = (message: SendEvent) =>
     typeOf(message) === typeOf(last) && fingerprintFields(message) === fingerprintFields(last);
 
   const chain: SendEvent[] = [];
   let message: SendEvent | undefined = last;
-  while (message !== undefined && isReply(message) && isCopy(message)) {
+  while (message !== undefined && journal.isReply(message) && isCopy(message)) {
     chain.push(message);
-    message = Journal.of(run).requestOf(message);
+    message = journal.requestOf(message);
   }
   return chain.length < MIN_REPEATS ? null : chain.reverse();
 }
 
-function isReply(message: SendEvent): boolean {
-  return typeof bodyField(message, "in_reply_to") === "number";
-}
-
 /** Returns a message with a client's value that the nodes forward whenever they receive it, or null. */
 export function findCirculatingValue(run: Run, sample: readonly SendEvent[]): SendEvent | null {
-  const requests = sample.filter((message) => !isReply(message));
+  const requests = sample.filter((message) => !Journal.of(run).isReply(message));
   const groupsOfCopies = [...groupBy(requests, fingerprintPayload).values()].filter(doAllSendersReceive);
   const largestGroups = groupsOfCopies.toSorted((a, b) => b.length - a.length).slice(0, MAX_EXAMINED_VALUES);
   for (const finalCopies of largestGroups) {

@@ -140,7 +140,7 @@ function describeResending(run: Run, repetition: Repetition): readonly Phrase[] 
   const journal = Journal.of(run);
   const replies = repetition.copies
     .flatMap((copy) => journal.replyTo(copy) ?? [])
-    .filter((reply) => bodyField(reply, "in_reply_to") !== undefined)
+    .filter((reply) => journal.isReply(reply))
     .sort((a, b) => a.id - b.id);
   const fact =
     explainMissingPause(journal, repetition, replies) ??
@@ -162,7 +162,7 @@ function explainMissingPause(
     Number.POSITIVE_INFINITY,
   );
   const earlyCopies = copies.filter((copy) => journal.sendPosition(copy) < firstReplyPosition);
-  if (!expectsReply(first) || !isBurst(earlyCopies)) return undefined;
+  if (!journal.isRequest(first) || !isBurst(earlyCopies)) return undefined;
   return phrase("resent-without-pause", { count: earlyCopies.length });
 }
 
@@ -183,10 +183,6 @@ function explainIgnoredAcknowledgements(
   const acks = replies.filter((reply) => typeOf(reply) === type && journal.arrivalPosition(reply) < lastSent);
   if (acks.length < MIN_REPEATS) return undefined;
   return phrase("resent-despite-replies", { type, count: acks.length });
-}
-
-function expectsReply(message: SendEvent): boolean {
-  return bodyField(message, "msg_id") !== undefined;
 }
 
 /** Whether there are many copies, and most of them followed the previous one immediately. */

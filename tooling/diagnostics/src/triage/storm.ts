@@ -13,7 +13,6 @@
  */
 
 import {
-  bodyField,
   groupBy,
   hasFaults,
   involvesClient,
@@ -88,7 +87,7 @@ function detectStorm(run: Run): Storm | null {
   const isHeavy = traffic.length > operations.length * MAX_MESSAGES_PER_OPERATION;
   const excess = isStandstill ? standstill : traffic;
   const repeated =
-    isStandstill || isHeavy ? findMostRepeated(excess) : findCirculatingValue(run, finalTraffic);
+    isStandstill || isHeavy ? findMostRepeated(run, excess) : findCirculatingValue(run, finalTraffic);
   const repetition = repeated === null ? null : traceRepetition(run, repeated);
 
   const isHeavyStorm =
@@ -131,8 +130,8 @@ export function isCirculating({ first, received }: Repetition): boolean {
   return received.length >= MIN_REPEATS || first.src === first.dest;
 }
 
-function findMostRepeated(traffic: readonly SendEvent[]): SendEvent | null {
-  const requests = traffic.filter((message) => (bodyField(message, "in_reply_to") ?? null) === null);
+function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | null {
+  const requests = traffic.filter((message) => !Journal.of(run).isReply(message));
   const groups = groupBy(requests.slice(-MAX_SAMPLED_MESSAGES), fingerprintMessage).values();
   const [largestGroup] = [...groups].toSorted((a, b) => b.length - a.length);
   return largestGroup?.[0] ?? null;

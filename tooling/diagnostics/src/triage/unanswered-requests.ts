@@ -7,7 +7,6 @@
  */
 
 import {
-  bodyField,
   type CallOutcome,
   type ClientRequest,
   clientRequests,
@@ -54,8 +53,7 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const lastReply = findLastReply(run, node, received);
     const requests = received.filter(({ request }) => {
       const isAfterLastReply = lastReply === null || journal.arrivalPosition(request) > lastReply;
-      const expectsReply = typeof bodyField(request, "msg_id") === "number";
-      return isAfterLastReply && expectsReply;
+      return isAfterLastReply && journal.isRequest(request);
     });
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
@@ -138,13 +136,9 @@ export function hasTimedOut({ reply, until }: ClientRequest): boolean {
 }
 
 /** Whether there was a reply after all, but a late or misaddressed one. Those have findings of their own. */
-export function hasUnusableReply(run: Run, { node, request }: ClientRequest): boolean {
+export function hasUnusableReply(run: Run, { request }: ClientRequest): boolean {
   const { kind, reply } = findOutcome(run, request);
-  if (kind === "late" || reply !== undefined) return true;
-  // Late replies beyond the first few are only counted, so any request may be among them.
-  return run.nodeFaults.some(
-    ({ node: culprit, fault }) => culprit === node && fault.fault === "repeated" && fault.of === "late-reply",
-  );
+  return kind === "late" || kind === "possibly-late" || reply !== undefined;
 }
 
 /** Whether the node was killed or paused at or around the time of the request. */

@@ -3,7 +3,10 @@
  *
  * The types are derived from the wording table (table.ts), so an unknown id or a wrong param does not
  * compile. The table in turn needs `Phrase` for its nested phrases, so the two import each other's types. No file
- * of wording imports one that explains, which keeps the logic out of that circle.
+ * of wording imports one that explains, which keeps the logic out of that circle. A param of type `Phrase` must be
+ * declared in a named interface, or the compiler cannot resolve it.
+ *
+ * `--json` prints phrases, so params are plain JSON. Text that a node or a client wrote is always a param.
  */
 import {
   type Datum,

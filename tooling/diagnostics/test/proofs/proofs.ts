@@ -2,8 +2,9 @@
  * Verifies facts against the raw trace.
  *
  * A fact that is copied from a message, call or fault of the model is true by construction. A fact about all of
- * them, with a word such as "never", "only" or "all", needs a proof: a naive predicate that shares no code with
- * the explanation. The proofs are tested in turn: each must reject its fact once any one param is falsified.
+ * them, with a word such as "never", "only" or "all", needs a proof, and so does one with "received", "accepted" or
+ * "left out". A proof is a naive predicate that shares no code with the explanation. The proofs are tested in turn:
+ * each must reject its fact once any one param is falsified.
  */
 
 import {
@@ -18,6 +19,7 @@ import { COUNTER_PROOFS } from "./counter.ts";
 import { falsify } from "./falsify.ts";
 import { KAFKA_PROOFS } from "./kafka.ts";
 import { LOST_WRITE_PROOFS } from "./lost-writes.ts";
+import { MESSAGE_PROOFS } from "./messages.ts";
 import type { Proof, Proofs } from "./proof.ts";
 import type { RawMessage, RawTrace } from "./raw-trace.ts";
 import { REGISTER_PROOFS } from "./registers.ts";
@@ -29,6 +31,7 @@ import { TRIAGE_PROOFS } from "./triage.ts";
 
 const PROOFS: Proofs = {
   ...LOST_WRITE_PROOFS,
+  ...MESSAGE_PROOFS,
   ...SERVICE_PROOFS,
   ...TRIAGE_PROOFS,
   ...SET_PROOFS,
@@ -38,7 +41,7 @@ const PROOFS: Proofs = {
   ...TRANSACTION_PROOFS,
 };
 
-const UNIVERSAL_WORDS = /\b(never|only|all|always|every|no|none|nobody)\b/gi;
+const REFUTABLE_WORDS = /\b(never|only|all|always|every|no|none|nobody|received|accepted|left out)\b/gi;
 
 /** Holds "id path" for each param that a proof is known to check. Proofs are slow, so once is enough. */
 const checkedParams = new Set<string>();
@@ -86,7 +89,7 @@ function runProof<Id extends PhraseId>(
 function demandProof(fact: Phrase): string | undefined {
   if (isAdvice(fact) || RESTATEMENTS.has(fact.id)) return undefined;
   const params = JSON.stringify(fact.params, (name, param: unknown) => (name === "id" ? undefined : param));
-  const quotedCount = params.match(UNIVERSAL_WORDS)?.length ?? 0;
-  const count = render(fact).match(UNIVERSAL_WORDS)?.length ?? 0;
+  const quotedCount = params.match(REFUTABLE_WORDS)?.length ?? 0;
+  const count = render(fact).match(REFUTABLE_WORDS)?.length ?? 0;
   return count > quotedCount ? "No proof" : undefined;
 }

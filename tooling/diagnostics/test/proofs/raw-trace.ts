@@ -52,6 +52,8 @@ export interface RawTrace {
   readonly nodes: readonly string[];
   /** All messages to an address, lost ones included. */
   to(address: string): readonly RawMessage[];
+  /** All messages with this `in_reply_to`. */
+  naming(msgId: unknown): readonly RawMessage[];
   replyTo(request: RawMessage): RawMessage | undefined;
   /** The time of `NEVER` is infinite. */
   timeAt(position: number): Nanoseconds;
@@ -68,10 +70,11 @@ export function readRawTrace(events: readonly TraceEvent[], decodeValues: ValueD
     reads: listReads(events, byId),
     nodes: [...new Set(events.flatMap((event) => (event.kind === "op" ? (event.node ?? []) : [])))],
     to: (address) => byDest.get(address) ?? [],
+    naming: (msgId) => byInReplyTo.get(msgId) ?? [],
     replyTo({ src, dest, body, arrivalPosition }) {
       if (dest.endsWith("-kv") && (body?.msg_id ?? null) === null)
         return byDest.get(src)?.find((reply) => reply.src === dest && reply.sendPosition > arrivalPosition);
-      if (body?.msg_id === undefined) return undefined;
+      if ((body?.msg_id ?? null) === null) return undefined;
       return byInReplyTo.get(body.msg_id)?.find((reply) => isOnLink(reply, dest, src));
     },
     timeAt: (position) => events[position]?.at ?? Number.POSITIVE_INFINITY,

@@ -7,6 +7,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "contradictions-not-ruled-out",
   "cycle-has-no-order",
   "cycle-search-timeout",
+  "detail-sequentially-consistent",
   "duplicate-stops-check",
   "every-write-order-fails",
   "final-commit-unlisted",
@@ -42,6 +43,8 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "sent-without-type",
   "stdout-has-text",
   // The behaviour of Maelstrom or Elle, in any run
+  "detail-phenomenon",
+  "faults-unofficial",
   "maelstrom-overlooks",
   "models-unknown",
   "models-without-anomalies",

@@ -1,4 +1,6 @@
 /** Proofs of the facts about nodes that keep their state in a service. */
+
+import { isDeepStrictEqual } from "node:util";
 import { readExactJson } from "@gossip-glomers/history";
 import type { BodyValue, Params } from "../../src/wording/phrase.ts";
 import type { Proofs } from "./proof.ts";
@@ -11,6 +13,47 @@ export const SERVICE_PROOFS: Proofs = {
       const isBlind = !hadReadKey(raw, update);
       return describesUpdates(fact, findPreviousUpdate(raw, update), update) && fact.isBlind === isBlind;
     }),
+
+  "write-undid-cas": (fact, raw, shown) =>
+    shown.some((write) => {
+      if (
+        !describesUpdates(fact, findPreviousUpdate(raw, write), write) ||
+        fact.value.json === fact.lost.json
+      )
+        return false;
+      const arrivals = raw
+        .to(write.dest)
+        .filter(({ body }) => body.type === "cas" && isSameJson(body.key, write.body.key))
+        .filter(
+          (cas) =>
+            equalsParam(cas.body.from, fact.from) &&
+            equalsParam(cas.body.to, fact.to) &&
+            hasSucceeded(raw, cas),
+        )
+        .map(({ arrivalPosition }) => arrivalPosition);
+      return Math.min(...arrivals) < write.arrivalPosition && write.arrivalPosition < Math.max(...arrivals);
+    }),
+
+  "detail-undrawn-changes": ({ serviceKey, count }, raw, shown) => {
+    const calls = raw.messages
+      .filter(({ dest, body }) => dest.endsWith("-kv") && equalsParam(body.key, serviceKey))
+      .sort((a, b) => a.arrivalPosition - b.arrivalPosition);
+    const isShown = (call: RawMessage) =>
+      shown.some((message) => message === call || message === raw.replyTo(call));
+    const updates = calls.filter((call) => call.body.type !== "read" && hasSucceeded(raw, call));
+    const changes = updates.filter((update, index) => {
+      const previous = updates[index - 1];
+      return previous === undefined || !isDeepStrictEqual(getStoredValue(previous), getStoredValue(update));
+    });
+    const between = calls.slice(calls.findIndex(isShown), calls.findLastIndex(isShown));
+    return count === between.filter((call) => changes.includes(call) && !isShown(call)).length;
+  },
+
+  // This advice has "never written" as its premise.
+  "advice-missing-key-is-empty": (_, raw, shown) => {
+    const refusal = shown.findLast(({ src, body }) => src.endsWith("-kv") && body.code === 20);
+    return refusal !== undefined && !isStaleReply(raw, refusal);
+  },
 
   "read-without-service-call": ({ node, service, at }, raw) =>
     raw.to(node).some((read) => {
@@ -30,6 +73,20 @@ export const SERVICE_PROOFS: Proofs = {
     }),
 };
 
+/** Whether a service answered a read with another value than the last that it had stored. */
+export function isStaleReply(raw: RawTrace, reply: RawMessage): boolean {
+  const read = raw
+    .to(reply.src)
+    .findLast(
+      ({ src, body, arrivalPosition }) =>
+        src === reply.dest &&
+        (body.msg_id ?? null) === reply.body.in_reply_to &&
+        arrivalPosition < reply.sendPosition,
+    );
+  const update = read && findPreviousUpdate(raw, read);
+  return update !== undefined && !isSameJson(getStoredValue(update), reply.body.value);
+}
+
 /** Whether the sender of an update had received the reply to a read of the same key. */
 function hadReadKey(raw: RawTrace, update: RawMessage): boolean {
   return raw
@@ -42,7 +99,7 @@ function hadReadKey(raw: RawTrace, update: RawMessage): boolean {
 
 /** Whether a fact names the senders and the values of two updates correctly. */
 function describesUpdates(
-  fact: Params["overwrote-value"],
+  fact: Omit<Params["overwrote-value"], "isBlind">,
   overwritten: RawMessage | undefined,
   update: RawMessage,
 ): boolean {

@@ -3,14 +3,17 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import type { StoryStep } from "../../src/finding/story.ts";
 import type { Params, Phrase, PhraseId } from "../../src/wording/phrase.ts";
 import { CONCURRENCY_WORDING } from "../../src/wording/phrases/concurrency.ts";
+import { areClausesTrue } from "./messages.ts";
 import {
   carriersTo,
   hadValue,
   hasType,
   isClient,
   isOnLink,
+  listCompletions,
   type RawMessage,
   type RawTrace,
+  wasDelivered,
 } from "./raw-trace.ts";
 
 /** The phrases that say that something did not happen. Add a new one here if it does not describe a reply. */
@@ -28,10 +31,17 @@ export function verifySteps(steps: readonly StoryStep[], raw: RawTrace): readonl
 }
 
 function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
-  const phrase = withoutDeliveryNotes(step.phrase);
+  const phrase = withoutDeliveryNotes(
+    step.phrase.id === "step-repeated" ? step.phrase.params.step : step.phrase,
+  );
+  if (phrase.id === "step-no-reply" && !phrase.params.isLate && wasEverAnswered(step, raw)) return false;
   if (step.role === "silence") return canDescribeSilence(phrase);
 
   const message = raw.messages.find(({ id }) => id === step.message);
+  if (message !== undefined && step.to !== undefined) {
+    if (wasDelivered(message) !== (step.role === "told") || !areClausesTrue(step.phrase, message, raw))
+      return false;
+  }
   switch (phrase.id) {
     case "step-rejects":
       return !/_ok$/.test(message?.body.type);
@@ -40,6 +50,20 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
     default:
       return true;
   }
+}
+
+function wasEverAnswered({ operation }: StoryStep, raw: RawTrace): boolean {
+  const completion = listCompletions(raw).find(({ op }) => op.index === operation);
+  const request = raw.messages.find(({ id }) => id === completion?.request);
+  if (request === undefined) return false;
+  const faults = raw.events.flatMap((event) => (event.kind === "fault" ? event.fault : []));
+  return (
+    raw.replyTo(request) !== undefined ||
+    faults.some(
+      (fault) =>
+        fault.fault === "late-reply" && fault.client === request.src && fault.request === request.body.msg_id,
+    )
+  );
 }
 
 /** No message shows what a goroutine does, so the steps about concurrency are drawn as silences too. */
@@ -61,6 +85,8 @@ export function withoutDeliveryNotes(phrase: Phrase): Phrase {
     case "step-but-late":
     case "step-arriving-at":
     case "step-overtaken":
+    case "step-with-msg-id":
+    case "step-with-outcome":
       return withoutDeliveryNotes(phrase.params.step);
     default:
       return phrase;

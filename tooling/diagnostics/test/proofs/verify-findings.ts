@@ -55,7 +55,8 @@ function listCases({ story }: Finding): readonly ReportedCase[] {
   return [story, ...story.others].map(({ phrases, steps }) => {
     // A case that was merged from another node has its headline as its label.
     const headline = phrases.headline ?? ("label" in phrases ? phrases.label : []);
-    return { facts: [headline, phrases.because].flat(), steps };
+    const quotes = "quotes" in phrases ? phrases.quotes : [];
+    return { facts: [headline, phrases.because, quotes].flat(), steps };
   });
 }
 

@@ -21,7 +21,8 @@ export function verifyWholeRun(
 ): readonly string[] {
   const messages = events.filter((event) => event.kind === "send");
   const claims = steps.flatMap((step) => listClaims(step, messages));
-  const unclaimed = new Set(listRequiredMessages(steps, messages, events));
+  const required = listRequiredMessages(steps, messages, events);
+  const unclaimed = new Set(required);
   const problems: string[] = [];
   for (const { message, step } of claims) {
     if (claims.some((other) => other.message === message && other.step !== step))
@@ -41,7 +42,10 @@ export function verifyWholeRun(
     const request = findRequest(messages, reply);
     if (request !== undefined) unclaimed.delete(request);
   }
-  return [...problems, ...[...unclaimed].map(({ id }) => `Left out: message ${id}`)];
+  const missing = [...unclaimed].filter(
+    (message) => message.dest === steps.at(-1)?.node || !isIdleRead(message, required),
+  );
+  return [...problems, ...missing.map(({ id }) => `Left out: message ${id}`)];
 }
 
 function listClaims(step: StoryStep, messages: readonly SendEvent[]): readonly Claim[] {
@@ -71,6 +75,16 @@ function listRequiredMessages(
   const { at: end = 0, message: lastId = Number.POSITIVE_INFINITY } = steps.at(-1) ?? {};
   const isSetup = ({ id, src, dest }: SendEvent) => id < firstRequest && (isClient(src) || isClient(dest));
   return messages.filter((message) => message.at <= end && message.id <= lastId && !isSetup(message));
+}
+
+/** Whether a message is a client's read after which its node sent nothing. */
+function isIdleRead(message: SendEvent, sent: readonly SendEvent[]): boolean {
+  return (
+    isClient(message.src) &&
+    /^(read|poll|list_committed_offsets|txn)$/.test(String(readBody(message).type)) &&
+    !/"(w|append)"/.test(toJson(message.body)) &&
+    !sent.some(({ src, id }) => src === message.dest && id > message.id)
+  );
 }
 
 /** Selects the messages that a count can mean: on the link that it names, up to its time, and equal unless "similar". */

@@ -109,4 +109,5 @@ export type LineFact =
   | { readonly kind: "not-decoded"; readonly name: string }
   /** An unexported field had a value when its struct was encoded. */
   | { readonly kind: "not-encoded"; readonly name: string }
+  | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" };

@@ -72,7 +72,7 @@ function findReceivingHandler(value: number, node: string, run: Run, lines: Line
   for (const { id, dest, body } of run.messages.values()) {
     if (dest !== node || !run.deliveries.has(id) || !isExactRecord(body)) continue;
     const { type, msg_id: _, in_reply_to, ...payload } = body;
-    if (in_reply_to === undefined && valuePattern.test(printExactJson(payload))) {
+    if ((in_reply_to ?? null) === null && valuePattern.test(printExactJson(payload))) {
       return lines.getHandlerLine(String(type));
     }
   }
@@ -83,7 +83,7 @@ function findReceivingHandler(value: number, node: string, run: Run, lines: Line
 export function blameBusiestLine(run: Run, lines: LineTracker): LineNote | null {
   const countByLine = new Map<number, number>();
   for (const { id, body } of run.messages.values()) {
-    const isRequest = isExactRecord(body) && body.in_reply_to === undefined;
+    const isRequest = isExactRecord(body) && (body.in_reply_to ?? null) === null;
     const line = isRequest ? lines.getCallingLine(id) : null;
     if (line !== null) countByLine.set(line, (countByLine.get(line) ?? 0) + 1);
   }

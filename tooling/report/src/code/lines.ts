@@ -1,9 +1,9 @@
 /** Classifies the lines of an execution. */
 import {
-  bodyField,
   type ExecutedLine,
   type Execution,
   involvesClient,
+  Journal,
   type Run,
 } from "@gossip-glomers/history";
 
@@ -40,6 +40,8 @@ export function isTurn({ action, isFalse }: ExecutedLine): boolean {
 export function callsServer({ messages }: ExecutedLine, run: Run): boolean {
   return messages.some((id) => {
     const message = run.messages.get(id);
-    return message !== undefined && !involvesClient(message) && !bodyField(message, "in_reply_to");
+    return (
+      run !== null && message !== undefined && !involvesClient(message) && !Journal.of(run).isReply(message)
+    );
   });
 }

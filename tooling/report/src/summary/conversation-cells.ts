@@ -54,12 +54,12 @@ export function formatType(type: string): string {
 }
 
 /** `30 with code 22, 2 with code 20` */
-function formatRefusals({ refused }: ConversationRow): string {
+export function formatRefusals({ refused }: ConversationRow, connective = "with"): string {
   if (refused.size === 0) return "0";
   const byCount = [...refused].sort((a, b) => b[1] - a[1]);
   const listed = byCount
     .slice(0, MAX_LISTED_CODES)
-    .map(([code, count]) => `${groupDigits(count)} with code ${truncate(code, MAX_CODE_LENGTH)}`);
+    .map(([code, count]) => `${groupDigits(count)} ${connective} code ${truncate(code, MAX_CODE_LENGTH)}`);
   const others = byCount.slice(MAX_LISTED_CODES).reduce((sum, [, count]) => sum + count, 0);
   return [...listed, ...(others > 0 ? [`${groupDigits(others)} with others`] : [])].join(", ");
 }

@@ -1,8 +1,9 @@
-/** Renders the rows of a run's conversation in which something always or never happens. */
+/** Renders the rows of a run's conversation in which something always or never happens, or whose requests fare differently. */
 import {
   type ConversationRow,
   countConversation,
   countServerConversation,
+  listMixedRows,
   listRegularities,
   type Regularity,
 } from "@gossip-glomers/diagnostics";
@@ -11,6 +12,7 @@ import { groupDigits } from "../format.ts";
 import {
   CONVERSATION_HEADINGS,
   type ConversationCell,
+  formatRefusals,
   formatType,
   listConversationCells,
 } from "../summary/conversation-cells.ts";
@@ -27,16 +29,45 @@ const FRAME_LINES = 3;
 /** More types would not fit the one line that stands for the table. */
 const MAX_UNANSWERED_TYPES = 2;
 
+/** Each takes a line of the screen. */
+const MAX_MIXED_TYPES = 2;
+
+type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
+
 /**
- * Returns the lines of one paragraph, or none. Requests that nobody answered are named even if no row fits.
+ * Returns the lines of one paragraph, or none. Requests that nobody answered, or only some, are named even if no row fits.
  *
  * @param isBesideShrunkRun - says that the counts are not those of the story above
  */
 export function renderConversation(
-  { run, valid, findings }: Pick<JudgedRun, "run" | "valid" | "findings">,
+  judged: Judged,
   style: Style,
   maxLines: number = MAX_ROWS + FRAME_LINES,
   isBesideShrunkRun = false,
+): readonly string[] {
+  // Correct nodes refuse some requests too, such as those to a former leader.
+  const mixedRows = judged.valid === true ? [] : listMixedRows(judged.run).slice(0, MAX_MIXED_TYPES);
+  const mixed = mixedRows.flatMap((row) =>
+    wrapText(quoteSentence(describeMixedRow(row, isBesideShrunkRun)), style.columns),
+  );
+  return [...mixed, ...renderRegularities(judged, style, maxLines - mixed.length, isBesideShrunkRun)];
+}
+
+/** `Of 172 "bump" between nodes in the whole run: 0 lost, 161 answered, 11 refused with code 11.` */
+function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
+  const { type, sent, lost, answered, refused, ignored } = row;
+  const counts = [`${groupDigits(lost)} lost`, `${groupDigits(answered)} answered`];
+  if (ignored > 0) counts.push(`${groupDigits(ignored)} ignored`);
+  if (refused.size > 0) counts.push(formatRefusals(row, "refused with"));
+  const scope = isBesideShrunkRun ? "original" : "whole";
+  return `Of ${groupDigits(sent)} "${formatType(type)}" between nodes in the ${scope} run: ${counts.join(", ")}.`;
+}
+
+function renderRegularities(
+  { run, valid, findings }: Judged,
+  style: Style,
+  maxLines: number,
+  isBesideShrunkRun: boolean,
 ): readonly string[] {
   const { palette } = style;
   const isFlawless = valid === true && findings.length === 0;
@@ -44,7 +75,10 @@ export function renderConversation(
   const isNotable = (regularity: Regularity): boolean => !isFlawless || regularity !== "never-answered";
   // The verdict and the statistics have said all there is to say about the clients of such a run.
   const allRows = isFlawless ? countServerConversation(run) : countConversation(run);
-  const rows = allRows.filter((row) => listRegularities(row).some(isNotable));
+  // That the network lost or repeated a single message is no pattern.
+  const rows = allRows.filter(
+    (row) => (row.sent > 1 || row.awaited > 0) && listRegularities(row).some(isNotable),
+  );
   const maxRows = Math.min(maxLines - FRAME_LINES, MAX_ROWS);
   rows.sort((a, b) => Number(isUnanswered(b)) - Number(isUnanswered(a)) || b.sent - a.sent);
   if (rows.length === 0 || maxRows < 1) {

@@ -81,10 +81,12 @@ function messageOutput({
   body,
 }: Omit<SendEvent, "kind" | "src" | "id"> & { id: number | null }): Output {
   const fields = isExactRecord(body) ? body : {};
+  // Serializers write an unset field as null.
+  const msgId = fields.msg_id ?? undefined;
+  const inReplyTo = fields.in_reply_to ?? undefined;
   // Gossip often goes to a random peer, so its receiver is not compared.
-  const isGossip = fields.msg_id === undefined && fields.in_reply_to === undefined;
-  const topic =
-    fields.in_reply_to === undefined ? String(fields.type) : `reply ${printExactJson(fields.in_reply_to)}`;
+  const isGossip = msgId === undefined && inReplyTo === undefined;
+  const topic = inReplyTo === undefined ? String(fields.type) : `reply ${printExactJson(inReplyTo)}`;
   return {
     kind: "output",
     at,
@@ -93,8 +95,8 @@ function messageOutput({
     contentKey: `${isGossip ? "" : dest} ${normalizeBody(body)}`,
     topicKey: `${dest} ${topic}`,
     receiver: dest,
-    msgId: fields.msg_id,
-    inReplyTo: fields.in_reply_to,
+    msgId,
+    inReplyTo,
   };
 }
 

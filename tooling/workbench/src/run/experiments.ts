@@ -33,19 +33,18 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     nemesisTurns: listNemesisTurns(outcome.events),
   };
   const controls = { signal, baseline, omitsSourceLines: true };
-  const tryVariant: TryVariant = async (variant) => {
-    const trial = await runTrial(vary(run, { options: variant }), controls);
-    // A repeat that fails only for a data race has not reproduced a wrong result.
-    return failsOnlyForRace(trial) && !failsOnlyForRace(run) ? "raced" : classify(trial);
-  };
+  const runVariant = (variant: TestOptions) => runTrial(vary(run, { options: variant }), controls);
+  const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
   // A guest's thread makes the first repeat while this one computes the findings.
-  const faultlessTrial = faults.length === 0 ? null : tryVariant(withoutFaults(options, faults));
+  const faultlessTrial = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));
   const isExplained = judged.findings[0]?.severity === "error";
-  const faultless = await faultlessTrial;
+  const faultlessRun = await faultlessTrial;
   if (!isExplained) return run;
+  const faultless = faultlessRun && classify(faultlessRun, run);
   const needed = faultless === "passed" ? await findNeededFaults(options, faults, tryVariant) : [];
   const experiments: Experiments = {
     withoutFaults: faultless,
+    reproduced: faultlessRun !== null && faultless === "failed" ? listErrorKinds(faultlessRun) : [],
     needed,
     unofficial: selectUnofficial(options, needed.length > 0 ? needed : findJointlyNeeded(options, faults)),
     withoutPreemption: needsPreemptionTrial(judged) ? await tryVariant({ ...options, preemptMs: 0 }) : null,
@@ -82,11 +81,19 @@ function findJointlyNeeded(options: TestOptions, faults: readonly FaultName[]): 
   return selectUnofficial(options, faults).length === faults.length ? faults : [];
 }
 
-function classify({ outcome }: CompletedRun): Trial {
+function classify(trial: CompletedRun, original: CompletedRun): Trial {
+  // A repeat that fails only for a data race has not reproduced a wrong result.
+  if (failsOnlyForRace(trial) && !failsOnlyForRace(original)) return "raced";
+  const { outcome } = trial;
   if (outcome.kind === "crashed") return "undecided";
   const status = getStatus(outcome);
   if (hasFailed(status)) return "failed";
   return status === "valid" ? "passed" : "undecided";
+}
+
+function listErrorKinds({ outcome }: CompletedRun): readonly string[] {
+  const findings = outcome.kind === "crashed" ? [] : outcome.judged.findings;
+  return findings.filter(({ severity }) => severity === "error").map(({ kind }) => kind);
 }
 
 function failsOnlyForRace({ subject, outcome }: CompletedRun): boolean {

@@ -8,13 +8,18 @@ import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-gl
 import { getStatus, hasFailed, type RunOutcome } from "@gossip-glomers/engine";
 import { digestRun, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
 import {
+  clientRequests,
   type Execution,
-  isExactRecord,
+  findOutcome,
+  groupBy,
   isNode,
+  isUnanswered,
   Journal,
+  type LineFact,
   type Run,
   runOfEvents,
   type SendEvent,
+  typeOf,
 } from "@gossip-glomers/history";
 import { listStepMessages } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
@@ -108,7 +113,7 @@ async function recordStory(
   const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(completed, request, signal).catch((): Execution[] => []);
-  return executions.map((execution) => markMissingReply(markWitness(execution, steps, run), run));
+  return executions.map((execution) => markOutcome(markWitness(execution, steps, run), run));
 }
 
 async function record(
@@ -136,30 +141,31 @@ function markWitness(execution: Execution, steps: readonly StoryStep[], run: Run
 
 /** Returns the first request of each type that no node has ever answered. */
 function listIgnoredRequests(run: Run): number[] {
-  const journal = Journal.of(run);
-  const firstByType = new Map<unknown, number>();
-  const answeredTypes = new Set<unknown>();
-  for (const message of run.messages.values()) {
-    if (!isNode(message.dest) || !isRequest(message) || !run.deliveries.has(message.id)) continue;
-    const type = isExactRecord(message.body) ? message.body.type : undefined;
-    if (journal.replyTo(message) !== undefined) answeredTypes.add(type);
-    else if (!firstByType.has(type)) firstByType.set(type, message.id);
-  }
-  return [...firstByType].filter(([type]) => !answeredTypes.has(type)).map(([, id]) => id);
+  const requests = [...run.messages.values()].filter(
+    (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
+  );
+  return [...groupBy(requests, typeOf).values()]
+    .filter((ofType) => ofType.every((request) => findOutcome(run, request).reply === undefined))
+    .flatMap((ofType) => ofType.find((request) => isUnanswered(run, request))?.id ?? []);
 }
 
-function isRequest({ body }: SendEvent): boolean {
-  return isExactRecord(body) && typeof body.msg_id === "number" && !body.in_reply_to;
+function describeOutcome(run: Run, request: SendEvent): LineFact | null {
+  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) return { kind: "no-reply" };
+  const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
+  if (deadline === undefined) return null;
+  const { kind, reply } = findOutcome(run, request, deadline);
+  // A reply that the network has delayed is no fact about the code.
+  return kind === "late" && (reply === undefined || reply.at >= deadline) ? { kind: "late-reply" } : null;
 }
 
-/** Only the first run can tell that no reply ever came, because the second ends early. */
-function markMissingReply(execution: Execution, run: Run): Execution {
+/** Only the first run can tell what became of a request, because the second ends early. */
+function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
-  if (request === undefined || !execution.hasEnded) return execution;
-  if (!isRequest(request) || Journal.of(run).replyTo(request) !== undefined) return execution;
+  const fact = request !== undefined && execution.hasEnded ? describeOutcome(run, request) : null;
+  if (fact === null) return execution;
   const last = execution.lines.findLast(({ role }) => role !== "plumbing");
   const lines = execution.lines.map((line) =>
-    line === last ? { ...line, facts: [...line.facts, { kind: "no-reply" as const }] } : line,
+    line === last ? { ...line, facts: [...line.facts, fact] } : line,
   );
   return { ...execution, lines };
 }

@@ -97,6 +97,8 @@ export const CAUSE_WORDING = {
   },
   "overwrote-with-relayed-value": (p: Update & Overwrite & { from: string; type: string }): string =>
     `${p.node} got ${formatBodyValue(p.value)} in ${p.from}'s "${firstWords(p.type, 2)}", and stored it. By then, ${p.service} held ${formatBodyValue(p.lost)} from ${p.by}.`,
+  "write-undid-cas": (p: Update & Overwrite & { from: BodyValue; to: BodyValue }): string =>
+    `${p.node} wrote ${formatOverwrite(p)}, and ${p.service} then accepted a second cas from ${formatBodyValue(p.from, p.to)} to ${formatBodyValue(p.to, p.from)}.`,
   "writes-reordered": (p: Update & Overwrite): string => {
     const first = `${p.node} asked ${p.service} to store ${formatBodyValue(p.value)}`;
     const second = `${p.by === p.node ? "" : `${p.by} asked for `}${formatBodyValue(p.lost)}`;

@@ -38,6 +38,7 @@ export const EXPERIMENT_WORDING = {
     `No official challenge has ${faults.map((fault) => FAULT_NOUNS[fault]).join(" or ")}.`,
   "faults-kept": "The shrinker could not remove its faults.",
   "fails-without-faults": "The run also fails without any fault.",
+  "fails-otherwise-without-faults": "Without faults, the same run fails in another way.",
   "races-without-faults": "Without faults, the same run fails only for a data race.",
   "undecided-without-faults": "The run does not pass without faults either.",
   "passes-without-preemption": "The same run passes without preemption (--preempt 0).",

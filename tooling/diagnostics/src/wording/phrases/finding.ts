@@ -1,5 +1,6 @@
 /** The wording of phrases that any finding may have. */
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { joinWithAnd } from "../english.ts";
 import { formatTime } from "../time.ts";
 
 export const FINDING_WORDING = {
@@ -9,8 +10,8 @@ export const FINDING_WORDING = {
   "advice-maelstrom-does-not-notice": "Maelstrom does not notice.",
   /** The verbatim message of an exception in glomers or in a client. */
   "detail-error-message": (p: { text: string }): string => p.text,
-  "detail-other-requests": (p: { node: string }): string =>
-    `${p.node} was also handling other requests, so some of these messages may belong to them.`,
+  "detail-other-requests": (p: { node: string; messages: readonly number[] }): string =>
+    `${p.messages.length === 1 ? "Message" : "Messages"} ${joinWithAnd(p.messages.map(String))} may belong to another request that ${p.node} was handling.`,
   "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string =>
     `stderr of ${p.node} at ${formatTime(p.at)}: ${p.line}`,
 } as const;

@@ -57,7 +57,8 @@ export const REPLY_WORDING = {
   "failed-without-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
   "follow-up-unanswered": (p: NodeRequest): string =>
     `${p.node} answered it, but the ${p.type} that followed timed out.`,
-  "sent-no-reply": (p: { node: string }): string => `${p.node} gave no answer.`,
+  "sent-no-reply": (p: { node: string; isLate: boolean }): string =>
+    `${p.node} gave no answer${p.isLate ? " in time" : ""}.`,
 
   // Operations that ended in an exception
   "request-timed-out": (p: NodeRequest & { time: Nanoseconds }): string =>

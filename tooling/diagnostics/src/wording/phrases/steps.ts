@@ -37,6 +37,8 @@ interface LateArrival extends InnerStep {
   readonly age: Nanoseconds;
 }
 
+export type StepOutcome = "refused" | "ignored" | "unread" | "stale";
+
 interface RepeatedStep extends InnerStep {
   readonly count: number;
   readonly until: Nanoseconds;
@@ -147,9 +149,10 @@ export const STEP_WORDING = {
     `${p.node} answers with ${renderer.phrase(p.reply)}`,
   "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
     p.reason === null ? `${p.node} refuses` : `${p.node} refuses: ${formatValue(p.reason, renderer)}`,
-  "step-no-reply-to-follow-up": (p: { node: string; type: string }): string =>
-    `${p.node} gives no answer to the ${p.type} that followed`,
-  "step-no-reply": (p: { node: string }): string => `${p.node} gives no answer`,
+  "step-no-reply-to-follow-up": (p: { node: string; type: string; isLate: boolean }): string =>
+    `${p.node} gives no answer${p.isLate ? " in time" : ""} to the ${p.type} that followed`,
+  "step-no-reply": (p: { node: string; isLate?: boolean }): string =>
+    `${p.node} gives no answer${p.isLate ? " in time" : ""}`,
   "step-malformed-reply": (p: { node: string }): string => `${p.node} gives a malformed answer`,
   "step-unusable-reply": (p: { node: string }): string => `${p.node} gives no answer that the client can use`,
   "step-client-message": (p: Link & { body: BodySummary }): string =>
@@ -169,6 +172,10 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, but the message is lost`,
   "step-but-late": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is late`,
+  "step-with-msg-id": (p: InnerStep & { msgId: number }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, msg_id ${p.msgId}`,
+  "step-with-outcome": (p: InnerStep & { to: string; outcome: StepOutcome }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, ${formatOutcome(p.outcome, p.to)}`,
   "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, arriving at ${formatTime(p.at)}`,
   "step-delivered-twice": (p: LateArrival & { firstAt: Nanoseconds }, renderer: Renderer): string =>
@@ -208,6 +215,8 @@ export const STEP_WORDING = {
     `${p.service} has no ${formatServiceKey(p)} for ${p.node}'s cas ${formatChange(p)}`,
   "step-service-key-missing": (p: ServiceAccess): string =>
     `${p.service} tells ${p.node} that ${formatServiceKey(p)} does not exist`,
+  "detail-undrawn-changes": (p: { serviceKey: BodyValue; count: number }): string =>
+    `Not drawn: ${pluralize(p.count, "change")} of ${formatServiceKey(p)} between these steps.`,
 
   // Faults
   "step-exits": (p: { node: string }): string => `${p.node} exits`,
@@ -309,6 +318,19 @@ function formatTouchedGroup({ type, count, links }: TouchedGroup): string {
   return `${count} ${abbreviate(type, MAX_STEP_VALUE_CHARS)} ${where}`;
 }
 
+function formatOutcome(outcome: StepOutcome, receiver: string): string {
+  switch (outcome) {
+    case "refused":
+      return `but ${receiver} refuses`;
+    case "ignored":
+      return `but ${receiver} never answers`;
+    case "unread":
+      return `but ${receiver} has exited`;
+    case "stale":
+      return "which is stale";
+  }
+}
+
 function formatNonDelivery(reason: DropReason | null, receiver: string): string {
   switch (reason) {
     case "partition":
@@ -325,7 +347,7 @@ function formatNonDelivery(reason: DropReason | null, receiver: string): string 
 }
 
 /** A bare number would read like a value, so it becomes `key 3`. */
-function formatServiceKey({ serviceKey }: ServiceAccess): string {
+function formatServiceKey({ serviceKey }: Pick<ServiceAccess, "serviceKey">): string {
   const isNumber = typeof readExactJson(serviceKey.json) === "number";
   return isNumber ? `key ${serviceKey.json}` : formatBodyValue(serviceKey);
 }

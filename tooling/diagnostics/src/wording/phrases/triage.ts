@@ -129,10 +129,10 @@ export const TRIAGE_WORDING = {
   "request-open-at-exit": (p: { type: string; sender: string }): string =>
     `It had not answered ${nameMessage(p.type)} from ${p.sender} yet.`,
   /** `laterCount` is the number of deliveries between that message and the exit. */
-  "received-before-exit": (p: { type: string; sender: string; laterCount: number }): string =>
-    p.laterCount > 0
-      ? `It had received ${nameMessage(p.type)} from ${p.sender}, then ${p.laterCount} more.`
-      : `It had last received ${nameMessage(p.type)} from ${p.sender}.`,
+  "received-before-exit": (p: { type: string; sender: string }): string =>
+    `It had received ${nameMessage(p.type)} from ${p.sender}.`,
+  "several-arrived-before-exit": (p: { count: number }): string =>
+    `It may have been handling any of ${p.count} messages.`,
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
   "reply-has-wrong-type": ({ node, type, found }: WrongValue): string =>
     `${node}'s answer to ${withArticle(type)} has the type ${formatBodyValue(found)}, not "${type}_ok".`,
