@@ -5,7 +5,7 @@
  * `faulty-nodes/` under random faults, and verifies every claim against the raw trace. To add a bug, see
  * `faulty-nodes/index.mjs`.
  *
- * By default each node runs once. `CLAIM_RUNS=10000` spreads that many runs over all nodes, and
+ * By default each node runs with three seeds. `CLAIM_RUNS=10000` spreads that many runs over all nodes, and
  * `CLAIM_PART=3/20` selects the third of twenty equal parts of them.
  */
 
@@ -15,14 +15,14 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import type { ValueDecoder } from "../../../diagnostics/test/proofs/raw-trace.ts";
 import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
-import { verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { faultyNodes } from "./faulty-nodes/index.mjs";
 import { disguiseMessages, runUnderRandomFaults } from "./runs.ts";
+import { verifyReport } from "./verify-report.ts";
 
 const CASES = workloadNames.flatMap((workload) =>
   Object.entries(faultyNodes[workload] ?? {}).map(([bug, server]) => ({ workload, bug, server })),
 );
-const RUN_COUNT = Number(process.env.CLAIM_RUNS ?? CASES.length);
+const RUN_COUNT = Number(process.env.CLAIM_RUNS ?? 3 * CASES.length);
 const [PART = 1, PART_COUNT = 1] = (process.env.CLAIM_PART ?? "1/1").split("/").map(Number);
 
 /** The seed selects one of these. Only the transactional workloads use it. */
@@ -60,22 +60,23 @@ describe.each(CASES)("$workload: a node that $bug", (testCase) => {
 
   test("gets explanations whose claims all hold in the trace", { timeout: NO_TIMEOUT }, async () => {
     for (const seed of listSeeds(CASES.indexOf(testCase))) {
-      const events = await runUnderRandomFaults(server, seed, workload);
+      const { events } = (await runUnderRandomFaults({ kind: "module", server }, seed, workload)).outcome;
       const carriedValues = indexCarriedValues(workload, events);
       const modelIndex = seed % CONSISTENCY_MODELS.length;
       const consistencyModels = CONSISTENCY_MODELS.slice(modelIndex, modelIndex + 1);
 
-      // The default run judges only the disguised trace, so that the suite takes a few seconds.
+      // The default run judges only the disguised trace, which halves its time.
       const traces = [disguiseMessages(events, seed)];
-      if (RUN_COUNT > CASES.length) traces.push(events);
+      if (process.env.CLAIM_RUNS !== undefined) traces.push(events);
 
       for (const trace of traces) {
-        const { findings } = judgeRun(runOfEvents(trace), selectWorkload(workload), {
+        const run = runOfEvents(trace);
+        const { findings } = judgeRun(run, selectWorkload(workload), {
           consistencyModels,
           availability: null,
           maelstromCompat: false,
         });
-        const { proofCount, problems } = verifyFindings(findings, trace, carriedValues);
+        const { proofCount, problems } = verifyReport(run, findings, carriedValues);
         // The seed is in the comparison so that a failure prints it.
         expect({ seed, problems }).toEqual({ seed, problems: [] });
         verifiedClaimCount += proofCount;

@@ -1,7 +1,8 @@
-/** Produces the traces for `claims.test.ts`. */
+/** Produces the runs whose reports are verified. */
 import type { TraceEvent } from "@gossip-glomers/history";
-import type { Node, WorkloadName } from "@gossip-glomers/protocol";
-import { runTest } from "../../src/run/run-test.ts";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import type { ResolvedSubject } from "../../src/program/resolved-subject.ts";
+import { type CompletedRun, runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
 import { Swarm } from "../../src/sweep/swarm.ts";
 
@@ -9,15 +10,15 @@ const LETTERS = "abcdefghijklmnopqrstuvwxyz";
 /** Maelstrom's own fields and node ids. A disguise leaves these names alone. */
 const RESERVED_FIELD = /^(type|msg_id|in_reply_to|n\d+)$/;
 
-/** Runs `server` in virtual time. The seed selects the cluster size, the load and the faults. */
+/** Runs a node in virtual time. The seed selects the cluster size, the load and the faults. */
 export async function runUnderRandomFaults(
-  server: (node: Node) => void,
+  subject: ResolvedSubject,
   seed: number,
   workload: WorkloadName,
-): Promise<readonly TraceEvent[]> {
+): Promise<CompletedRun> {
   const swarm = new Swarm({
     workload,
-    // Only a placeholder for the command line: `runTest` gets the server itself.
+    // Only a placeholder for the command line: `runTest` gets the subject itself.
     subject: { kind: "module", file: "FILE", args: [] },
     nodeCounts: [2, 3, 5, 7],
     // Odd seeds lose no messages, so any value that is missing there is the node's fault.
@@ -30,14 +31,12 @@ export async function runUnderRandomFaults(
     maxLoss: 0.2,
     testArguments: [],
   });
-  const subject = { kind: "module", server } as const;
-  const { outcome } = await runTest(createBuiltInTest(subject, swarm.draw(seed), seed));
-  return outcome.events;
+  return runTest(createBuiltInTest(subject, swarm.draw(seed), seed));
 }
 
 /**
  * Rewrites the messages between nodes as another author might have designed them: with other types, other
- * field names, the fields in reverse order, and a sequence number `q`.
+ * field names, the fields in reverse order, a sequence number `q`, and on odd seeds null for an unset id.
  *
  * An explanation must not depend on names, nor mistake a small counter for a value that a client wrote.
  */
@@ -55,6 +54,7 @@ export function disguiseMessages(events: readonly TraceEvent[], seed: number): r
     const body = Object.fromEntries([
       ["type", `t${type.length}${type.at(0)}`],
       ["q", sequenceNumber],
+      ...(seed % 2 === 1 ? Object.entries({ msg_id: null, in_reply_to: null }) : []),
       ...renamedFields.reverse(),
     ]);
     return { ...event, body };

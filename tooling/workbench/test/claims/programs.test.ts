@@ -1,0 +1,173 @@
+/**
+ * Verifies the reports of the broken nodes that other tests and the write-ups use, as claims.test.ts does for its
+ * own. These are loaded from files, so their reports also cite lines and have the results of experiments.
+ */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Finding } from "@gossip-glomers/diagnostics";
+import type { Run } from "@gossip-glomers/history";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
+import { expect, onTestFinished, test } from "vitest";
+import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import { withExperiments } from "../../src/run/experiments.ts";
+import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
+import { type CompletedRun, runTrial, withSourceLines } from "../../src/run/run-test.ts";
+import { vary } from "../../src/run/test.ts";
+import { fixture, useTempDirectories } from "../glomers.ts";
+import { runUnderRandomFaults } from "./runs.ts";
+import { verifyReport } from "./verify-report.ts";
+
+const createDirectory = useTempDirectories();
+const { signal } = new AbortController();
+
+/** The first loses no messages, and the second may. */
+const SEEDS = [1, 2];
+
+interface BrokenNode {
+  readonly workload: WorkloadName;
+  /** Relative to the fixtures. */
+  readonly file: string;
+  readonly args: readonly string[];
+}
+
+function listModes(workload: WorkloadName, file: string, modes: string): readonly BrokenNode[] {
+  return modes.split(" ").map((mode) => ({ workload, file, args: [mode, "null"] }));
+}
+
+function listFiles(workload: WorkloadName, ...files: readonly string[]): readonly BrokenNode[] {
+  return files.map((file) => ({ workload, file, args: [] }));
+}
+
+async function listVariants(workload: WorkloadName, name: string = workload): Promise<readonly BrokenNode[]> {
+  const file = `../variants/${name}.mjs`;
+  const bugs: readonly string[] = (await import(fixture(file))).options.bug.choices;
+  return bugs.filter((bug) => bug !== "none").map((bug) => ({ workload, file, args: ["--bug", bug] }));
+}
+
+const NODES = [
+  ...listModes("unique-ids", "mishandled-messages.mjs", "answers-late"),
+  ...listModes(
+    "g-counter",
+    "mishandled-messages.mjs",
+    "ignores-all ignores-some refuses-some forwards-missing-key",
+  ),
+  ...listModes(
+    "broadcast",
+    "mishandled-messages.mjs",
+    "reuses-ids throws-in-handler throws-in-helper prints-and-loses",
+  ),
+  ...listModes("kafka", "mishandled-messages.mjs", "moves-counter-back polls-stale-records"),
+  ...listModes(
+    "g-counter",
+    "subtle-nodes.mjs",
+    "lost-update plain-read gives-up-on-cas fails-on-missing-key ignores-adds",
+  ),
+  ...listModes("broadcast", "subtle-nodes.mjs", "no-retry repeats-values answers-init-twice unwritten"),
+  ...listModes("kafka", "subtle-nodes.mjs", "streams-log steps-over-gap hangs-on-timeout exits-on-timeout"),
+  ...listModes("txn-rw-register", "subtle-nodes.mjs", "invents-value"),
+  ...listFiles("echo", "always-throws.mjs", "drops-replies.mjs"),
+  ...listFiles("unique-ids", "same-id.mjs"),
+  ...listFiles("broadcast", "one-slot-outbox.mjs", "overwriting-broadcast.mjs", "send-once.mjs"),
+  ...listFiles("g-counter", "newest-total.mjs"),
+  ...listFiles("kafka", "skips-only-message.mjs"),
+  ...listFiles("lin-kv", "refuses-cas.mjs"),
+  ...listFiles(
+    "g-counter",
+    "../../../../packages/g-counter/attempts/compare-and-set.ts",
+    "../../../../packages/g-counter/attempts/read-and-write.ts",
+  ),
+  ...listFiles("txn-rw-register", "newest-snapshot.mjs", "../../../../packages/txn/attempts/writes-first.ts"),
+  ...listFiles("unique-ids", "../../../../packages/unique-ids/attempts/count.ts"),
+  ...(await listVariants("echo")),
+  ...(await listVariants("unique-ids")),
+  ...(await listVariants("broadcast")),
+  ...(await listVariants("g-counter")),
+  ...(await listVariants("kafka")),
+  ...(await listVariants("txn-rw-register", "txn")),
+];
+
+/** A call that sends, as opposed to the definition of its function. */
+const SENDING_CALL = /(?<!function |async |^ +(?=.*\) \{$))\b(send|reply|call|callStore|ask)\(/g;
+
+const PROBE = `function probe(line) {
+  if (!probe[line]) console.error("ran", line);
+  probe[line] = true;
+  return [];
+}`;
+
+/** Makes each line of a program that sends a message log its number when it first does so. */
+function addProbes(source: string): readonly string[] {
+  return source.split("\n").map((line, index) => line.replace(SENDING_CALL, `$&...probe(${index + 1}), `));
+}
+
+const verifiedCounts = { lines: 0, experiments: 0 };
+
+function verifyCitedLines(
+  run: Run,
+  findings: readonly Finding[],
+  lines: readonly string[],
+): readonly string[] {
+  const logged = new Set(run.events.flatMap((event) => (event.kind === "log" ? event.line : [])));
+  const cited = findings.flatMap(({ story }) => story.steps).flatMap(({ source }) => source?.line ?? []);
+  const probed = cited.filter((line) => lines[line - 1]?.includes("...probe("));
+  verifiedCounts.lines += probed.length;
+  return probed.filter((line) => !logged.has(`ran ${line}`)).map((line) => `Never ran: ${lines[line - 1]}`);
+}
+
+/** Repeats the experiment, and looks for each finding that speaks of its result. */
+async function verifyExperiments(
+  run: CompletedRun,
+  findings: readonly Finding[],
+): Promise<readonly string[]> {
+  const selectSaying = (id: string) =>
+    findings.filter(({ phrases }) =>
+      [...phrases.summary, ...phrases.details].some((phrase) => phrase.id === id),
+    );
+  const recurring = selectSaying("fails-without-faults");
+  const vanishing = [
+    ...selectSaying("passes-without-faults"),
+    ...selectSaying("fails-otherwise-without-faults"),
+  ];
+  if (recurring.length + vanishing.length === 0) return [];
+  const { events } = run.outcome;
+  const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
+  const options = withoutFaults(run.options, listFaultNames(run.options));
+  const { outcome } = await runTrial(vary(run, { options }), { signal, baseline });
+  const repeated = outcome.kind === "crashed" ? [] : outcome.judged.findings;
+  const recurs = ({ kind }: Finding) =>
+    repeated.some((other) => other.kind === kind && other.severity === "error");
+  verifiedCounts.experiments += 1;
+  const refuted = [...recurring.filter((finding) => !recurs(finding)), ...vanishing.filter(recurs)];
+  return refuted.map(({ summary }) => `Not what the experiment showed: ${summary}`);
+}
+
+test.each(NODES)("all claims hold about $file $args", async ({ workload, file, args }) => {
+  const { path } = createDirectory();
+  const source = readFileSync(fixture(file), "utf8");
+  // A module's imports would not resolve in a copy.
+  const lines = source.includes("process.stdin") ? addProbes(source) : [];
+  const program = lines.length === 0 ? fixture(file) : join(path, file);
+  if (lines.length > 0) writeFileSync(program, [...lines, PROBE].join("\n"));
+  const subject = await resolveSubject({ kind: "module", file: program, args }, path);
+  if (subject.kind === "guest") onTestFinished(() => subject.pool.takeIdleWorker()?.end());
+
+  for (const seed of SEEDS) {
+    const first = await runUnderRandomFaults(subject, seed, workload);
+    const completed = await withExperiments(await withSourceLines(first, { signal }), signal);
+    if (completed.outcome.kind === "crashed") expect.unreachable(`seed ${seed} could not be set up`);
+    const { run, findings } = completed.outcome.judged;
+    const problems = [
+      ...verifyReport(run, findings, chooseDecoder(workload, run.events)).problems,
+      ...verifyCitedLines(run, findings, lines),
+      ...(await verifyExperiments(completed, findings)),
+    ];
+    expect({ seed, problems: [...new Set(problems)] }).toEqual({ seed, problems: [] });
+  }
+});
+
+test("the runs above cite lines and make experiments", () => {
+  expect(verifiedCounts.lines).toBeGreaterThan(50);
+  expect(verifiedCounts.experiments).toBeGreaterThan(20);
+});
