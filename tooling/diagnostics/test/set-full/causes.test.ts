@@ -176,7 +176,9 @@ function explainMissingAtN2(between: (run: RunBuilder) => void): Finding["story"
 }
 
 test("does not single out an origin that passed the value on", () => {
-  expect(explainMissingAtN2(() => {})?.because).toBe("Several nodes had 5, but none had told n2 of it.");
+  expect(explainMissingAtN2(() => {})?.because).toBe(
+    "Several nodes were told of 5, but none had told n2 of it.",
+  );
 });
 
 test("counts the lost messages with a value, and shows where their sender sent it afterwards", () => {

@@ -128,7 +128,7 @@ export const CAUSE_WORDING = {
   /** An origin that passed the write on is no more to blame than the nodes that it told, and is not named. */
   "write-never-sent": (p: Route & { isPassedOn: boolean }): string =>
     p.isPassedOn
-      ? `Several nodes had ${formatWrite(p)}, but none had told ${p.to} of it.`
+      ? `Several nodes were told of ${formatWrite(p)}, but none had told ${p.to} of it.`
       : `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
   "write-lost": (p: LostAttempts): string => formatLostAttempts(p),
   /** The message may or may not carry the write, so the sentence does not say that it does. */
