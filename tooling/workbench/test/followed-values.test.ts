@@ -22,6 +22,7 @@ const TWO_ADDS = script("g-counter", 1, "1s n0 add 3", "2s n0 add 4");
 const ADDS_AT_TWO_NODES = script("g-counter", 2, "0.1s n0 add 3", "0.2s n1 add 4");
 const DESCENDING = script("broadcast", 2, "1s n0 broadcast 9", "2s n0 broadcast 4", "3s n0 broadcast 12");
 const CUT_OFF = script("broadcast", 3, "0s n1 broadcast 1", "1-3s cut n0", "2s n1 broadcast 4");
+const CUT_OFF_LONG = script("broadcast", 3, "0s n1 broadcast 1", "1-9s cut n0", "2s n1 broadcast 4");
 
 const CASES = [
   { file: "main.go", mistake: "overwrite", args: TWO_ADDS, note: "total = 4 (was 3)" },
@@ -32,6 +33,7 @@ const CASES = [
   { file: "shares.mjs", mistake: "drop", args: DESCENDING, note: "value = 4" },
   { file: "shares.mjs", mistake: "give-up", args: CUT_OFF, note: '"timeout"' },
   { file: "retries-late.mjs", mistake: "give-up", args: CUT_OFF, note: "n1 runs at 2.1 s" },
+  { file: "retries-twice.mjs", mistake: "give-up", args: CUT_OFF_LONG, note: "tries = 1" },
   { file: "miscounts.mjs", mistake: "miscount", args: TWO_ADDS, note: '{"value":2}' },
   { file: "server.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4 (was " },
 ];
@@ -164,4 +166,11 @@ test("a returned reply is cited with the line that ran, and not with a function 
   const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
   expect(out).toMatch(/n0 answers 99 .*merges\.mjs:5\)/);
   expect(out).not.toContain("merges.mjs:2");
+});
+
+test("the handling of another peer's reply is not passed off as that of a lost message", async () => {
+  const { out } = await runFixture("retries-twice.mjs", [...CUT_OFF_LONG, "--verbose"]);
+  expect(out).toMatch(/return confirm\(peer\);\s+\/\/ perhaps for another call/);
+  expect(out).toMatch(/confirmed\.add\(peer\);\s+\/\/ perhaps for another call/);
+  expect(out).not.toMatch(/tries -= 1.*perhaps/);
 });

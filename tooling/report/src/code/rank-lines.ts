@@ -83,8 +83,12 @@ function isExit(line: ExecutedLine, action: "guard" | "check"): boolean {
 function findAftermath({ lines, anchor }: Excerpt, run: Run): ReadonlySet<ExecutedLine> {
   const aftermath = new Set<ExecutedLine>();
   if (!anchor.messages.some((id) => run.drops.has(id))) return aftermath;
-  for (const line of lines.slice(lines.indexOf(anchor) + 1)) {
-    if (line.thread !== anchor.thread || line.action === "copy") continue;
+  const later = lines.slice(lines.indexOf(anchor) + 1).filter(({ thread }) => thread === anchor.thread);
+  // The functions that build the message are listed after its line, and their returns decide nothing.
+  const next = later.find((line) => isExit(line, "check") || line.messages.length > 0);
+  const start = next?.messages.length === 0 ? later.indexOf(next) : 0;
+  for (const line of later.slice(start)) {
+    if (line.action === "copy") continue;
     if (line.messages.length > 0) break;
     aftermath.add(line);
     if (line.action === "jump") break;

@@ -24,6 +24,8 @@ export interface Excerpt {
   readonly cited: ReadonlySet<ExecutedLine>;
   /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
   readonly ofUnknownPass: ReadonlySet<ExecutedLine>;
+  /** Lines of other threads that only some passes ran, such as the handling of another peer's reply. */
+  readonly ofSomePasses: ReadonlySet<ExecutedLine>;
 }
 
 /** Returns the ids of the messages that a step is about. */
@@ -143,10 +145,11 @@ function foldLoops(
   const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
 
   const shown = new Set([anchor, pivot, ...lines.filter(isNamed)]);
-  const hasSiblings = lines.some((line) => formatSource(line) === formatSource(pivot) && line !== pivot);
+  const passCount = lines.filter((line) => formatSource(line) === formatSource(pivot)).length;
   const indexes = new Map(lines.map((line, index) => [line, index]));
   const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
   const ofUnknownPass = new Set<ExecutedLine>();
+  const ofSomePasses = new Set<ExecutedLine>();
   for (const visits of groupBy(lines, formatSource).values()) {
     if (visits.some((line) => shown.has(line))) continue;
     const inThread = visits.filter(({ thread }) => thread === pivot.thread);
@@ -159,7 +162,9 @@ function foldLoops(
     const picked = nearest !== undefined && hasFact(nearest) ? nearest : (repeats.find(hasFact) ?? nearest);
     if (picked === undefined) continue;
     shown.add(picked);
-    if (hasSiblings && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
+    if (passCount > 1 && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
+    const isConcurrent = inThread.length === 0 && !precedesPivot && picked.thread !== lines[0]?.thread;
+    if (isConcurrent && visits.length < passCount && picked.messages.length === 0) ofSomePasses.add(picked);
   }
   return [
     {
@@ -169,6 +174,7 @@ function foldLoops(
       remoteness: 0,
       cited: new Set(lines.filter(({ messages }) => messages.some((id) => cited.includes(id)))),
       ofUnknownPass,
+      ofSomePasses,
     },
   ];
 }

@@ -21,6 +21,7 @@ const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
 const NOTE_PREFIX = "// ";
+const OTHER_PASS_NOTE = "perhaps for another call";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
 const MIN_NOTE_LENGTH = 32;
@@ -98,7 +99,7 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
   const { columns, palette } = layout.style;
   const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
-  for (const { execution, lines, ofUnknownPass } of excerpts) {
+  for (const { execution, lines, ofUnknownPass, ofSomePasses } of excerpts) {
     const listed = lines.filter((line) => shown.has(line));
     if (listed.length === 0) continue;
     const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
@@ -114,8 +115,10 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       // A fact is about the values, so its line gives up only its messages.
       const isBrief = hasFact(line) && layout.compact.has(line);
       const values = listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove);
-      const notes = { messages: isBrief ? [] : messages, values: values.map(clean) };
-      rows.push(...renderLine(line, place, ofUnknownPass.has(line) ? NO_NOTES : notes, layout));
+      let notes: Notes = { messages: isBrief ? [] : messages, values: values.map(clean) };
+      if (ofUnknownPass.has(line)) notes = NO_NOTES;
+      if (ofSomePasses.has(line)) notes = { ...notes, values: [OTHER_PASS_NOTE, ...notes.values] };
+      rows.push(...renderLine(line, place, notes, layout));
       valuesAbove = ofUnknownPass.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
     }
   }

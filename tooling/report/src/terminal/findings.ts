@@ -162,7 +162,7 @@ export function renderQuotes(quotes: readonly string[]): readonly string[] {
 function listFurtherCases(story: Story): string {
   const total = countFurtherCases(story);
   // Cases are explained lazily, so touch only those that are shown.
-  const labels = story.others.slice(0, MAX_CASE_LABELS).map(({ label }) => label);
+  const labels = [...new Set(story.others.slice(0, MAX_CASE_LABELS).map(({ label }) => label))];
   if (labels.length === 0 || labels.some(({ length }) => length > MAX_CASE_LABEL_LENGTH)) return `${total}.`;
   const unlisted = story.count - 1 - labels.length;
   return `${total}: ${labels.join(", ")}${unlisted > 0 ? ` and ${unlisted} more` : ""}.`;

@@ -116,3 +116,11 @@ test("leaves out the lifelines if there are too many nodes to fit", () => {
   );
   expect(draw(many, 60).slice(0, 2)).toEqual(["  0.000  n0 answers", "  0.000  n1 answers"]);
 });
+
+test("keeps a message's id whole beside a long path", () => {
+  const source = { file: `${"folder/".repeat(8)}main.go`, line: 230 };
+  const sentence = "n1 answers a poll from offset 1 with nothing of key 8";
+  const step: StoryStep = { role: "answer", sentence, phrase, at: 0, node: "n1", message: 619, source };
+  for (let columns = 70; columns <= 100; columns++)
+    expect(draw([step], columns).join("\n")).toContain("message 619");
+});

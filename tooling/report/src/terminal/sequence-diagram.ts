@@ -127,7 +127,7 @@ function wrapSentence(
   columns: number,
   palette: Palette,
 ): readonly string[] {
-  return wrapText(escapeControls(sentence) + formatIds(references, palette), columns);
+  return wrapText(escapeControls(sentence) + formatIds(references, columns, palette), columns);
 }
 
 /** Keeps the references that fit into the rows of the sentence. The line of code matters more than the message's id. */
@@ -142,14 +142,15 @@ function wrapTightly(step: StoryStep, columns: number, palette: Palette): readon
   return bare;
 }
 
-/** `  (operation 4, message 12, main.go:41)`. It is never wrapped, so a search for "message 12" finds it. */
-function formatIds({ operation, message, source }: References, palette: Palette): string {
+/** `  (operation 4, message 12, main.go:41)`. No id is wrapped, so a search for "message 12" finds it. */
+function formatIds({ operation, message, source }: References, columns: number, palette: Palette): string {
   const ids: string[] = [];
   if (operation !== undefined) ids.push(`operation ${operation}`);
   if (message !== undefined) ids.push(`message ${message}`);
   if (source !== undefined) ids.push(escapeControls(formatSource(source)));
   if (ids.length === 0) return "";
-  return `  ${palette.dim(`(${ids.join(", ")})`.replaceAll(" ", NO_BREAK_SPACE))}`;
+  const text = `(${ids.map((id) => id.replaceAll(" ", NO_BREAK_SPACE)).join(", ")})`;
+  return `  ${palette.dim(text.length > columns ? text : text.replaceAll(" ", NO_BREAK_SPACE))}`;
 }
 
 /** Orders nodes by their side of the partition, if there is one, and then by name. Services come last. */
