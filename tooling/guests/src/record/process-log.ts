@@ -76,13 +76,12 @@ export class ProcessLog {
   }
 
   /**
-   * Whether a visit may go unrecorded: it is a late pass of a long loop, for a message outside the story. A node that
+   * Whether a visit may go unrecorded: it is a late pass of a long loop, and not for a message of the story. A node that
    * gossips its whole state spends nearly all of its statements there.
    */
   isDispensable({ message, counts }: Draft, statement: Statement): boolean {
-    return (
-      message !== null && (counts.get(statement) ?? 0) >= MAX_VISITS_PER_LINE && !this.run.cited.has(message)
-    );
+    const isCited = message !== null && this.run.cited.has(message);
+    return !isCited && (counts.get(statement) ?? 0) >= MAX_VISITS_PER_LINE;
   }
 
   addLine(draft: Draft, statement: Statement, thread: number): DraftLine {

@@ -11,6 +11,10 @@ import type { Recorder } from "../record/recorder.ts";
 
 /** More would keep a report waiting for longer than its listing is worth. */
 const MAX_RECORDED_LINES = 5_000_000;
+const MAX_RECORDING_MS = 60_000;
+
+/** While a server runs, the global clocks are forbidden. */
+const readClockMs = performance.now.bind(performance);
 
 export interface RecordingRequest {
   /** The ids of the messages whose handlers and senders are wanted. */
@@ -41,9 +45,11 @@ export async function recordExecutions(
   const { until, digest } = request;
   recorder.focusOn(request.messages, request.value);
   const end = new AbortController();
+  const deadline = readClockMs() + MAX_RECORDING_MS;
   const write = (event: TraceEvent): void => {
     recorder.write(event);
-    if (event.at > until || recorder.lineCount > MAX_RECORDED_LINES) end.abort();
+    const isTooLong = recorder.lineCount > MAX_RECORDED_LINES || readClockMs() > deadline;
+    if (event.at > until || isTooLong) end.abort();
   };
   const { events } = await repeat({ signal: end.signal, trace: { write } });
   return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];

@@ -128,7 +128,6 @@ export const TRIAGE_WORDING = {
     `${node} exited: it has no handler for ${type === "" ? nameMessage(type) : `"${type}"`}.`,
   "request-open-at-exit": (p: { type: string; sender: string }): string =>
     `It had not answered ${nameMessage(p.type)} from ${p.sender} yet.`,
-  /** `laterCount` is the number of deliveries between that message and the exit. */
   "received-before-exit": (p: { type: string; sender: string }): string =>
     `It had received ${nameMessage(p.type)} from ${p.sender}.`,
   "several-arrived-before-exit": (p: { count: number }): string =>

@@ -119,6 +119,7 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #handlers = new WeakMap<object, Draft>();
   /** The executions that have sent more than a reply. The story may cite a message of any of their passes. */
   readonly #callers = new Set<Draft>();
+  readonly #sendingStatements = new Set<Statement>();
   readonly #unread = new Set<unknown>();
   #current: Draft | undefined;
   #initialization: Draft | undefined;
@@ -184,7 +185,7 @@ export class ScriptRecorder implements ProcessObserver {
     const statement = getOrAdd(this.#statements, description, () => this.#parseStatement(description));
     this.#current ??= this.#log.createDraft();
     this.#thread = thread;
-    if (this.#log.isDispensable(this.#current, statement) && !this.#callers.has(this.#current)) {
+    if (this.#isDispensable(this.#current, statement)) {
       this.#current.omittedLineCount += 1;
       return undefined;
     }
@@ -209,8 +210,16 @@ export class ScriptRecorder implements ProcessObserver {
     if (line === undefined) return;
     if (request === undefined) this.#callers.add(line.draft);
     else if (source === undefined || !covers(line.statement, source)) line.returnsReply = true;
+    this.#sendingStatements.add(line.statement);
     this.#log.noteSend(line, message);
     this.#noteHelpers(line);
+  }
+
+  #isDispensable(draft: Draft, statement: ScriptStatement): boolean {
+    if (!this.#log.isDispensable(draft, statement)) return false;
+    if (draft.message !== null && !this.#callers.has(draft)) return true;
+    // Any pass of a sender may be cited, but the callbacks of `map` and `sort` have no values to show.
+    return statement.isReturn && statement.writes.length === 0 && !this.#sendingStatements.has(statement);
   }
 
   #findEndOfHandler(draft: Draft, source: SourceLocation | undefined): DraftLine | undefined {

@@ -45,3 +45,25 @@ it.each([
   expect(instrumented.split("\n")).toHaveLength(code.split("\n").length);
   expect(recorder.lineCount).toBeGreaterThan(0);
 });
+
+function recordLines(body: string) {
+  const process = new Recorder().addProcess({ node: "n0", now: () => 0 }, (log) => new ScriptRecorder(log));
+  const instrumented = instrumentScript(`(() => {${body}})()`, { file: "a.js", script: "a.js" });
+  runInNewContext(instrumented, { [HOOKS_GLOBAL]: createHooks(() => process) });
+  return process.latestDraft?.lines ?? [];
+}
+
+it("shows no element whose index the statement has changed", () => {
+  const lines = recordLines("const ids = [10, 20]; let i = 0; ids[i] = ++i;");
+  expect(lines.at(-1)?.values).toEqual([{ name: "i", text: "1" }]);
+});
+
+it("lists the keys of a large object only once", () => {
+  const lines = recordLines("const table = { ...Array(1000).fill(0) }; const alias = table;");
+  expect(lines.flatMap(({ values }) => values.map(({ name }) => name))).toEqual(["table"]);
+});
+
+it("records only the first calls of a callback", () => {
+  const lines = recordLines("Array(1000).fill(0).map((a) => a + 1); return;");
+  expect(lines.at(-1)?.order).toBeLessThan(100);
+});

@@ -202,7 +202,12 @@ class Instrumenter {
 
   #renderResults(node: AnyNode, scope: Scope): string {
     const declared = listDeclared(node).map((name) => `${nameCall(scope)}.value("${name}", () => ${name})`);
-    return [...declared, ...this.#renderValues("value", listTargets(node), scope)].join(";");
+    const targets = listTargets(node);
+    // After `ids[i] = ++i`, the target names another element.
+    const stable = targets.filter(
+      (target) => !targets.some((key) => this.#quote(target).includes(`[${this.#quote(key)}]`)),
+    );
+    return [...declared, ...this.#renderValues("value", stable, scope)].join(";");
   }
 
   #renderValues(method: "before" | "value", nodes: readonly AnyNode[], scope: Scope): string[] {

@@ -7,6 +7,10 @@ const MAX_TEXT_LENGTH = 100;
 /** No further element is begun once a collection has this many characters. */
 const MAX_COLLECTION_LENGTH = 60;
 
+/** Listing even one key of an object lists them all, so a larger table is not printed again. */
+const MAX_KEYS = 200;
+const largeObjects = new WeakSet<object>();
+
 /** Stands for a value that only a getter or a proxy knows. */
 export const UNKNOWN: unique symbol = Symbol("unknown");
 
@@ -33,8 +37,9 @@ export function printValue(value: unknown, depth = 0): string | null {
   if (types.isSet(value)) return `{${printElements(value, value.size, print)}}`;
   if (types.isMap(value))
     return `{${printElements(value, value.size, ([key, element]) => `${print(key)} => ${print(element)}`)}}`;
-  if (ArrayBuffer.isView(value)) return null;
+  if (ArrayBuffer.isView(value) || largeObjects.has(value)) return null;
   const keys = Object.keys(value);
+  if (keys.length > MAX_KEYS) largeObjects.add(value);
   // An instance without keys has its state in private fields.
   const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null;
   if (keys.length === 0 && isInstance) return null;
