@@ -109,8 +109,9 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
   ]);
 });
 
-test("a busy machine does not excuse idle nodes", () => {
+test("a busy machine excuses an idle node only until it has logged something", () => {
   const error = new SetupError("n0", "did not reply", [], { isInitTimeout: true, wereNodesIdle: true });
-  const run = runOfEvents(initRequest);
-  expect(mayBeSlowStart(error, run)).toBe(false);
+  const log = { kind: "log", at: 0, node: "n0", line: "no handler for init" } as const;
+  expect(mayBeSlowStart(error, runOfEvents(initRequest))).toBe(true);
+  expect(mayBeSlowStart(error, runOfEvents([...initRequest, log]))).toBe(false);
 });

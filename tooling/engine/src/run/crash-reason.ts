@@ -119,7 +119,8 @@ export function identifyCrash(thrown: unknown, run: Run): string {
 /** Whether a slow machine can explain the error. It cannot make a node exit, print something wrong, or sit idle. */
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
-  if (thrown.wereNodesIdle) return false;
+  // A wrapper such as `docker run` is idle too, while a daemon starts the node. A log shows that the node has begun.
+  if (thrown.wereNodesIdle && readStderrTail(run, thrown.node).length > 0) return false;
   if (explainServiceRequests(run).length > 0) return false;
   const hasFault = run.nodeFaults.some(
     ({ node, fault }) => node === thrown.node && fault.fault !== "late-reply",

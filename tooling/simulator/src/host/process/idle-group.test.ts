@@ -19,6 +19,11 @@ describe.skipIf(!existsSync("/proc/self/schedstat"))("with the statistics of Lin
     await expect.poll(() => isGroupIdle(leader)).toBe(true);
   });
 
+  test("a child that computes in a process group of its own is not idle", async () => {
+    const leader = await startGroup("timeout 2 sh -c 'sleep 0.1; echo; while :; do :; done'; read line");
+    expect(isGroupIdle(leader)).toBe(false);
+  });
+
   test("a wrapper whose child still computes is not idle", async () => {
     const leader = await startGroup("(sleep 0.1; echo; while :; do :; done) & wait");
     expect(isGroupIdle(leader)).toBe(false);

@@ -7,9 +7,12 @@ const MAX_WAIT_NS = 2e9;
 
 const SLEEPING = "S";
 
-/** Whether all threads of a process group sleep, and none has waited long for a processor. False if that is unknown. */
+/**
+ * Whether all threads in a leader's session sleep, and none has waited long for a processor. False if that is unknown.
+ * A wrapper such as `timeout` leaves the process group, but not the session.
+ */
 export function isGroupIdle(leader: number): boolean {
-  const members = listPids().filter((pid) => readStatus(`/proc/${pid}`)?.group === leader);
+  const members = listPids().filter((pid) => readStatus(`/proc/${pid}`)?.session === leader);
   try {
     return members.length > 0 && members.flatMap(listThreads).every(isThreadIdle);
   } catch {
@@ -27,12 +30,12 @@ function isThreadIdle(folder: string): boolean {
   return readStatus(folder)?.state === SLEEPING && Number(waitedNs) < MAX_WAIT_NS;
 }
 
-function readStatus(folder: string): { readonly state: string; readonly group: number } | null {
+function readStatus(folder: string): { readonly state: string; readonly session: number } | null {
   try {
     const stat = readFileSync(`${folder}/stat`, "utf8");
     // The program's name comes before these fields, in parentheses, and may contain anything.
-    const [, state = "", _parent, group] = stat.slice(stat.lastIndexOf(")")).split(" ");
-    return { state, group: Number(group) };
+    const [, state = "", _parent, _group, session] = stat.slice(stat.lastIndexOf(")")).split(" ");
+    return { state, session: Number(session) };
   } catch {
     return null;
   }
