@@ -174,3 +174,29 @@ test("the handling of another peer's reply is not passed off as that of a lost m
   expect(out).toMatch(/confirmed\.add\(peer\);\s+\/\/ perhaps for another call/);
   expect(out).not.toMatch(/tries -= 1.*perhaps/);
 });
+
+test.each([
+  ['new Map([["read", sum]]).get(type)', "sum"],
+  ["({ read: sum })[type]", "sum"],
+  ["({ read })[type]", "read"],
+  ["[handleRead].find(({ name }) => name.toLowerCase().endsWith(type))", "handleRead"],
+  ['{ switch (type) { case "read": return sum; } }', "sum"],
+])("the trace and --json cite no line that never ran, if the handler is %s", async (lookup, name) => {
+  const source = `import { answer, on } from "./wire.mjs";
+    const unused = { read() { return 0; } };
+    const findHandler = (type) => ${lookup};
+    function ${name}({ key }) {
+      if (key !== undefined)
+        return { type: "read_ok", value: 0 };
+      return { type: "read_ok", value: 99 };
+    }
+    const reply = (request) => answer(request, findHandler(request.body.type)?.(request.body));
+    Object.setPrototypeOf(on, new Proxy({}, { get: () => reply }));`;
+  const args = [...TWO_ADDS, "--json"];
+  const { out, directory } = await runFixture("merges.mjs", args, () => source);
+  const { events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
+  const sources = events.flatMap((event) => (event.kind === "send" ? (event.source ?? []) : []));
+  for (const line of [2, 6]) expect(sources).not.toContainEqual({ file: "merges.mjs", line });
+  expect(out).not.toMatch(/merges\.mjs:[26]\b|"line": [26]\b/);
+  expect(out).toContain("n0 answers 99 (merges.mjs:7)");
+});

@@ -8,7 +8,8 @@ import {
   type StoryStep,
 } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
-import type { SourceLocation, TraceEvent } from "@gossip-glomers/history";
+import type { RunCode, SourceLocation, TraceEvent } from "@gossip-glomers/history";
+import { withExecutedLines } from "../code/cite-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import type { ResolveLocation, ResultFinding } from "./result.ts";
 
@@ -19,12 +20,18 @@ const MAX_TEXT_LENGTH = 500;
 /** As compilers print a place: `./main.go:12:3: undefined: x`. */
 const FILE_AND_LINE = /(?<![^\s"'(])([^\s"'():]+):(\d+)/;
 
-export function listRunFindings(outcome: RunOutcome, resolve: ResolveLocation): readonly ResultFinding[] {
+export function listRunFindings(
+  outcome: RunOutcome,
+  resolve: ResolveLocation,
+  code: RunCode | null = null,
+): readonly ResultFinding[] {
   if (outcome.kind === "crashed") {
     return [describeCrash(outcome.reason, outcome.events, resolve)];
   }
   const { findings, interrupted } = outcome.judged;
-  const reduced = findings.slice(0, MAX_FINDINGS).map((finding) => reduceFinding(finding, resolve));
+  const reduced = withExecutedLines(findings, code)
+    .slice(0, MAX_FINDINGS)
+    .map((finding) => reduceFinding(finding, resolve));
   // Fixing the first finding often fixes the others, so only it keeps its steps.
   const brief = reduced.map((finding, index) => (index === 0 ? finding : { ...finding, steps: [] }));
   return interrupted === null

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { collectRunMetrics, getStatus, type Metrics, type RunOutcome } from "@gossip-glomers/engine";
-import { runOfEvents } from "@gossip-glomers/history";
+import { type RunCode, runOfEvents } from "@gossip-glomers/history";
 import {
   createStyle,
   listRunFindings,
@@ -24,12 +24,13 @@ export function describeRun(
   directory: string,
 ): Result {
   const hasPage = folder !== null && existsSync(join(folder, PAGE_FILE));
-  const findings = listRunFindings(outcome, createLocationResolver(options.subject.file, directory));
-  const code = folder === null ? [] : listCodeLines(outcome, folder);
+  const code = folder === null ? null : readCodeFile(folder);
+  const findings = listRunFindings(outcome, createLocationResolver(options.subject.file, directory), code);
+  const listing = code === null ? [] : listCodeLines(outcome, code);
   return {
     status: getStatus(outcome),
     findings: findings.map((finding, index) =>
-      index === 0 ? { ...finding, quotes: [...finding.quotes, ...code] } : finding,
+      index === 0 ? { ...finding, quotes: [...finding.quotes, ...listing] } : finding,
     ),
     page: hasPage ? displayPath(join(folder, PAGE_FILE), directory) : null,
     store: folder === null ? null : displayPath(folder, directory),
@@ -49,8 +50,7 @@ export function describeTest(
   return toTestResult(name, describeRun(run, folder, directory), metrics);
 }
 
-function listCodeLines(outcome: RunOutcome, folder: string): readonly string[] {
-  const code = readCodeFile(folder);
+function listCodeLines(outcome: RunOutcome, code: RunCode): readonly string[] {
   const style = createStyle(false);
   const paragraphs =
     outcome.kind === "crashed"

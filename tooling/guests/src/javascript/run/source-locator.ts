@@ -21,10 +21,20 @@ const HANDLER_PATTERNS = [
   /\.(?:on|handle)\(\s*["'`]([\w-]+)["'`]\s*,/g,
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
   /\.(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g,
+  // A `case` that calls a function of its name leaves the work to that one.
+  /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.*\b\1\()/g,
 ];
 
-/** A `case "read":` counts only if it calls no handler of that name. */
-const CASE_LABEL = /\bcase\s*["'`]([\w-]+)["'`]\s*:/g;
+/** Match the other ways to give a type a handler. These do not show where the handler begins. */
+const BINDING_PATTERNS = [
+  // `["read", sum]` or `type === "read"`, but not the type of a new message
+  /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.*\b\1\()/g,
+  // `read: sum`, `on.read = sum` or `const read = …`
+  /\b(\w+)\s*(?::|=(?![=>]))/g,
+  /\bfunction\s+(\w+)/g,
+  // A dispatcher may compute the name `handleRead` or `on_read`.
+  /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
+];
 
 /** The library that `glomers new` copies beside a node. Its `cas` sends a message for its caller. */
 const TEMPLATE_LIBRARY = /(^|\/)maelstrom\.(mjs|ts)$/;
@@ -86,10 +96,7 @@ export class SourceLocator {
         module.code.split("\n").map((line) => line.replace(DISPATCHED_TYPE, "")),
       ]),
     );
-    this.#handlers = new Map([
-      ...indexMatches(ownModules, [CASE_LABEL]),
-      ...indexMatches(ownModules, HANDLER_PATTERNS),
-    ]);
+    this.#handlers = indexHandlers(ownModules);
   }
 
   /**
@@ -108,6 +115,8 @@ export class SourceLocator {
       ({ module }) => module === frames[0]?.module && module.userPath !== handler?.file,
     );
     if (handler && (caller === undefined || (speller === undefined && isOnlyLibrary))) return handler;
+    // Only a recording can tell which of several candidates has run.
+    if (handler === null && caller === undefined) return undefined;
     const ownFrame = caller ?? findCaller(frames) ?? frames.findLast(({ module }) => !module.isDependency);
     return ownFrame === undefined ? undefined : toLocation(ownFrame);
   }
@@ -216,9 +225,25 @@ export function captureCallSites(maxFrames: number = MAX_FRAMES): readonly NodeJ
   }
 }
 
+/** A function with a type's name may never run, so it counts only if nothing else could handle that type. */
+function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
+  const handlers = new Map<string, SourceLocation | null>();
+  for (const [name, location] of findMatches(modules, HANDLER_PATTERNS)) {
+    handlers.set(name, handlers.has(name) ? null : location);
+  }
+  for (const [name, { file, line }] of findMatches(modules, BINDING_PATTERNS)) {
+    const type = name.replace(/\B[A-Z]/g, "_$&").toLowerCase();
+    const handler = handlers.get(type);
+    if (handler && (handler.file !== file || handler.line !== line)) handlers.set(type, null);
+  }
+  return handlers;
+}
+
 /** @param patterns - each captures a name in its first group */
-function indexMatches(modules: readonly CompiledModule[], patterns: readonly RegExp[]): UniqueLocations {
-  const locations = new Map<string, SourceLocation | null>();
+function* findMatches(
+  modules: readonly CompiledModule[],
+  patterns: readonly RegExp[],
+): Generator<[name: string, location: SourceLocation]> {
   for (const { userPath, code } of modules) {
     for (const pattern of patterns) {
       let line = 1;
@@ -226,9 +251,8 @@ function indexMatches(modules: readonly CompiledModule[], patterns: readonly Reg
       for (const { 1: name = "", index } of code.matchAll(pattern)) {
         line += code.slice(position, index).split("\n").length - 1;
         position = index;
-        locations.set(name, locations.has(name) ? null : { file: userPath, line });
+        yield [name, { file: userPath, line }];
       }
     }
   }
-  return locations;
 }
