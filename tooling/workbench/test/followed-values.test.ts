@@ -200,3 +200,16 @@ test.each([
   expect(out).not.toMatch(/merges\.mjs:[26]\b|"line": [26]\b/);
   expect(out).toContain("n0 answers 99 (merges.mjs:7)");
 });
+
+test.each([
+  ["if (request.body.text) answer(request);", "The request is never answered."],
+  ["await new Promise(() => {});", "The request is never answered."],
+  ["setTimeout(answer, 6000, request, { echo: 1 });", "The reply is late: the client has given up."],
+])("JavaScript's listing notes what became of the request after %s", async (statement, note) => {
+  const source = `import { answer, on } from "./wire.mjs";
+    on.echo = async (request) => {
+      ${statement}
+    };`;
+  const { out } = await runFixture("merges.mjs", [...script("echo", 1), "--time-limit", "12"], () => source);
+  expect(/merges\.mjs:3 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(note);
+});

@@ -9,6 +9,7 @@ const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   "not-encoded": objectWith({ name: isText }),
   "late-reply": objectWith({}),
   "no-reply": objectWith({}),
+  unanswered: objectWith({}),
 };
 
 const isFact: Test = (value) =>

@@ -110,4 +110,6 @@ export type LineFact =
   /** An unexported field had a value when its struct was encoded. */
   | { readonly kind: "not-encoded"; readonly name: string }
   | { readonly kind: "late-reply" }
-  | { readonly kind: "no-reply" };
+  | { readonly kind: "no-reply" }
+  /** Like `no-reply`, for a handler that a callback might still have continued. */
+  | { readonly kind: "unanswered" };

@@ -78,5 +78,7 @@ export function describeFact(fact: LineFact): string {
       return "The reply is late: the client has given up.";
     case "no-reply":
       return "The handler ends here, and the request is never answered.";
+    case "unanswered":
+      return "The request is never answered.";
   }
 }

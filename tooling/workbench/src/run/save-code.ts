@@ -12,6 +12,8 @@ import {
   type Execution,
   findOutcome,
   groupBy,
+  isClient,
+  isIgnored,
   isNode,
   isUnanswered,
   Journal,
@@ -113,7 +115,11 @@ async function recordStory(
   const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(completed, request, signal).catch((): Execution[] => []);
-  return executions.map((execution) => markOutcome(markWitness(execution, steps, run), run));
+  const { subject } = completed;
+  const isGo = subject.kind === "guest" && subject.pool.language === "go";
+  return executions
+    .map((execution) => markWitness(execution, steps, run))
+    .map((execution) => (isGo && !execution.hasEnded ? execution : markOutcome(execution, run)));
 }
 
 async function record(
@@ -149,8 +155,12 @@ function listIgnoredRequests(run: Run): number[] {
     .flatMap((ofType) => ofType.find((request) => isUnanswered(run, request))?.id ?? []);
 }
 
-function describeOutcome(run: Run, request: SendEvent): LineFact | null {
-  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) return { kind: "no-reply" };
+function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {
+  if (isUnanswered(run, request) && !Journal.of(run).mayBeAnswered(request)) {
+    if (hasEnded) return { kind: "no-reply" };
+    // JavaScript's handlers are never known to have ended, so a stop of the node or of the run may be the cause.
+    return isClient(request.src) && isIgnored(run, request) ? { kind: "unanswered" } : null;
+  }
   const deadline = clientRequests(run).find((asked) => asked.request === request)?.until;
   if (deadline === undefined) return null;
   const { kind, reply } = findOutcome(run, request, deadline);
@@ -161,7 +171,7 @@ function describeOutcome(run: Run, request: SendEvent): LineFact | null {
 /** Only the first run can tell what became of a request, because the second ends early. */
 function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
-  const fact = request !== undefined && execution.hasEnded ? describeOutcome(run, request) : null;
+  const fact = request === undefined ? null : describeOutcome(run, request, execution.hasEnded);
   if (fact === null) return execution;
   const last = execution.lines.findLast(({ role }) => role !== "plumbing");
   const lines = execution.lines.map((line) =>
