@@ -11,6 +11,7 @@ import {
   bodyField,
   type ExactJson,
   type ExactRecord,
+  findOutcome,
   getOrAdd,
   isClient,
   isExactList,
@@ -53,15 +54,12 @@ const NO_PAIRS: readonly ExactJson[] = [];
 /** Each key's exchanges are in the order of their requests. */
 export const groupExchangesByKey: (run: Run) => ReadonlyMap<string, readonly Exchange[]> = perRun((run) => {
   const byKey = new Map<string, Exchange[]>();
-  // A client has at most one request open.
-  const openByClient = new Map<string, readonly Exchange[]>();
-  for (const message of run.messages.values()) {
-    if (isClient(message.src)) {
-      const exchanges = parseRequest(message);
-      openByClient.set(message.src, exchanges);
-      for (const exchange of exchanges) getOrAdd(byKey, exchange.key, (): Exchange[] => []).push(exchange);
-    } else {
-      for (const exchange of openByClient.get(message.dest) ?? []) addReply(exchange, message);
+  for (const request of run.messages.values()) {
+    if (!isClient(request.src)) continue;
+    const outcome = findOutcome(run, request);
+    for (const exchange of parseRequest(request)) {
+      if (outcome.kind === "answered") addReply(exchange, outcome.reply);
+      getOrAdd(byKey, exchange.key, (): Exchange[] => []).push(exchange);
     }
   }
   return byKey;
@@ -125,8 +123,7 @@ function parseRequest(request: SendEvent): readonly Exchange[] {
 
 /** Does nothing unless the message acknowledges the exchange's request. */
 function addReply(exchange: Exchange, message: SendEvent): void {
-  const { type, key, request } = exchange;
-  if (bodyField(message, "in_reply_to") !== bodyField(request, "msg_id")) return;
+  const { type, key } = exchange;
   if (typeOf(message) !== `${type}_ok`) return;
   exchange.reply = message;
 
