@@ -36,3 +36,23 @@ test("proves facts about logs", () => {
     phrase("key-always-polled-empty", { key: "2" }),
   );
 });
+
+test.each([
+  ["fail", []],
+  ["info", [expect.stringMatching(/^False: /)]],
+] as const)("decides whether a value was never written, after a write that ended in %s", (type, problems) => {
+  const script = new Script();
+  script.operation(0, 0, node, "write", [7, 9], { at: 5, type, reply: { type: "error" } });
+  script.operation(10, 1, node, "read", [7, 9], { at: 15, type: "ok", reply: { type: "read_ok", value: 9 } });
+  const fact = phrase("register-value-never-written", {
+    node,
+    f: "read",
+    key: "7",
+    from: null,
+    outcome: { type: "ok", output: "9" },
+    operation: { node, f: "read", found: "9", written: null },
+    hasFailedUpdate: true,
+  });
+  const raw = readRawTrace(script.events, () => []);
+  expect(verifyFact(fact, raw)).toEqual(problems);
+});

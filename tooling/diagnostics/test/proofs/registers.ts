@@ -1,4 +1,5 @@
 /** Proofs of the facts about registers. */
+import { isDeepStrictEqual } from "node:util";
 import type { Proofs } from "./proof.ts";
 import { mayHaveExecuted } from "./raw-operations.ts";
 import { listCalls, type RawCall } from "./raw-registers.ts";
@@ -47,6 +48,27 @@ function isNullRead({ f, isOk, found }: RawCall): boolean {
 }
 
 export const REGISTER_PROOFS: Proofs = {
+  "register-value-never-written": ({ operation, ...fact }, raw) => {
+    const calls = listCalls(raw).filter(({ key }) => key === fact.key);
+    return calls.some((call) => {
+      const { f, key, found, written } = call;
+      if (!call.isOk || !mayHaveExecuted(raw, call, operation.node)) return false;
+      if (!isDeepStrictEqual(operation, { node: operation.node, f, found, written })) return false;
+      const updates = calls.filter(
+        (other) => other !== call && other.written === found && other.invoked < call.completed,
+      );
+      const expected = {
+        node: call.reply?.src,
+        f,
+        key,
+        from: f === "cas" ? found : null,
+        outcome: { type: "ok", output: f === "read" ? found : null },
+        hasFailedUpdate: updates.length > 0,
+      };
+      return updates.every(({ end }) => end.type === "fail") && isDeepStrictEqual(fact, expected);
+    });
+  },
+
   "register-no-round-trip": (fact, raw, shown) =>
     listCalls(raw).some((call) => shown.includes(call.request) && isAnsweredLocally(raw, call, fact)),
 

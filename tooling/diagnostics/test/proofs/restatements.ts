@@ -29,7 +29,6 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "register-result-fits-no-order",
   "register-results-conflict",
   "register-stale-result",
-  "register-value-never-written",
   "search-interrupted",
   "search-out-of-budget",
   "too-few-succeeded",

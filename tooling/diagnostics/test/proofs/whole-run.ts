@@ -72,7 +72,10 @@ function listRequiredMessages(
   const firstRequest = Math.min(
     ...events.flatMap((event) => (event.kind === "op" ? (event.request ?? []) : [])),
   );
-  const { at: end = 0, message: lastId = Number.POSITIVE_INFINITY } = steps.at(-1) ?? {};
+  const end = steps.at(-1)?.at ?? 0;
+  // A kill that is aimed at the wrong reply is drawn after it, but the account ends with that reply.
+  const failure = steps.findLast(({ at, isWrong }) => isWrong && at === end);
+  const lastId = steps.at(-1)?.message ?? failure?.message ?? Number.POSITIVE_INFINITY;
   const isSetup = ({ id, src, dest }: SendEvent) => id < firstRequest && (isClient(src) || isClient(dest));
   return messages.filter((message) => message.at <= end && message.id <= lastId && !isSetup(message));
 }

@@ -7,16 +7,14 @@ import { join } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { expect, onTestFinished, test } from "vitest";
 import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { withExperiments } from "../../src/run/experiments.ts";
-import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
-import { type CompletedRun, runTrial, withSourceLines } from "../../src/run/run-test.ts";
-import { vary } from "../../src/run/test.ts";
+import { withSourceLines } from "../../src/run/run-test.ts";
 import { fixture, useTempDirectories } from "../glomers.ts";
 import { runUnderRandomFaults } from "./runs.ts";
+import { verifyExperiments } from "./verify-experiments.ts";
 import { verifyReport } from "./verify-report.ts";
 
 const createDirectory = useTempDirectories();
@@ -116,33 +114,6 @@ function verifyCitedLines(
   return probed.filter((line) => !logged.has(`ran ${line}`)).map((line) => `Never ran: ${lines[line - 1]}`);
 }
 
-/** Repeats the experiment, and looks for each finding that speaks of its result. */
-async function verifyExperiments(
-  run: CompletedRun,
-  findings: readonly Finding[],
-): Promise<readonly string[]> {
-  const selectSaying = (id: string) =>
-    findings.filter(({ phrases }) =>
-      [...phrases.summary, ...phrases.details].some((phrase) => phrase.id === id),
-    );
-  const recurring = selectSaying("fails-without-faults");
-  const vanishing = [
-    ...selectSaying("passes-without-faults"),
-    ...selectSaying("fails-otherwise-without-faults"),
-  ];
-  if (recurring.length + vanishing.length === 0) return [];
-  const { events } = run.outcome;
-  const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
-  const options = withoutFaults(run.options, listFaultNames(run.options));
-  const { outcome } = await runTrial(vary(run, { options }), { signal, baseline });
-  const repeated = outcome.kind === "crashed" ? [] : outcome.judged.findings;
-  const recurs = ({ kind }: Finding) =>
-    repeated.some((other) => other.kind === kind && other.severity === "error");
-  verifiedCounts.experiments += 1;
-  const refuted = [...recurring.filter((finding) => !recurs(finding)), ...vanishing.filter(recurs)];
-  return refuted.map(({ summary }) => `Not what the experiment showed: ${summary}`);
-}
-
 test.each(NODES)("all claims hold about $file $args", async ({ workload, file, args }) => {
   const { path } = createDirectory();
   const source = readFileSync(fixture(file), "utf8");
@@ -158,10 +129,12 @@ test.each(NODES)("all claims hold about $file $args", async ({ workload, file, a
     const completed = await withExperiments(await withSourceLines(first, { signal }), signal);
     if (completed.outcome.kind === "crashed") expect.unreachable(`seed ${seed} could not be set up`);
     const { run, findings } = completed.outcome.judged;
+    const experiments = await verifyExperiments(completed, findings);
+    verifiedCounts.experiments += experiments.proofCount;
     const problems = [
       ...verifyReport(run, findings, chooseDecoder(workload, run.events)).problems,
       ...verifyCitedLines(run, findings, lines),
-      ...(await verifyExperiments(completed, findings)),
+      ...experiments.problems,
     ];
     expect({ seed, problems: [...new Set(problems)] }).toEqual({ seed, problems: [] });
   }

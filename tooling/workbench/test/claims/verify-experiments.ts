@@ -1,0 +1,33 @@
+import type { Finding } from "@gossip-glomers/diagnostics";
+import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
+import type { Verification } from "../../../diagnostics/test/proofs/verify-findings.ts";
+import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
+import { type CompletedRun, runTrial } from "../../src/run/run-test.ts";
+import { vary } from "../../src/run/test.ts";
+
+/** Repeats the experiment, and looks for each finding that speaks of its result. */
+export async function verifyExperiments(
+  run: CompletedRun,
+  findings: readonly Finding[],
+): Promise<Verification> {
+  const selectSaying = (id: string) =>
+    findings.filter(({ phrases }) =>
+      [...phrases.summary, ...phrases.details].some((phrase) => phrase.id === id),
+    );
+  const recurring = selectSaying("fails-without-faults");
+  const vanishing = [
+    ...selectSaying("passes-without-faults"),
+    ...selectSaying("fails-otherwise-without-faults"),
+  ];
+  if (recurring.length + vanishing.length === 0) return { proofCount: 0, problems: [] };
+  const { events } = run.outcome;
+  const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
+  const options = withoutFaults(run.options, listFaultNames(run.options));
+  const { outcome } = await runTrial(vary(run, { options }), { baseline });
+  const repeated = outcome.kind === "crashed" ? [] : outcome.judged.findings;
+  const recurs = ({ kind }: Finding) =>
+    repeated.some((other) => other.kind === kind && other.severity === "error");
+  const refuted = [...recurring.filter((finding) => !recurs(finding)), ...vanishing.filter(recurs)];
+  const problems = refuted.map(({ summary }) => `Not what the experiment showed: ${summary}`);
+  return { proofCount: 1, problems };
+}
