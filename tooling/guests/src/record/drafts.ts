@@ -17,7 +17,7 @@ export interface LineRange extends SourceLocation {
   readonly lastLine: number;
 }
 
-/** What the source says about a statement. All visits of a statement in one process share one such object. */
+/** The static properties of a statement. All its visits in one process share one such object. */
 export interface Statement extends LineRange {
   readonly role: LineRole;
   readonly action: LineAction;

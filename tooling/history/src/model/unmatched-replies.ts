@@ -71,8 +71,8 @@ export const findUnmatchedReplies: (run: Run) => readonly UnmatchedReply[] = per
     if (index.isAnswered(pending)) continue;
     const { id, src: client } = pending.request;
     // A client that sends its next request has stopped waiting.
-    const ofClient = requestsByClient.get(client) ?? [];
-    const next = ofClient[countBefore(ofClient, ({ request }) => request.id, id + 1)];
+    const sentRequests = requestsByClient.get(client) ?? [];
+    const next = sentRequests[countBefore(sentRequests, ({ request }) => request.id, id + 1)];
     const endId = next?.request.id ?? Number.POSITIVE_INFINITY;
     // A message with neither the right receiver nor the right id cannot be told from any other.
     const candidates = [byReceiver.get(client), byInReplyTo.get(pending.msgId)]

@@ -92,7 +92,7 @@ export function onlyReveals(sender: Execution, source: Source, run: Run): boolea
   return source.isRead && !listStatements(sender).some(shapesValue);
 }
 
-/** Of two visits of a store, the one that changed its target says more. */
+/** A visit of a store says more than another if only it has changed the target. */
 function showsMore(a: ExecutedLine, b: ExecutedLine): boolean {
   const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
   return formatSource(a) === formatSource(b) && isStore(b) && hasChanged(a) && !hasChanged(b);

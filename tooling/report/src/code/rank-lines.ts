@@ -45,7 +45,7 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
       let worth = line === key ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
       // A loop picks a value from a collection, as an index does.
       if (line.action === "pass" && inputs.has(line)) worth = Math.max(worth, WORTH_BY_ACTION.compute);
-      if (excerpt.ofUnknownPass.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);
+      if (excerpt.ambiguousLines.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);
       if (inputs.has(line) || (line !== anchor && excerpt.cited.has(line) && callsServer(line, run)))
         worth += 1;
       if (aftermath.has(line)) worth += NOTES_DISCOUNT;

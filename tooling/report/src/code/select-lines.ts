@@ -23,9 +23,9 @@ export interface Excerpt {
   /** The lines with a message of the story. */
   readonly cited: ReadonlySet<ExecutedLine>;
   /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
-  readonly ofUnknownPass: ReadonlySet<ExecutedLine>;
+  readonly ambiguousLines: ReadonlySet<ExecutedLine>;
   /** Lines of other threads that only some passes ran, such as the handling of another peer's reply. */
-  readonly ofSomePasses: ReadonlySet<ExecutedLine>;
+  readonly concurrentLines: ReadonlySet<ExecutedLine>;
 }
 
 /** Returns the ids of the messages that a step is about. */
@@ -148,8 +148,8 @@ function foldLoops(
   const passCount = lines.filter((line) => formatSource(line) === formatSource(pivot)).length;
   const indexes = new Map(lines.map((line, index) => [line, index]));
   const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
-  const ofUnknownPass = new Set<ExecutedLine>();
-  const ofSomePasses = new Set<ExecutedLine>();
+  const ambiguousLines = new Set<ExecutedLine>();
+  const concurrentLines = new Set<ExecutedLine>();
   for (const visits of groupBy(lines, formatSource).values()) {
     if (visits.some((line) => shown.has(line))) continue;
     const inThread = visits.filter(({ thread }) => thread === pivot.thread);
@@ -162,9 +162,10 @@ function foldLoops(
     const picked = nearest !== undefined && hasFact(nearest) ? nearest : (repeats.find(hasFact) ?? nearest);
     if (picked === undefined) continue;
     shown.add(picked);
-    if (passCount > 1 && inThread.length === 0 && visits.length > 1) ofUnknownPass.add(picked);
+    if (passCount > 1 && inThread.length === 0 && visits.length > 1) ambiguousLines.add(picked);
     const isConcurrent = inThread.length === 0 && !precedesPivot && picked.thread !== lines[0]?.thread;
-    if (isConcurrent && visits.length < passCount && picked.messages.length === 0) ofSomePasses.add(picked);
+    if (isConcurrent && visits.length < passCount && picked.messages.length === 0)
+      concurrentLines.add(picked);
   }
   return [
     {
@@ -173,8 +174,8 @@ function foldLoops(
       anchor,
       remoteness: 0,
       cited: new Set(lines.filter(({ messages }) => messages.some((id) => cited.includes(id)))),
-      ofUnknownPass,
-      ofSomePasses,
+      ambiguousLines,
+      concurrentLines,
     },
   ];
 }

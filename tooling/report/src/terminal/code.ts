@@ -99,7 +99,7 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
   const { columns, palette } = layout.style;
   const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
-  for (const { execution, lines, ofUnknownPass, ofSomePasses } of excerpts) {
+  for (const { execution, lines, ambiguousLines, concurrentLines } of excerpts) {
     const listed = lines.filter((line) => shown.has(line));
     if (listed.length === 0) continue;
     const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
@@ -116,10 +116,10 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const isBrief = hasFact(line) && layout.compact.has(line);
       const values = listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove);
       let notes: Notes = { messages: isBrief ? [] : messages, values: values.map(clean) };
-      if (ofUnknownPass.has(line)) notes = NO_NOTES;
-      if (ofSomePasses.has(line)) notes = { ...notes, values: [OTHER_PASS_NOTE, ...notes.values] };
+      if (ambiguousLines.has(line)) notes = NO_NOTES;
+      if (concurrentLines.has(line)) notes = { ...notes, values: [OTHER_PASS_NOTE, ...notes.values] };
       rows.push(...renderLine(line, place, notes, layout));
-      valuesAbove = ofUnknownPass.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
+      valuesAbove = ambiguousLines.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
     }
   }
   return rows;

@@ -189,7 +189,7 @@ export class ScriptRecorder implements ProcessObserver {
       this.#current.omittedLineCount += 1;
       return undefined;
     }
-    // What runs for `init` and for other messages alike only reads, dispatches or answers them.
+    // A statement that runs for `init` and for other messages only reads, dispatches or answers them.
     const servesAll =
       !this.#current.isSetup && this.#current.message !== null && this.#initialization?.counts.has(statement);
     if (servesAll && statement.writes.length === 0) this.#log.run.plumbing.add(statement);
