@@ -3,11 +3,11 @@ import { Worker } from "node:worker_threads";
 import type { RecordingRequest } from "@gossip-glomers/guests/node";
 import type { Execution } from "@gossip-glomers/history";
 import type { SourceRoot } from "../program/sender-locator.ts";
-import { encodeCase } from "../shrink/shrink-in-thread.ts";
+import { type EncodedCase, encodeCase } from "./encode-case.ts";
 import type { TestCase } from "./test.ts";
 
 export interface ServerRecordJob {
-  readonly testCase: ReturnType<typeof encodeCase>;
+  readonly testCase: EncodedCase;
   readonly workloadReference: string;
   readonly root: SourceRoot;
   readonly request: RecordingRequest;

@@ -14,8 +14,8 @@ import type { NodeGuard } from "@gossip-glomers/simulator";
 import { forbiddenGlobals, muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { enableTypeScript, resolveSubject } from "../program/resolve-subject.ts";
 import { createSenderLocator } from "../program/sender-locator.ts";
-import { decodeCase } from "../shrink/shrink-in-thread.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
+import { decodeCase } from "./encode-case.ts";
 import type { ServerRecordJob } from "./record-server.ts";
 
 const { testCase, workloadReference, root, request }: ServerRecordJob = workerData;

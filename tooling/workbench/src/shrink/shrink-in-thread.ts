@@ -3,15 +3,8 @@
  * mind, and an endless loop in the main thread would block the report, and Ctrl-C too.
  */
 import { Worker } from "node:worker_threads";
-import { parseTestArguments, toTestArguments, type Workload } from "@gossip-glomers/engine";
+import { decodeCase, type EncodedCase, encodeCase } from "../run/encode-case.ts";
 import type { Test, TestCase } from "../run/test.ts";
-
-/** A structured clone would lose the classes of the keywords in a script, so options travel as arguments. */
-interface EncodedCase {
-  readonly args: readonly string[];
-  readonly programArgs: readonly string[];
-  readonly seed: number;
-}
 
 export interface ShrinkJob extends EncodedCase {
   readonly workloadReference: string;
@@ -60,12 +53,4 @@ export function shrinkInThread(
       else hangTimer = setTimeout(giveUp, HANG_TIMEOUT_MS);
     });
   });
-}
-
-export function encodeCase({ options, seed }: TestCase): EncodedCase {
-  return { args: toTestArguments(options), programArgs: options.subject.args, seed };
-}
-
-export function decodeCase({ args, programArgs, seed }: EncodedCase, workload: Workload): TestCase {
-  return { options: parseTestArguments(args, programArgs, undefined, workload), seed };
 }

@@ -2,17 +2,12 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { resolveSubject } from "../program/resolve-subject.ts";
+import { decodeCase, encodeCase } from "../run/encode-case.ts";
 import { runTrial } from "../run/run-test.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { findSmallRun } from "./shrink-for-report.ts";
-import {
-  decodeCase,
-  encodeCase,
-  HEARTBEAT_INTERVAL_MS,
-  type ShrinkJob,
-  type ShrinkMessage,
-} from "./shrink-in-thread.ts";
+import { HEARTBEAT_INTERVAL_MS, type ShrinkJob, type ShrinkMessage } from "./shrink-in-thread.ts";
 
 function send(message: ShrinkMessage): void {
   parentPort?.postMessage(message);
