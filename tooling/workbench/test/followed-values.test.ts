@@ -213,3 +213,15 @@ test.each([
   const { out } = await runFixture("merges.mjs", [...script("echo", 1), "--time-limit", "12"], () => source);
   expect(/merges\.mjs:3 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(note);
 });
+
+test("the trace cites a handler whose name is also a key of some data", async () => {
+  const source = `import { answer, on } from "./wire.mjs";
+    const counts = { read: 0 };
+    const handlers = { read() { return { value: counts.read }; } };
+    const reply = (request) => answer(request, handlers[request.body.type]?.());
+    Object.setPrototypeOf(on, new Proxy({}, { get: () => reply }));`;
+  const { directory } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  const { events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
+  const sources = events.flatMap((event) => (event.kind === "send" ? (event.source ?? []) : []));
+  expect(sources).toContainEqual({ file: "merges.mjs", line: 3 });
+});

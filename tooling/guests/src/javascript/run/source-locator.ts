@@ -22,16 +22,17 @@ const HANDLER_PATTERNS = [
   /(?:^|[{,])[ \t]*(?:async[ \t]+)?(\w+)[ \t]*(?:\([^()\n]*\)\s*\{|:\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>))/gm,
   /\.(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g,
   // A `case` that calls a function of its name leaves the work to that one.
-  /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.*\b\1\()/g,
+  /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
 ];
+
+/** Match `function sum` and `const sum = () =>`. */
+const FUNCTION_PATTERNS = [/\bfunction\s+(\w+)/g, /\b(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g];
 
 /** Match the other ways to give a type a handler. These do not show where the handler begins. */
 const BINDING_PATTERNS = [
   // `["read", sum]` or `type === "read"`, but not the type of a new message
-  /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.*\b\1\()/g,
-  // `read: sum`, `on.read = sum` or `const read = …`
-  /\b(\w+)\s*(?::|=(?![=>]))/g,
-  /\bfunction\s+(\w+)/g,
+  /["'](?<!\btype:\s*.)([\w-]+)["'](?!(?::\s*)?.{0,200}\b\1\()/g,
+  ...FUNCTION_PATTERNS,
   // A dispatcher may compute the name `handleRead` or `on_read`.
   /\b(?:handle|on)(?=[A-Z_])_?(\w+)/g,
 ];
@@ -231,12 +232,20 @@ function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
   for (const [name, location] of findMatches(modules, HANDLER_PATTERNS)) {
     handlers.set(name, handlers.has(name) ? null : location);
   }
-  for (const [name, { file, line }] of findMatches(modules, BINDING_PATTERNS)) {
+  const bindings = [...BINDING_PATTERNS, ...listAliasPatterns(modules)];
+  for (const [name, { file, line }] of findMatches(modules, bindings)) {
     const type = name.replace(/\B[A-Z]/g, "_$&").toLowerCase();
     const handler = handlers.get(type);
     if (handler && (handler.file !== file || handler.line !== line)) handlers.set(type, null);
   }
   return handlers;
+}
+
+/** The pattern matches `read: sum` and `on.read = sum` if `sum` is a function. Any other `read:` is data. */
+function listAliasPatterns(modules: readonly CompiledModule[]): readonly RegExp[] {
+  const names = new Set(Array.from(findMatches(modules, FUNCTION_PATTERNS), ([name]) => name));
+  if (names.size === 0) return [];
+  return [new RegExp(String.raw`\b(\w+)\s*[:=]\s*(?:${[...names].join("|")})\b(?!\()`, "g")];
 }
 
 /** @param patterns - each captures a name in its first group */
