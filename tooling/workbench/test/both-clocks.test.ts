@@ -217,6 +217,11 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
     exitCode.invalid,
   ],
 
+  // One node with one client has no peer or rival to mishandle.
+  ...listCases("mishandled-messages.mjs", "ignores-some refuses-some", inSequence("g-counter")),
+  ...listCases("mishandled-messages.mjs", "moves-counter-back polls-stale-records", inSequence("kafka")),
+  ["mishandled-messages.mjs ignores-all", { ...inSequence("g-counter"), nodeCount: 2 }, exitCode.invalid],
+
   ...listCases("durable-lin-kv.mjs", "correct", restart),
   // Their mistakes show only under faults that real time lacks, or when a kill beats a timer.
   ...listCases("durable-lin-kv.mjs", "reply-first", inSequence("lin-kv")),
