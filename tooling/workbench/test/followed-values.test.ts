@@ -225,3 +225,36 @@ test("the trace cites a handler whose name is also a key of some data", async ()
   const sources = events.flatMap((event) => (event.kind === "send" ? (event.source ?? []) : []));
   expect(sources).toContainEqual({ file: "merges.mjs", line: 3 });
 });
+
+test.skipIf(!hasGo)(
+  "in Go, a ticker's work is not listed under a message that arrives with a tick, but a worker's is",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async () => {
+    const edit = (source: string) =>
+      source.replace("total = body.Delta // at: overwrite", "deltas <- body.Delta").replace(
+        "total := 0",
+        `total := 0
+        deltas := make(chan int, 1)
+        go func() {
+          for delta := range deltas {
+            mu.Lock()
+            total = delta // worker
+            mu.Unlock()
+          }
+        }()
+        go func() {
+          for range time.Tick(time.Millisecond / 2) {
+            go func() { // ticker
+              time.Now() // ticker
+            }()
+          }
+        }()`,
+      );
+    const args = [...TWO_ADDS, "--recovery", "1"];
+    const { recorded, lines } = await runFixture("main.go", args, edit);
+    const handlers = recorded.executions.filter(({ message }) => message !== null);
+    const listed = handlers.flatMap((handler) => handler.lines.map(({ line }) => lines[line - 1]));
+    expect(listed.join("\n")).toContain("// worker");
+    expect(listed.join("\n")).not.toContain("// ticker");
+  },
+);

@@ -158,8 +158,39 @@ const READERS: readonly Feature[] = [
   },
 ];
 
+const TIMER_MARK_SOURCE = `package runtime
+
+// This target has no race detector, so that detector's field is free to hold the mark.
+func init() {
+	GlomersTimerMark = func() *uintptr { return &getg().racectx }
+}
+
+// The scheduler runs timers between goroutines, so a timer's wakeup has no waker.
+func glomersInheritTimerMark(woken *g) {
+	if waker := getg().m.curg; waker != nil {
+		woken.racectx = waker.racectx
+	} else {
+		woken.racectx = 1
+	}
+}
+`;
+
 /** See instrumenter/hooks/recording.go. */
 const RECORDING: readonly Feature[] = [
+  {
+    loss: "reports may list a timer's lines under a message that arrived at the same time",
+    variants: ["_p_", "pp"].map((processor) => ({
+      patches: [
+        {
+          file: "runtime/proc.go",
+          declaration: `func runqput(${processor} *p, gp *g,`,
+          statement: "glomersInheritTimerMark(gp)",
+        },
+      ],
+      assumptions: [{ file: "runtime/proc.go", text: "newg.racectx = racegostart(" }],
+      additions: { "runtime/glomers_timers.go": TIMER_MARK_SOURCE },
+    })),
+  },
   {
     loss: "reports do not show that a goroutine has ended",
     variants: [

@@ -25,6 +25,12 @@ const RUNTIME_SOURCE = `package runtime
 
 var GlomersBeforeExit = func() {}
 
+// GlomersTimerMark points to the calling goroutine's mark. That is 1 if a timer has woken the goroutine, directly
+// or through other goroutines, and 0 if an event of the host has.
+var GlomersTimerMark = func() *uintptr { return &glomersSharedMark }
+
+var glomersSharedMark uintptr
+
 func init() {
 	startingStackSize = ${STARTING_STACK_BYTES}
 }
@@ -125,6 +131,8 @@ function createHostSource(minorVersion: number): string {
     minorVersion >= WASMIMPORT_MINOR_VERSION ? "//go:wasmimport gojs syscall/js.callHost\n" : "";
   return `package js
 
+import "runtime"
+
 const (
 	eventTimer    = ${HOST_EVENTS.timer}
 	eventInput    = ${HOST_EVENTS.input}
@@ -145,6 +153,7 @@ var inputArrived = make(chan struct{}, 1)
 
 // ReadStdin blocks until there is input. Stdin never ends.
 func ReadStdin(buffer []byte) int {
+	*runtime.GlomersTimerMark() = 0
 	for len(buffer) > 0 {
 		if count := callHost(${HOST_CALLS.readStdin}, buffer); count > 0 {
 			return count
@@ -156,6 +165,7 @@ func ReadStdin(buffer []byte) int {
 
 // takeEvent returns the reason why the program was resumed, and wakes the reader if there is input.
 func takeEvent() int {
+	*runtime.GlomersTimerMark() = 0
 	event := callHost(${HOST_CALLS.getEvent}, nil)
 	if event == eventInput {
 		select {

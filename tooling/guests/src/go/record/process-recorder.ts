@@ -1,9 +1,12 @@
 /**
  * Sorts the records of one process into executions. hooks/recording.go writes them.
  *
- * A program runs until it is idle after each message or timer. So whatever runs in such a *turn* is due to its
- * cause, with two exceptions. A goroutine stays with the execution that started it, whatever wakes it. And the
- * turn of a reply continues the execution that sent the request, so that a callback follows its call.
+ * A program runs until it is idle after each message or timer. Go also fires all timers that are due when a message
+ * arrives, so such a *turn* can have both causes, and each line's record says which of them woke its goroutine.
+ *
+ * A line belongs to the execution of its cause, with two exceptions. A goroutine stays with the execution that
+ * started it, whatever wakes it. And a reply continues the execution that sent the request, so that a callback
+ * follows its call.
  */
 import {
   getOrAdd,
@@ -35,6 +38,12 @@ interface Goroutine {
   draft: Draft;
 }
 
+/** The executions of one turn, by their causes. */
+interface Turn {
+  message?: Draft;
+  timer?: Draft;
+}
+
 export class ProcessRecorder implements ProcessObserver {
   readonly #process: GoProcess;
   readonly #log: ProcessLog;
@@ -42,9 +51,8 @@ export class ProcessRecorder implements ProcessObserver {
   readonly #statements = new Map<string, Statement>();
   /** The ids of the messages on stdin. */
   #unread: number[] = [];
-  /** The execution of the current turn. A timer's turn gets one when it needs it. */
-  #turn: Draft | null = null;
-  #preemptedTurn: Draft | null = null;
+  #turn: Turn = {};
+  #preemptedTurn: Turn = {};
   /** The goroutine of the latest record. */
   #current = MAIN_GOROUTINE;
 
@@ -58,7 +66,7 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   beginTurn(): void {
-    this.#turn = null;
+    this.#turn = {};
   }
 
   noteInput(message: number): void {
@@ -72,11 +80,11 @@ export class ProcessRecorder implements ProcessObserver {
     if (id === undefined) return;
     this.#unread = [];
     // If a preempted reader gets several messages at once, nobody knows which line runs for which.
-    this.#turn = this.#log.receive(others.length === 0 ? id : undefined);
+    this.#turn.message = this.#log.receive(others.length === 0 ? id : undefined);
   }
 
   notePreemption(): void {
-    this.#preemptedTurn = this.#turn;
+    this.#preemptedTurn = { ...this.#turn };
   }
 
   noteResumption(): void {
@@ -120,10 +128,10 @@ export class ProcessRecorder implements ProcessObserver {
     }
   }
 
-  #addLine(location: SourceLocation, details: readonly string[]): void {
+  #addLine(location: SourceLocation, [timerMark, ...details]: readonly string[]): void {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
-    this.#log.addLine(this.#enterDraft(), statement, this.#current);
+    this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
   }
 
   #addDetail(kind: string | undefined, location: SourceLocation, details: readonly string[]): void {
@@ -157,9 +165,9 @@ export class ProcessRecorder implements ProcessObserver {
   }
 
   /** Returns the execution for which the current goroutine is running. */
-  #enterDraft(): Draft {
+  #enterDraft(isWokenByTimer: boolean): Draft {
     const known = this.#goroutines.get(this.#current);
-    const draft = known?.owner ?? this.#getTurn();
+    const draft = known?.owner ?? this.#getDraftOfCause(isWokenByTimer);
     const servesNode = draft.isSetup || this.#current === MAIN_GOROUTINE;
     const goroutine = known ?? { owner: servesNode ? null : draft, draft };
     goroutine.draft = draft;
@@ -168,9 +176,10 @@ export class ProcessRecorder implements ProcessObserver {
     return draft;
   }
 
-  #getTurn(): Draft {
-    this.#turn ??= this.#log.createDraft();
-    return this.#turn;
+  #getDraftOfCause(isWokenByTimer: boolean): Draft {
+    if (!isWokenByTimer && this.#turn.message !== undefined) return this.#turn.message;
+    this.#turn.timer ??= this.#log.createDraft();
+    return this.#turn.timer;
   }
 
   /** Returns the current goroutine's latest statement, or its latest one at a location. */

@@ -3,6 +3,7 @@
 package race
 
 import (
+	"runtime"
 	"syscall/js"
 	"time"
 )
@@ -89,7 +90,10 @@ func preempt(site *Site, listAccesses func(*Site)) {
 	p.isListing = false
 	guard.Unlock()
 
+	// This timer is not the program's, so it must not count as the cause of what follows.
+	timerMark := *runtime.GlomersTimerMark()
 	time.Sleep(time.Duration(js.CallHost(callBeginPause, nil)) * time.Millisecond)
+	*runtime.GlomersTimerMark() = timerMark
 
 	guard.Lock()
 	defer guard.Unlock()

@@ -84,6 +84,7 @@ func hideValue(value any) any {
 // Line precedes a statement, whose head ends on lastLine. Like all functions below, it returns false.
 func Line(file, line, lastLine int, description string) bool {
 	beginLineRecord("line", file, line)
+	addNumber(int(*runtime.GlomersTimerMark()))
 	addNumber(lastLine)
 	addField(description)
 	endRecord()
