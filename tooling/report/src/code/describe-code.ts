@@ -65,7 +65,8 @@ function summarizeBody({ body }: SendEvent): string {
 export function describeFact(fact: LineFact): string {
   switch (fact.kind) {
     case "call-always-fails": {
-      const period = fact.until === 0 ? "during the setup" : `in the first ${formatSeconds(fact.until)}`;
+      const period =
+        fact.until === 0 ? "at the start of the run" : `in the first ${formatSeconds(fact.until)}`;
       return `This call failed all ${groupDigits(fact.count)} times ${period}.`;
     }
     case "assertion-fails":

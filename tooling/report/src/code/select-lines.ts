@@ -145,7 +145,9 @@ function foldLoops(
   const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
 
   const shown = new Set([anchor, pivot, ...lines.filter(isNamed)]);
-  const passCount = lines.filter((line) => formatSource(line) === formatSource(pivot)).length;
+  const passes = lines.filter((line) => formatSource(line) === formatSource(pivot));
+  const passCount = passes.length;
+  const parentThreads = listParentThreads(execution, passes);
   const indexes = new Map(lines.map((line, index) => [line, index]));
   const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
   const ambiguousLines = new Set<ExecutedLine>();
@@ -163,7 +165,7 @@ function foldLoops(
     if (picked === undefined) continue;
     shown.add(picked);
     if (passCount > 1 && inThread.length === 0 && visits.length > 1) ambiguousLines.add(picked);
-    const isConcurrent = inThread.length === 0 && !precedesPivot && picked.thread !== lines[0]?.thread;
+    const isConcurrent = inThread.length === 0 && !precedesPivot && !parentThreads.has(picked.thread);
     if (isConcurrent && visits.length < passCount && picked.messages.length === 0)
       concurrentLines.add(picked);
   }
@@ -178,6 +180,13 @@ function foldLoops(
       concurrentLines,
     },
   ];
+}
+
+/** Returns the threads that began no later than the first one with a pass. They work for all passes alike. */
+function listParentThreads({ lines }: Execution, passes: readonly ExecutedLine[]): ReadonlySet<number> {
+  const passThreads = new Set(passes.map(({ thread }) => thread));
+  const start = lines.findIndex(({ thread }) => passThreads.has(thread));
+  return new Set(lines.slice(0, start + 1).map(({ thread }) => thread));
 }
 
 /**
