@@ -41,9 +41,9 @@ export const LOST_WRITE_PROOFS: Proofs = {
 
   "write-lost": exempting({ isFinal: "Without it, the fact only says less." }, (fact, raw, shown) =>
     listWrites(fact, shown).some((write) => {
-      const onLink = raw
-        .to(fact.to)
-        .filter((message) => message.src === fact.from && surelyCarries(raw, message, write, fact));
+      const carriers = raw.to(fact.to).filter((message) => surelyCarries(raw, message, write, fact));
+      if (fact.isFinal && !carriers.every((message) => wasLost(raw, message, null))) return false;
+      const onLink = carriers.filter(({ src }) => src === fact.from);
       const attempts = fact.isFinal ? onLink : onLink.slice(0, fact.attemptCount);
       const wereAllLost = attempts.every((message) => wasLost(raw, message, fact.reason));
       return attempts.length === fact.attemptCount && wereAllLost;

@@ -188,9 +188,19 @@ test("counts the lost messages with a value, and shows where their sender sent i
     run.wait(500).send("n0", "n1", { type: "gossip", values: [5] });
   });
   expect(story?.because).toBe(
-    "n0 sent 2 messages with 5 to n2 while the network was cut. No later message to n2 had it.",
+    "n0 sent 2 messages with 5 to n2 while the network was cut. No message with it ever reached n2.",
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 tells n1 again");
+});
+
+test("does not deny another node's later attempt, which was lost too", () => {
+  const story = explainMissingAtN2((run) => {
+    for (const sender of ["n0", "n0", "n1"])
+      run.drop(run.wait(10).sendInFlight(sender, "n2", { type: "gossip", values: [5] }));
+  });
+  expect(story?.because).toBe(
+    "n0 sent 2 messages with 5 to n2 while the network was cut. No message with it ever reached n2.",
+  );
 });
 
 describe("the steps", () => {

@@ -198,7 +198,7 @@ function formatLostAttempts(p: LostAttempts): string {
       : `${from} told ${to} of ${value} once,${DROP_CLAUSES[reason]}, and never again.`;
   }
   const clause = formatCircumstance(p) || ", but no such message arrived";
-  const ending = isFinal ? ` No later message to ${to} had it.` : "";
+  const ending = isFinal ? ` No message with it ever reached ${to}.` : "";
   return `${from} sent ${pluralize(attemptCount, "message")} with ${formatWrite(p)} to ${to}${clause}.${ending}`;
 }
 
