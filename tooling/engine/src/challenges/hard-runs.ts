@@ -127,13 +127,13 @@ const RECIPES: readonly Recipe[] = [
   },
   {
     name: "healed partition",
-    difference: "A partition cuts n0 off while it takes requests, and heals shortly before the last one.",
+    difference: "A partition cuts n0 off while it takes requests, and heals shortly before the load ends.",
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "0.5-2.5s cut n0"),
   },
   {
     name: "final partition",
-    difference: "A partition cuts n1 off until the last request.",
+    difference: "A partition cuts n1 off from 1 s until the load ends.",
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "1-3s cut n1"),
   },
