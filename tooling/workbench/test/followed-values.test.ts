@@ -242,15 +242,19 @@ test.skipIf(!hasGo)(
             mu.Unlock()
           }
         }()
-        go func() {
-          for range time.Tick(time.Millisecond / 2) {
+        tick := func() {
+          for range time.Tick(time.Millisecond / 10) {
             go func() { // ticker
               time.Now() // ticker
             }()
           }
-        }()`,
+        }
+        // Go runs the goroutine that woke last before it reads the message, and the others afterwards.
+        go tick()
+        go tick()`,
       );
-    const args = [...TWO_ADDS, "--recovery", "1"];
+    // The host wakes Go only after whole milliseconds, so a tick is overdue when these requests arrive.
+    const args = [...script("g-counter", 1, "0.1007s n0 add 3", "0.2003s n0 add 4"), "--recovery", "1"];
     const { recorded, lines } = await runFixture("main.go", args, edit);
     const handlers = recorded.executions.filter(({ message }) => message !== null);
     const listed = handlers.flatMap((handler) => handler.lines.map(({ line }) => lines[line - 1]));
@@ -258,3 +262,17 @@ test.skipIf(!hasGo)(
     expect(listed.join("\n")).not.toContain("// ticker");
   },
 );
+
+test("a message from the condition of a do-while loop is listed with that condition", async () => {
+  const source = `import { answer, ask, on } from "./wire.mjs";
+    on.add = (request) => answer(request);
+    on.read = async (request) => {
+      let tries = 0;
+      do tries += 1;
+      while ((await ask("lin-kv", { type: "write", key: "tries", value: tries })).type === "error");
+      answer(request, { value: tries });
+    };`;
+  const { recorded } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  const senders = recorded.executions.at(-1)?.lines.filter(({ messages }) => messages.length > 0);
+  expect(senders?.map(({ line }) => line)).toEqual([6, 7]);
+});

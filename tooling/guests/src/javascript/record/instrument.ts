@@ -174,9 +174,12 @@ class Instrumenter {
         );
         break;
     }
+    // This condition is not on the statement's first line, which would otherwise get its messages.
+    if (node.type === "DoWhileStatement")
+      this.#wrap(node.test, `(${this.#renderLine(node.test, scope)},`, ")");
   }
 
-  /** Renders the calls that precede a statement, or a pass of a loop. */
+  /** Renders, as one expression, the calls that precede a statement, or a pass of a loop. */
   #renderLine(node: AnyNode, scope: Scope, isPass = false): string {
     const line = node.loc?.start.line ?? 1;
     const statement: ScriptStatement = {
@@ -197,7 +200,7 @@ class Instrumenter {
       calls.push(...this.#renderValues("value", listOperands(node.test), scope));
     if (node.type === "ForOfStatement" && !isPass)
       calls.push(...this.#renderValues("value", [node.right], scope));
-    return calls.join(";");
+    return calls.join(",");
   }
 
   #renderResults(node: AnyNode, scope: Scope): string {
