@@ -158,6 +158,7 @@ const READERS: readonly Feature[] = [
   },
 ];
 
+/** record/process-recorder.ts says what the mark is for. */
 const TIMER_MARK_SOURCE = `package runtime
 
 // This target has no race detector, so that detector's field is free to hold the mark.

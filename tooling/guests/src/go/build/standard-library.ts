@@ -26,9 +26,10 @@ const RUNTIME_SOURCE = `package runtime
 var GlomersBeforeExit = func() {}
 
 // GlomersTimerMark points to the calling goroutine's mark. That is 1 if a timer has woken the goroutine, directly
-// or through other goroutines, and 0 if an event of the host has.
+// or through other goroutines, and 0 if input or a file operation has. syscall/js clears it for those.
 var GlomersTimerMark = func() *uintptr { return &glomersSharedMark }
 
+// glomersSharedMark stays 0. It stands in if the scheduler could not be patched.
 var glomersSharedMark uintptr
 
 func init() {

@@ -2,11 +2,12 @@
  * Sorts the records of one process into executions. hooks/recording.go writes them.
  *
  * A program runs until it is idle after each message or timer. Go also fires all timers that are due when a message
- * arrives, so such a *turn* can have both causes, and each line's record says which of them woke its goroutine.
+ * arrives, so such a *turn* can have both causes. Each line's record therefore has its goroutine's *timer mark*, which
+ * build/library-features.ts passes on at every wakeup.
  *
- * A line belongs to the execution of its cause, with two exceptions. A goroutine stays with the execution that
- * started it, whatever wakes it. And a reply continues the execution that sent the request, so that a callback
- * follows its call.
+ * A line belongs to the execution of its cause, with two exceptions. A goroutine that starts after the node's setup
+ * stays with the execution of its first line, whatever wakes it. And a reply continues the execution that sent the
+ * request, so that a callback follows its call.
  */
 import {
   getOrAdd,
@@ -41,6 +42,7 @@ interface Goroutine {
 /** The executions of one turn, by their causes. */
 interface Turn {
   message?: Draft;
+  /** Also takes the lines of a turn without a message, such as the start of the program. */
   timer?: Draft;
 }
 
@@ -111,6 +113,7 @@ export class ProcessRecorder implements ProcessObserver {
   addRecord(record: string): void {
     const [kind, goroutine, ...fields] = record.split("\t");
     this.#current = Number(goroutine);
+    // This record only names the goroutine for `noteSend`.
     if (kind === "write") return;
     if (kind === "exit") {
       this.latestDraft?.running.delete(this.#current);
