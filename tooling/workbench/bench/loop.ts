@@ -5,7 +5,7 @@
  *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,3d,5b,6c,3c.py,4.py,6c.py] [--rounds 3]
  *
  * Without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must be idle.
- * Every program has been built before it is measured, so no time includes Go's compiler.
+ * Every program has been built before it is measured, so only the edit's time includes Go's compiler.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -74,7 +74,7 @@ function measurePass(bin: string, row: Row, project: string): number {
   return (performance.now() - start) / 1_000;
 }
 
-/** Measures from undoing an edit under `--watch` to the end of the report. */
+/** Measures from saving an edit under `--watch` to the end of the report. */
 async function measureSave(bin: string, row: Row, project: string): Promise<number> {
   const { challenge } = row;
   const watch = spawn(process.execPath, [...listArguments(bin, row), "--watch"], {
@@ -100,10 +100,9 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
     const path = join(project, "main.go");
     const source = readFileSync(path, "utf8");
     await waitForFailure();
-    writeFileSync(path, `${source}\nvar edited = true\n`);
-    await waitForFailure();
     const start = performance.now();
-    writeFileSync(path, source);
+    // No cache has seen this edit.
+    writeFileSync(path, `${source}\nvar editedAt${Date.now()} = true\n`);
     await waitForFailure();
     return (performance.now() - start) / 1_000;
   } finally {
