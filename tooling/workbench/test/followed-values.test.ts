@@ -276,3 +276,22 @@ test("a message from the condition of a do-while loop is listed with that condit
   const senders = recorded.executions.at(-1)?.lines.filter(({ messages }) => messages.length > 0);
   expect(senders?.map(({ line }) => line)).toEqual([6, 7]);
 });
+
+test.skipIf(!hasGo)(
+  "in Go, a wrong reply that a timer sends is listed with both the request's handler and the timer's work",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async () => {
+    const edit = (source: string) =>
+      source.replace(
+        'return n.Reply(m, readReply{"read_ok", seen, total}) // innocent',
+        `sum := total
+        time.AfterFunc(0, func() {
+          wrong := sum + 100
+          n.Reply(m, readReply{"read_ok", nil, wrong})
+        })
+        return nil`,
+      );
+    const { out } = await runFixture("main.go", TWO_ADDS, edit);
+    expect(out).toMatch(/from c\d: read\n.*time\.AfterFunc.*n0 runs at .*wrong := sum \+ 100/s);
+  },
+);

@@ -75,7 +75,8 @@ export function selectExcerpts(
     ...steps,
   ];
   const step = ranked.find((each) => findActor(each, executions, run) !== undefined);
-  const guilty = step && findActor(step, executions, run);
+  const actor = step && findActor(step, executions, run);
+  const guilty = (step && findReplyingTimer(step, executions)) ?? actor;
   const chosen = executions.filter((execution) => execution === guilty || execution.lines.some(isNamed));
   const cited = ranked.flatMap(({ message }) => message ?? []);
   let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
@@ -83,6 +84,10 @@ export function selectExcerpts(
   const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
   if (step !== undefined && sender !== undefined && !namesLines && isAboutValue(step, run))
     excerpts = addSources(sender, executions, cited, run);
+  if (actor !== undefined && actor !== guilty && !excerpts.some(({ execution }) => execution === actor)) {
+    excerpts.push(...foldLoops(actor, listStatements(actor), cited));
+    excerpts.sort(compareByAnchor);
+  }
   const retry =
     step?.role === "lost" && sender !== undefined ? findRetry(sender.anchor, executions) : undefined;
   if (retry !== undefined) {
@@ -123,7 +128,20 @@ function addSources(
     for (const excerpt of foldLoops(execution, lines, cited, anchor))
       excerpts.push({ ...excerpt, remoteness: excerpts.length });
   }
-  return excerpts.sort((a, b) => (a.anchor.order ?? 0) - (b.anchor.order ?? 0));
+  return excerpts.sort(compareByAnchor);
+}
+
+function compareByAnchor(a: Excerpt, b: Excerpt): number {
+  return (a.anchor.order ?? 0) - (b.anchor.order ?? 0);
+}
+
+/** A handler may leave its reply to a timer, or to a goroutine that a timer has just woken. */
+function findReplyingTimer(step: StoryStep, executions: readonly Execution[]): Execution | undefined {
+  const { role, message: reply } = step;
+  if (role !== "answer" || reply === undefined) return undefined;
+  return executions.find(
+    ({ message, lines }) => message === null && lines.some(({ messages }) => messages.includes(reply)),
+  );
 }
 
 /** A message between two nodes has a sender and a handler. The step is that of the sender. */
