@@ -32,7 +32,7 @@ test.each(["null", "zero", "absent"])("a message is a request if its in_reply_to
 
 test.each([
   ["refuses-some", /\d+ answered, \d+ refused with code 11\./, /"bump": by \d, but n\d refuses/],
-  ["ignores-some", /\d+ answered, \d+ ignored\./, /"bump": by \d, msg_id \d+, but n\d never answers/],
+  ["ignores-some", /\d+ answered, \d+ unanswered\./, /"bump": by \d, msg_id \d+, but n\d never answers/],
 ])("if a node %s, the requests are counted and one is marked", async (mode, counts, mark) => {
   const { path, out } = await report(mode, COUNTER);
   for (const text of [out, (await glomers(path, "check", "store/latest")).out]) {

@@ -57,7 +57,8 @@ export function renderConversation(
 function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
   const { type, sent, lost, answered, refused, ignored } = row;
   const counts = [`${groupDigits(lost)} lost`, `${groupDigits(answered)} answered`];
-  if (ignored > 0) counts.push(`${groupDigits(ignored)} ignored`);
+  // An overloaded node may not have read them yet, so the trace does not prove that it ignored them.
+  if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
   if (refused.size > 0) counts.push(formatRefusals(row, "refused with"));
   const scope = isBesideShrunkRun ? "original" : "whole";
   return `Of ${groupDigits(sent)} "${formatType(type)}" between nodes in the ${scope} run: ${counts.join(", ")}.`;
