@@ -295,3 +295,25 @@ test.skipIf(!hasGo)(
     expect(out).toMatch(/from c\d: read\n.*time\.AfterFunc.*n0 runs at .*wrong := sum \+ 100/s);
   },
 );
+
+test.each([
+  ["a timer", "setInterval(flush, 700)", "n0 runs at"],
+  ["another handler", 'on.tick = flush; setInterval(() => post("n0", { type: "tick" }), 700)', ": tick"],
+])("queued requests that %s answers are cited with the line that does so", async (_, trigger, title) => {
+  const source = `import { answer, on, post } from "./wire.mjs";
+    const queue = [];
+    on.read = (request) => { queue.push(request); };
+    function flush() {
+      for (const request of queue.splice(0))
+        reply(request, { value: 99 });
+    }
+    function reply(request, body) {
+      answer(request, body);
+    }
+    on.add = (request) => reply(request, {});
+    ${trigger};`;
+  const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(out).toMatch(/n0 answers 99 .*merges\.mjs:6\)/);
+  expect(out).not.toMatch(/queue\.push.*read_ok/);
+  expect(out).toMatch(new RegExp(`${title}.*merges\\.mjs:6 +reply`, "s"));
+});

@@ -76,7 +76,7 @@ export function selectExcerpts(
   ];
   const step = ranked.find((each) => findActor(each, executions, run) !== undefined);
   const actor = step && findActor(step, executions, run);
-  const guilty = (step && findReplyingTimer(step, executions)) ?? actor;
+  const guilty = (step && findReplier(step, executions)) ?? actor;
   const chosen = executions.filter((execution) => execution === guilty || execution.lines.some(isNamed));
   const cited = ranked.flatMap(({ message }) => message ?? []);
   let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
@@ -135,13 +135,11 @@ function compareByAnchor(a: Excerpt, b: Excerpt): number {
   return (a.anchor.order ?? 0) - (b.anchor.order ?? 0);
 }
 
-/** A handler may leave its reply to a timer, or to a goroutine that a timer has just woken. */
-function findReplyingTimer(step: StoryStep, executions: readonly Execution[]): Execution | undefined {
+/** A handler may leave its reply to a timer, or to the handler of a later message. */
+function findReplier(step: StoryStep, executions: readonly Execution[]): Execution | undefined {
   const { role, message: reply } = step;
   if (role !== "answer" || reply === undefined) return undefined;
-  return executions.find(
-    ({ message, lines }) => message === null && lines.some(({ messages }) => messages.includes(reply)),
-  );
+  return executions.find(({ lines }) => lines.some(({ messages }) => messages.includes(reply)));
 }
 
 /** A message between two nodes has a sender and a handler. The step is that of the sender. */

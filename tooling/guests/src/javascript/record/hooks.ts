@@ -122,6 +122,8 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #sendingStatements = new Set<Statement>();
   readonly #unread = new Set<unknown>();
   #current: Draft | undefined;
+  /** The execution that has passed another's message to a function, as in `reply(queued, body)`. */
+  #delegator: Draft | undefined;
   #initialization: Draft | undefined;
   #thread = FIRST_THREAD;
   #lastThread = FIRST_THREAD;
@@ -137,6 +139,7 @@ export class ScriptRecorder implements ProcessObserver {
   /** Called before a timer fires, or input arrives. */
   beginTurn(): void {
     this.#current = undefined;
+    this.#delegator = undefined;
     this.#thread = FIRST_THREAD;
   }
 
@@ -154,6 +157,7 @@ export class ScriptRecorder implements ProcessObserver {
       for (const statement of this.#current?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
     }
     this.#current = this.#log.receive(Number(id));
+    this.#delegator = undefined;
     // A callback may yet continue it, so nobody knows that it has ended.
     this.#current.running.add(FIRST_THREAD);
     this.#initialization ??= this.#current;
@@ -168,7 +172,9 @@ export class ScriptRecorder implements ProcessObserver {
     if (this.#current === undefined) this.continueAfter(outerLine);
     for (const parameter of parameters) {
       const handler = typeof parameter === "object" && parameter !== null && this.#handlers.get(parameter);
-      if (handler && !handler.isSetup) this.#current = handler;
+      if (!handler || handler.isSetup || handler === this.#current) continue;
+      this.#delegator = this.#current;
+      this.#current = handler;
     }
     return isAsync ? ++this.#lastThread : this.#thread;
   }
@@ -199,8 +205,8 @@ export class ScriptRecorder implements ProcessObserver {
   noteSend(message: SendEvent): void {
     const { source } = message;
     const request = this.#log.findHandlerOfRequest(message);
-    const drafts = [request, this.#current].filter((draft) => draft !== undefined);
-    // Another handler may answer a request, as when a log's entry is committed.
+    const drafts = [request, this.#current, this.#delegator].filter((draft) => draft !== undefined);
+    // A timer or another handler may answer a request, as when a log's entry is committed.
     const exact = drafts.flatMap(
       ({ lines }) =>
         lines.findLast(({ statement }) => source !== undefined && covers(statement, source)) ?? [],
@@ -208,6 +214,8 @@ export class ScriptRecorder implements ProcessObserver {
     const [draft] = drafts;
     const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, source));
     if (line === undefined) return;
+    // The function has only sent the message for its caller, whose work goes on.
+    if (line.draft === this.#delegator) this.#current = line.draft;
     if (request === undefined) this.#callers.add(line.draft);
     else if (source === undefined || !covers(line.statement, source)) line.returnsReply = true;
     this.#sendingStatements.add(line.statement);
