@@ -54,6 +54,8 @@ export class Node {
   #preInitQueue: ReceivedRequest[] | undefined = [];
   #initialised = false;
   #stopped = false;
+  /** The message that `receiveWithJson` is passing to `receive`. */
+  #source: { readonly message: unknown; readonly readJson: () => string } | undefined;
 
   constructor(runtime: Runtime, options: NodeOptions = {}) {
     this.runtime = runtime;
@@ -229,16 +231,20 @@ export class Node {
   }
 
   /**
+   * Calls `receive`, which a subclass may override, for a message whose JSON is at hand.
+   * @param readJson Returns the text of the message or its body, which shows whether a number was rounded.
+   */
+  receiveWithJson(message: unknown, receivedAt: number, readJson: () => string): void {
+    this.#source = { message, readJson };
+    this.receive(message, receivedAt);
+    this.#source = undefined;
+  }
+
+  /**
    * Processes a parsed message from the network. Accepts any value, and never throws.
    * @param receivedAt The arrival time, by `runtime.now()`. The client's timeout is measured from it.
-   * @param source Returns the text of the message or its body, which shows whether a number was rounded. The array
-   * that `messages.forEach(node.receive, node)` passes here is ignored.
    */
-  receive(
-    message: unknown,
-    receivedAt: number = this.runtime.now(),
-    source?: (() => string) | readonly unknown[],
-  ): void {
+  receive(message: unknown, receivedAt: number = this.runtime.now()): void {
     if (this.#stopped) return;
     if (!isIncoming(message)) {
       const violation = findEnvelopeViolation(message);
@@ -248,7 +254,7 @@ export class Node {
     const blockedMs = this.#queueing.recordArrival(message.src, receivedAt);
     const inReplyTo = getInReplyTo(message.body);
     if (inReplyTo === undefined) {
-      const readJson = typeof source === "function" ? source : undefined;
+      const readJson = this.#source?.message === message ? this.#source.readJson : undefined;
       this.#receiveRequest({ message, receivedAt, blockedMs, readJson });
       return;
     }

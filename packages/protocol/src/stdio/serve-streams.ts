@@ -96,7 +96,7 @@ function receiveLine(node: Node, line: string, receivedAt: number): void {
     node.log.warn(`Ignored a line that is not JSON: ${truncate(line)} (${toText(error)})`);
     return;
   }
-  node.receive(message, receivedAt, () => line);
+  node.receiveWithJson(message, receivedAt, () => line);
 }
 
 function truncate(line: string): string {

@@ -49,7 +49,7 @@ export class TestNode {
   }
 
   #receive(message: SentMessage): void {
-    this.node.receive(message, this.runtime.now(), () => JSON.stringify(message));
+    this.node.receiveWithJson(message, this.runtime.now(), () => JSON.stringify(message));
   }
 
   // A function that replaces or wraps this method gets its parameters from all overloads together. That works

@@ -154,7 +154,7 @@ class InProcessNode implements HostedNode, Runtime {
     this.#locator?.noteDelivery(message);
     const readJson = (): string => printExactJson(body);
     this.#dispatch(() =>
-      this.#node.receive({ id, src, dest, body: roundedJson(body) }, this.now(), readJson),
+      this.#node.receiveWithJson({ id, src, dest, body: roundedJson(body) }, this.now(), readJson),
     );
   }
 

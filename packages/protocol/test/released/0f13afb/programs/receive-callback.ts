@@ -11,3 +11,11 @@ export const wrappers: Node["receive"][] = [
   (message, receivedAt) => node.receive(message, receivedAt),
   (...args) => node.receive(...args),
 ];
+
+declare const parameters: Parameters<Node["receive"]>;
+
+export const pair: [message: unknown, receivedAt?: number | undefined] = parameters;
+
+export const extended: Node["receive"] = (message, receivedAt, isDropped: boolean = false) => {
+  if (!isDropped) node.receive(message, receivedAt);
+};
