@@ -12,7 +12,7 @@ import { runProgram } from "./run-program.ts";
 import { listShellBlocks } from "./samples.ts";
 
 const PROGRAMS =
-  `./glomers ./maelstrom bash cat cd chmod cp cut gh git glomers grep gzip head jq mkdir node npm npx
+  `./glomers ./maelstrom bash cat cd chmod cp cut gh git glomers go grep gzip head jq mkdir node npm npx
   mv my-node/node.py sed seq tail`.split(/\s+/);
 
 /** The reader's files that a shell looks for itself: for a redirection, or to match a pattern. */
