@@ -199,7 +199,10 @@ function foldLoops(
 }
 
 /** Returns the threads that began no later than the first one with a pass. They work for all passes alike. */
-function listParentThreads({ lines }: Execution, passes: readonly ExecutedLine[]): ReadonlySet<number> {
+function listParentThreads(
+  { lines }: Execution,
+  passes: readonly ExecutedLine[],
+): ReadonlySet<ExecutedLine["thread"]> {
   const passThreads = new Set(passes.map(({ thread }) => thread));
   const start = lines.findIndex(({ thread }) => passThreads.has(thread));
   return new Set(lines.slice(0, start + 1).map(({ thread }) => thread));
