@@ -4,6 +4,7 @@ import { broadcast } from "../generated/contracts.ts";
 import type { Node } from "../node/node.ts";
 import { cluster } from "./cluster.ts";
 import { freshProbe, probe } from "./probe.ts";
+import type { TestNode } from "./test-node.ts";
 
 const gossip: Definition<{ readonly value: unknown }, Record<string, never>> = message("gossip");
 
@@ -72,6 +73,77 @@ describe("a cluster", () => {
       world.send({ src: "seq-kv", dest: src, body: { type: "gossip_ok", in_reply_to: body.msg_id ?? 0 } });
     });
     expect(await node("n0").request("c1", { type: "gossip", value: 0 })).toMatchObject({ type: "gossip_ok" });
+  });
+});
+
+describe("a node that crashes and restarts", () => {
+  const broadcastFrom = (node: TestNode, message: number) =>
+    node.request("c1", broadcast.broadcast, { message });
+  const read = async (node: TestNode) => (await node.request("c1", broadcast.read, {})).messages;
+
+  test("forgets its state, and still knows its peers", async () => {
+    const { node, advance } = await cluster(flood);
+    const n0 = node("n0");
+    await broadcastFrom(n0, 1);
+    await n0.restart();
+    expect(n0.sent).toEqual([]);
+    await broadcastFrom(n0, 2);
+    await advance(0);
+    expect(await read(n0)).toEqual([2]);
+    expect(await read(node("n1"))).toEqual([1, 2]);
+  });
+
+  test("loses the messages that arrive while it is down, but not those still on their way", async () => {
+    const { node, advance } = await cluster(flood, { latencyMs: 100 });
+    node("n1").crash();
+    await broadcastFrom(node("n0"), 1);
+    await advance(100);
+    await broadcastFrom(node("n0"), 2);
+    await node("n1").restart();
+    await advance(100);
+    expect(await read(node("n1"))).toEqual([2]);
+  });
+
+  test("runs none of its code after the crash: no handler, no timer and no failure of an RPC", async () => {
+    const calls: string[] = [];
+    const n0 = await probe((node) => {
+      node.on(gossip, () => void calls.push("handler"));
+      node.runtime.setTimer(10, () => calls.push("timer"));
+    });
+    n0.node.rpc("n1", gossip, { value: 1 }).catch(() => calls.push("rpc"));
+    n0.crash();
+    n0.deliver("n1", { type: "gossip", value: 1 });
+    await n0.world.advance(60_000);
+    expect(calls).toEqual([]);
+  });
+
+  test("sends nothing from its former life", async () => {
+    const n0 = await probe(flood);
+    const former = n0.node;
+    await n0.restart();
+    former.send("n1", gossip, { value: 1 });
+    expect(n0.world.sent).toEqual([]);
+  });
+
+  test("knows that it has run before, and keeps the skew of its wall clock", async () => {
+    const n0 = await probe(flood);
+    n0.runtime.wallClockOffsetMs = -500;
+    expect(n0.runtime.isFirstStart).toBe(true);
+    await n0.restart();
+    expect(n0.runtime).toMatchObject({ isFirstStart: false, wallClockOffsetMs: -500 });
+  });
+
+  test("draws other random numbers in each life, which the seed determines", async () => {
+    const drawInThreeLives = async (): Promise<number[]> => {
+      const draws: number[] = [];
+      const n0 = await probe((node) => void draws.push(node.runtime.random()), { seed: 1 });
+      await n0.restart();
+      await n0.restart();
+      return draws;
+    };
+    const draws = await drawInThreeLives();
+    expect(new Set(draws).size).toBe(3);
+    expect(await drawInThreeLives()).toEqual(draws);
   });
 });
 

@@ -1,8 +1,7 @@
 /** Runs several nodes under test on one in-memory network. */
 import type { NodeOptions } from "../node/node.ts";
 import type { NodeSetup } from "../node/setup.ts";
-import { initialise } from "./probe.ts";
-import { TestNode } from "./test-node.ts";
+import { initialise, TestNode } from "./test-node.ts";
 import { World, type WorldOptions } from "./world.ts";
 
 export interface ClusterOptions extends WorldOptions {

@@ -1,7 +1,7 @@
 /** Runs one node in isolation. Its outgoing messages are recorded, and the test plays its peers. */
 import type { NodeOptions } from "../node/node.ts";
 import type { NodeSetup } from "../node/setup.ts";
-import { TestNode } from "./test-node.ts";
+import { initialise, TestNode } from "./test-node.ts";
 import { World, type WorldOptions } from "./world.ts";
 
 export interface ProbeOptions extends WorldOptions {
@@ -31,16 +31,4 @@ export async function probe(setup: NodeSetup, options: ProbeOptions = {}): Promi
 /** Like `probe`, but the test sends `init` itself. */
 export function freshProbe(setup: NodeSetup, options: ProbeOptions = {}): TestNode {
   return new TestNode(new World(options), options.id ?? "n0", setup, options.seed ?? 0, options.node);
-}
-
-/** @throws {Error} if the node does not reply with `init_ok`. */
-export async function initialise(node: TestNode, nodeIds: readonly string[]): Promise<void> {
-  const reply = await node.request("c0", { type: "init", node_id: node.id, node_ids: nodeIds });
-  if (reply.type !== "init_ok") {
-    throw new Error(`init: ${node.id} must reply with init_ok, but replied with ${JSON.stringify(reply)}`);
-  }
-  for (const sent of [node.runtime.sent, node.world.sent]) {
-    const initOkIndex = sent.findLastIndex((message) => message.body.type === "init_ok");
-    sent.splice(initOkIndex, 1);
-  }
 }

@@ -14,23 +14,62 @@ type AnyDefinition = Definition<object, object>;
 
 export class TestNode {
   readonly id: string;
-  readonly node: Node;
-  readonly runtime: TestRuntime;
+  /** The node under test. `restart` replaces it. */
+  node: Node;
+  /** The node's runtime. `restart` replaces it. */
+  runtime: TestRuntime;
   readonly world: World;
+  readonly #setup: NodeSetup;
+  readonly #options: NodeOptions;
   #lastMsgId = 0;
 
   constructor(world: World, id: string, setup: NodeSetup, seed: number, options: NodeOptions = {}) {
     this.id = id;
     this.world = world;
-    this.runtime = new TestRuntime({
-      clock: world.clock,
-      seed,
-      isFirstStart: !world.isAttached(id),
-      onSend: (message) => world.send(message),
-    });
-    this.node = new Node(this.runtime, { logLevel: "debug", ...options });
-    setUpNode(this.node, setup);
+    this.#setup = setup;
+    this.#options = { logLevel: "debug", ...options };
+    this.runtime = this.#createRuntime(seed);
+    this.node = this.#createNode();
     world.attach(id, (message) => this.#receive(message));
+  }
+
+  #createRuntime(seed: number): TestRuntime {
+    return new TestRuntime({
+      clock: this.world.clock,
+      seed,
+      isFirstStart: !this.world.isAttached(this.id),
+      onSend: (message) => this.world.send(message),
+    });
+  }
+
+  #createNode(): Node {
+    const node = new Node(this.runtime, this.#options);
+    setUpNode(node, this.#setup);
+    return node;
+  }
+
+  /**
+   * Kills the node without warning. Its timers and RPCs never finish, and messages that reach it before
+   * `restart` are lost. The messages that it has already sent still arrive.
+   */
+  crash(): void {
+    this.runtime.crash();
+  }
+
+  /**
+   * Crashes the node, if it is running, and starts it again with an empty memory. Advances time until it
+   * has replied to `init`. `sent` and `logged` begin anew, and so do its random numbers, with another seed.
+   * The skew of its wall clock stays.
+   * @throws {Error} if the node has had no `init` yet, or does not reply with `init_ok` now.
+   */
+  async restart(): Promise<void> {
+    const { nodeIds } = this.node;
+    const previous = this.runtime;
+    previous.crash();
+    this.runtime = this.#createRuntime(Math.floor(previous.random() * 2 ** 32));
+    this.runtime.wallClockOffsetMs = previous.wallClockOffsetMs;
+    this.node = this.#createNode();
+    await initialise(this, nodeIds);
   }
 
   /** The messages that the node has sent, oldest first. */
@@ -49,6 +88,7 @@ export class TestNode {
   }
 
   #receive(message: SentMessage): void {
+    if (this.runtime.hasCrashed) return;
     this.node.receiveWithJson(message, this.runtime.now(), () => JSON.stringify(message));
   }
 
@@ -100,20 +140,33 @@ export class TestNode {
 
   async #requestBody(src: string, body: AnyBody): Promise<AnyBody> {
     const msgId = body.msg_id ?? ++this.#lastMsgId;
-    const sentBefore = this.sent.length;
+    // Only the node that gets the request can reply to it, so keep its records across a restart.
+    const { sent, logged } = this;
+    const sentBefore = sent.length;
     const findReply = (): AnyBody | undefined =>
-      this.sent
-        .slice(sentBefore)
-        .find((message) => message.dest === src && message.body.in_reply_to === msgId)?.body;
+      sent.slice(sentBefore).find((message) => message.dest === src && message.body.in_reply_to === msgId)
+        ?.body;
     this.deliver(src, { ...body, msg_id: msgId });
     const hasReplied = await this.world.advanceUntil(() => findReply() !== undefined, CLIENT_TIMEOUT_MS);
     const reply = hasReplied ? findReply() : undefined;
     if (reply !== undefined) return reply;
-    const log = this.logged.map(({ level, line }) => `\n  ${level} ${line}`).join("");
+    const log = logged.map(({ level, line }) => `\n  ${level} ${line}`).join("");
     throw new Error(
       `request: ${this.id} did not reply to ${body.type} (msg_id ${msgId}) from ${src} ` +
         `within ${CLIENT_TIMEOUT_MS} ms; its log:${log || " empty"}`,
     );
+  }
+}
+
+/** @throws {Error} if the node does not reply with `init_ok`. */
+export async function initialise(node: TestNode, nodeIds: readonly string[]): Promise<void> {
+  const reply = await node.request("c0", { type: "init", node_id: node.id, node_ids: nodeIds });
+  if (reply.type !== "init_ok") {
+    throw new Error(`init: ${node.id} must reply with init_ok, but replied with ${JSON.stringify(reply)}`);
+  }
+  for (const sent of [node.runtime.sent, node.world.sent]) {
+    const initOkIndex = sent.findLastIndex((message) => message.body.type === "init_ok");
+    sent.splice(initOkIndex, 1);
   }
 }
 

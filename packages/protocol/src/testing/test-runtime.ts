@@ -43,6 +43,7 @@ export class TestRuntime implements Runtime {
   readonly #random: () => number;
   readonly #onSend: (message: SentMessage) => void;
   readonly #serialize = createMessageSerializer((text) => this.log("warn", text));
+  #hasCrashed = false;
 
   constructor({
     clock = new ManualClock(),
@@ -54,6 +55,15 @@ export class TestRuntime implements Runtime {
     this.isFirstStart = isFirstStart;
     this.#random = seededRandom(seed);
     this.#onSend = onSend;
+  }
+
+  get hasCrashed(): boolean {
+    return this.#hasCrashed;
+  }
+
+  /** From now on no timer fires and no message leaves, as if the process had been killed. */
+  crash(): void {
+    this.#hasCrashed = true;
   }
 
   now(): number {
@@ -69,10 +79,13 @@ export class TestRuntime implements Runtime {
   }
 
   setTimer(delayMs: number, callback: () => void): Timer {
-    return this.clock.setTimer(delayMs, callback);
+    return this.clock.setTimer(delayMs, () => {
+      if (!this.#hasCrashed) callback();
+    });
   }
 
   send(message: Message): void {
+    if (this.#hasCrashed) return;
     const copy: SentMessage = JSON.parse(this.#serialize(message));
     this.sent.push(copy);
     this.#onSend(copy);
