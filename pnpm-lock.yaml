@@ -38,9 +38,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -60,9 +57,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -88,9 +82,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -113,9 +104,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -187,9 +175,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -209,9 +194,6 @@ importers:
       '@gossip-glomers/config':
         specifier: workspace:*
         version: link:../../tooling/config
-      '@gossip-glomers/workbench':
-        specifier: workspace:*
-        version: link:../../tooling/workbench
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -743,6 +725,42 @@ importers:
       tsup:
         specifier: 'catalog:'
         version: 9.0.0(jiti@2.7.0)(postcss@8.5.33)(typescript@7.0.2)(yaml@2.9.1)
+      vitest:
+        specifier: 'catalog:'
+        version: 5.1.2(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
+
+  tooling/solution-tests:
+    devDependencies:
+      '@gossip-glomers/broadcast':
+        specifier: workspace:*
+        version: link:../../packages/broadcast
+      '@gossip-glomers/config':
+        specifier: workspace:*
+        version: link:../config
+      '@gossip-glomers/echo':
+        specifier: workspace:*
+        version: link:../../packages/echo
+      '@gossip-glomers/g-counter':
+        specifier: workspace:*
+        version: link:../../packages/g-counter
+      '@gossip-glomers/kafka':
+        specifier: workspace:*
+        version: link:../../packages/kafka
+      '@gossip-glomers/txn':
+        specifier: workspace:*
+        version: link:../../packages/txn
+      '@gossip-glomers/unique-ids':
+        specifier: workspace:*
+        version: link:../../packages/unique-ids
+      '@gossip-glomers/workbench':
+        specifier: workspace:*
+        version: link:../workbench
+      '@types/node':
+        specifier: 'catalog:'
+        version: 20.19.43
+      fast-check:
+        specifier: 'catalog:'
+        version: 4.11.0
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))

@@ -1,5 +1,4 @@
 import { probe } from "@gossip-glomers/protocol/testing";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createServer, server } from "./index.ts";
@@ -36,8 +35,4 @@ test("a request without an echo is rejected, and the error names the missing fie
     code: 12,
     text: expect.stringContaining("/echo"),
   });
-});
-
-test("concurrent clients each get their own echo back", async () => {
-  await simulate(server, { workload: "echo", options: "--concurrency 4n", seeds: 5 });
 });

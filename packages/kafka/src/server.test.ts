@@ -1,38 +1,10 @@
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { cluster, probe, type SentMessage } from "@gossip-glomers/protocol/testing";
-import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { createServer, server } from "./index.ts";
-
-const FAULTS = ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"] as const;
+import { createServer } from "./index.ts";
 
 /** Loses all messages between nodes, so that they learn of each other's writes only from the store. */
 const isBetweenNodes = ({ src, dest }: SentMessage) => src.startsWith("n") && dest.startsWith("n");
-
-test.each(["gossip", "lin-kv"] as const)(
-  "%s: no message is lost, and no poll skips one",
-  async (strategy) => {
-    await simulate(createServer({ strategy }), { workload: "kafka", faults: FAULTS, seeds: 5 });
-  },
-);
-
-test("lin-kv: nothing is lost when nodes crash", async () => {
-  const faults = ["kill", "loss"] as const;
-  await simulate(createServer({ strategy: "lin-kv" }), {
-    workload: "kafka",
-    nodes: [3, 5],
-    faults,
-    seeds: 5,
-  });
-});
-
-test("gossip: an operation costs at most 0.06 messages, and polls lag by at most 150 ms", async () => {
-  const load = { workload: "kafka", nodes: 2, latency: 0, rate: 1_000, seeds: 1 } as const;
-  await simulate(server, { ...load, options: "--concurrency 2n" }, ({ messagesPerOperation, worstLag }) => {
-    expect(messagesPerOperation).toBeLessThanOrEqual(0.06);
-    expect(worstLag).toBeLessThanOrEqual(150);
-  });
-});
 
 test("gossip with acks: a send succeeds once enough peers have it, and times out otherwise", async () => {
   let isPartitioned = false;
@@ -55,16 +27,6 @@ test("gossip with acks: the time spent on recovery counts towards a send's deadl
   const { node } = await cluster(createServer({ acks: 1 }), { loses });
   const reply = await node("n1").request("c1", { type: "send", key: "k", msg: 5 });
   expect(reply).toMatchObject({ type: "error", code: 0 });
-});
-
-test.each([500, 1_000])("gossip with acks: sends succeed at a latency of %d ms", async (latency) => {
-  await simulate(createServer({ acks: 1 }), {
-    workload: "kafka",
-    nodes: 2,
-    latency,
-    timeLimit: 20,
-    seeds: 1,
-  });
 });
 
 test("lin-kv: a poll reads a backlog of 60 entries in a few round trips", async () => {
@@ -136,14 +98,6 @@ test("lin-kv: a commit of several keys takes one compare-and-set, and times out 
   const reply = await node("n0").request("c1", { type: "commit_offsets", offsets: { a: 5, b: 5 } });
   expect(reply).toMatchObject({ type: "error", code: 0 });
   expect(node("n0").sent.find(loses)?.body.to).toHaveLength(2);
-});
-
-test("lin-kv: an operation costs at most 2 messages, and polls lag by at most 50 ms", async () => {
-  const load = { workload: "kafka", nodes: 2, latency: 0, rate: 1_000, timeLimit: 5, seeds: 1 } as const;
-  await simulate(createServer({ strategy: "lin-kv" }), { ...load, options: "--concurrency 2n" }, (run) => {
-    expect(run.messagesPerOperation).toBeLessThanOrEqual(2);
-    expect(run.worstLag).toBeLessThanOrEqual(50);
-  });
 });
 
 test.each([5, 8])(

@@ -1,8 +1,9 @@
-/** The README's guarantee under crashes. */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+/** The write-up's guarantee under crashes. */
+
+import { server } from "@gossip-glomers/unique-ids";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./server.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 test("no ID is repeated, however many nodes crash", async () => {
   const plans = drawCrashPlans({

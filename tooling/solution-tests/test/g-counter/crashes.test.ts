@@ -1,8 +1,9 @@
-/** The README's guarantee under crashes. */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+/** The write-up's guarantee under crashes. */
+
+import { server } from "@gossip-glomers/g-counter";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./index.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 test("an acknowledged add counts exactly once, however many nodes crash", async () => {
   const plans = drawCrashPlans({

@@ -1,6 +1,6 @@
+import { createServer, server } from "@gossip-glomers/broadcast";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { createServer, server } from "./index.ts";
 
 const FAULTS = ["partition", "one-way", "pause", "loss", "duplicate", "reorder", "slow"] as const;
 

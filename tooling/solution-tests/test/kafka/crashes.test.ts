@@ -1,11 +1,12 @@
 /**
- * The README's guarantees under crashes. The workload's checker rejects a run in which two messages share an
+ * The write-up's guarantees under crashes. The workload's checker rejects a run in which two messages share an
  * offset or a poll skips one. These tests also demand that, in the end, every node serves every message.
  */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+
+import { createServer, server } from "@gossip-glomers/kafka";
 import { type SimulatedRun, simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { createServer, server } from "./index.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 type Entry = readonly [offset: number, msg: number];
 

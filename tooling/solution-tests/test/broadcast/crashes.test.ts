@@ -1,8 +1,9 @@
-/** The README's guarantee under crashes. */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+/** The write-up's guarantee under crashes. */
+
+import { createServer } from "@gossip-glomers/broadcast";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { createServer } from "./index.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 test.each(["quick", "frugal"] as const)(
   "%s: a value that has had time to spread survives rolling restarts",

@@ -1,8 +1,9 @@
-/** The README's guarantee under crashes. The workload's checker compares each reply with its request. */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+/** The write-up's guarantee under crashes. The workload's checker compares each reply with its request. */
+
+import { server } from "@gossip-glomers/echo";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./index.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 test("a restarted node answers as before", async () => {
   const plans = drawCrashPlans({

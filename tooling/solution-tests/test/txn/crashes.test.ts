@@ -1,8 +1,9 @@
-/** The README's guarantee under crashes. The workload's checker allows lost writes, so the tests read them back. */
-import { drawCrashPlans } from "@gossip-glomers/config/crash-plans";
+/** The write-up's guarantee under crashes. The workload's checker allows lost writes, so the tests read them back. */
+
+import { server } from "@gossip-glomers/txn";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
-import { server } from "./index.ts";
+import { drawCrashPlans } from "../crash-plans.ts";
 
 const MODEL = "--consistency-models read-committed";
 

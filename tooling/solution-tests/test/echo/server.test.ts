@@ -1,0 +1,7 @@
+import { server } from "@gossip-glomers/echo";
+import { simulate } from "@gossip-glomers/workbench/simulate";
+import { test } from "vitest";
+
+test("concurrent clients each get their own echo back", async () => {
+  await simulate(server, { workload: "echo", options: "--concurrency 4n", seeds: 5 });
+});
