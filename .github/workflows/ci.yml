@@ -54,6 +54,9 @@ jobs:
       - run: npx -y pnpm@12 test:all
       - name: Runs in virtual time, on the toolchain's Node and on this machine's
         run: bash .ci/repeats
+      - name: The bins on the oldest Node that we support, and on older ones
+        if: runner.os == 'Linux'
+        run: bash .ci/old-nodes
       - name: Packages, types, unused code
         run: npx -y pnpm@12 run check
       - name: The next release has every package whose contents have changed
@@ -124,7 +127,7 @@ jobs:
       fail-fast: false
       matrix:
         os: [ubuntu-24.04, macos-26]
-        node: [20, 22, 24, 26]
+        node: ["20.0.0", 20, 22, 24, 26]
     steps:
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:

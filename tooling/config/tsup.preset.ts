@@ -6,6 +6,7 @@
  */
 import type { Options } from "tsup";
 import { licenceNotices } from "./licence-notices.ts";
+import { renderNodeCheck, SYNTAX_TARGET } from "./node-check.ts";
 
 const common: Options = {
   format: "esm",
@@ -34,11 +35,17 @@ export function bin(entry: Record<string, string>): Options {
   return { ...common, entry, splitting: false, sourcemap: false, noExternal: [/.*/] };
 }
 
-/** A challenge: its server as a library for workbench and tests, and its bin for Maelstrom. */
-export function challenge(): Options[] {
+/**
+ * A challenge: its server as a library for workbench and tests, and its bin for Maelstrom.
+ *
+ * @param attemptsFrom - On a Node that `engines` excludes, the bin says so. From this version on, it then runs
+ * anyway, because released bins did. The default is the first Node with the global `crypto`.
+ */
+export function challenge({ attemptsFrom = "19" } = {}): Options[] {
+  const banner = { js: renderNodeCheck(attemptsFrom) };
   // Both builds write to one folder concurrently, so neither may clean away the other's output.
   return [
     { ...library({ index: "src/index.ts" }), clean: ["!bin.js"] },
-    { ...bin({ bin: "src/bin.ts" }), clean: false },
+    { ...bin({ bin: "src/bin.ts" }), target: SYNTAX_TARGET, banner, clean: false },
   ];
 }

@@ -5,6 +5,7 @@
  * `--real` selects real time. All other arguments go to `glomers challenges`.
  */
 import { spawnSync } from "node:child_process";
+import { delimiter } from "node:path";
 
 const NEXT_STEPS = `
 What next?
@@ -14,12 +15,28 @@ What next?
   Learn in the browser     ./glomers play
 `;
 
+const BIN = "tooling/glomers/dist/bin.js";
+
+/** This script runs on the toolchain's Node. Returns what `glomers` says if it cannot run on the user's. */
+function findRefusal(): string | null {
+  const folders = (process.env.PATH ?? "").split(delimiter);
+  const shellPath = folders.filter((folder) => !folder.includes("node_modules/.bin")).join(delimiter);
+  const env = { ...process.env, PATH: shellPath };
+  const { status, stderr } = spawnSync("node", [BIN, "--version"], { env, encoding: "utf8" });
+  return status === 0 || status === null ? null : stderr;
+}
+
 const args = process.argv.slice(2);
 const timeFlags = args.includes("--real") ? [] : ["--virtual", "--seed", "1"];
 const forwarded = args.filter((argument) => argument !== "--real");
 // The child gets Ctrl-C too, and this process waits for it to shut down.
 process.on("SIGINT", () => {});
-const command = ["tooling/glomers/dist/bin.js", "challenges", "--solutions", ...timeFlags, ...forwarded];
-const { status } = spawnSync(process.execPath, command, { stdio: "inherit" });
-if (status === 0 && args.length === 0) process.stdout.write(NEXT_STEPS);
+const command = [BIN, "challenges", "--solutions", ...timeFlags, ...forwarded];
+const refusal = findRefusal();
+// The reports print commands to type next. Through pnpm, those get the toolchain's Node too.
+const env =
+  refusal === null ? process.env : { ...process.env, GLOMERS_COMMAND: "npx -y pnpm@12 exec ./glomers" };
+const { status } = spawnSync(process.execPath, command, { env, stdio: "inherit" });
+if (refusal !== null) process.stderr.write(`\n${refusal}`);
+else if (status === 0 && args.length === 0) process.stdout.write(NEXT_STEPS);
 process.exitCode = status ?? 1;

@@ -34,10 +34,7 @@ const libraries = packages
   }));
 
 const entryPoints = [
-  ...solutions.flatMap(({ folder, outputPath }) => [
-    [`${outputPath}/dist/index`, join(folder, "dist/index.js")],
-    [`${outputPath}/dist/bin`, join(folder, "src/bin.ts")],
-  ]),
+  ...solutions.map(({ folder, outputPath }) => [`${outputPath}/dist/index`, join(folder, "dist/index.js")]),
   ...libraries.flatMap(({ folder, manifest, outputPath }) =>
     Object.values<{ readonly default?: string }>(manifest.exports).flatMap(({ default: file }) =>
       file === undefined
@@ -53,7 +50,9 @@ await build({
   config: false,
 });
 
-for (const { manifest, outputPath } of solutions) {
+for (const { folder, manifest, outputPath } of solutions) {
+  // A bin shares no chunk, because its check for an old Node must run before anything else is loaded.
+  cpSync(join(folder, "dist/bin.js"), `dist/${outputPath}/dist/bin.js`);
   const { name, version, type, bin } = manifest;
   const main = "./dist/index.js";
   writeFileSync(`dist/${outputPath}/package.json`, JSON.stringify({ name, version, type, bin, main }));

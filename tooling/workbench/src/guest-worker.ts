@@ -1,4 +1,5 @@
 /** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
+import "./abort-signal-any.ts";
 import { judgeRecording, type Workload } from "@gossip-glomers/engine";
 import { type JobContext, type RunEnd, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
 import type { Progress } from "@gossip-glomers/simulator";

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 
 /** The entries of this folder, from the lowest layer to the highest. */
 const LAYERS = [
+  "abort-signal-any.ts",
   "files.ts",
   "tail-buffer.ts",
   "cli",

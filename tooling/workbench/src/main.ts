@@ -1,5 +1,6 @@
 /** Connects the commands to the real process: its arguments, streams, signals, files and randomness. */
 
+import "./abort-signal-any.ts";
 import { realpathSync } from "node:fs";
 import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
@@ -41,7 +42,10 @@ const context: Context = {
   ...(canAsk && { select: (question, choices) => selectInTerminal(question, choices, forceExit) }),
 };
 
-setCliName(detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""));
+// A clone's `start` script sets the variable if the user's own Node is too old for the command that we would detect.
+setCliName(
+  process.env.GLOMERS_COMMAND ?? detectCliName(context.entryPoint, context.directory, process.env.PATH ?? ""),
+);
 
 // A failed write to stdout must not turn a verdict into a crash. A closed pipe (`glomers test … | head`) is
 // normal. Other errors, such as a full disk, are reported once, because the output is incomplete.

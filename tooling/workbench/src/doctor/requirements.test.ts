@@ -13,11 +13,6 @@ describe("examineWorkbench", () => {
     ]);
   });
 
-  it("fails on an old version of Node", async () => {
-    const [node] = await examineWorkbench({ ...here, nodeVersion: "18.20.4" });
-    expect(node).toMatchObject({ state: "failed", what: "this is Node 18.20.4" });
-  });
-
   it("fails if a folder is missing or not writable", async () => {
     const locked = await examineWorkbench({
       ...here,

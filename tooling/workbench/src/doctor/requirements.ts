@@ -2,13 +2,11 @@
 
 import { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "@gossip-glomers/guests/node";
 import { type Finding, failed, type Machine, ok, warning } from "@gossip-glomers/maelstrom";
-
-/** Must match `engines` in package.json. */
-const MIN_NODE_MAJOR = 20;
+import manifest from "../../package.json" with { type: "json" };
 
 export async function examineWorkbench(machine: Machine): Promise<readonly Finding[]> {
   return [
-    checkNodeVersion(machine),
+    describeNode(machine),
     await checkFolder(
       machine,
       "store",
@@ -37,13 +35,9 @@ export async function examineGo(machine: Machine): Promise<Finding> {
   });
 }
 
-function checkNodeVersion({ nodeVersion }: Machine): Finding {
-  const major = Number.parseInt(nodeVersion, 10);
-  if (major >= MIN_NODE_MAJOR) return ok("Node", nodeVersion);
-  return failed("Node", {
-    what: `this is Node ${nodeVersion}`,
-    consequence: `glomers needs Node ${MIN_NODE_MAJOR} or newer: https://nodejs.org/en/download`,
-  });
+/** On an older Node, the executable has ended before any command runs. */
+function describeNode({ nodeVersion }: Machine): Finding {
+  return ok("Node", `${nodeVersion}; glomers needs Node ${manifest.engines.node.replace(">=", "")} or newer`);
 }
 
 async function checkFolder(

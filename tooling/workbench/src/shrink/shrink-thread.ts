@@ -1,4 +1,5 @@
 /** The entry point of the thread in which a server's failure is shrunk. `shrink-in-thread.ts` starts it. */
+import "../abort-signal-any.ts";
 import { parentPort, workerData } from "node:worker_threads";
 import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { resolveSubject } from "../program/resolve-subject.ts";

@@ -3,6 +3,7 @@
  * to runs in the same way as in `glomers sweep`.
  */
 
+import "../abort-signal-any.ts";
 import {
   exampleNames,
   findWorkload,

@@ -54,9 +54,16 @@ export function findRunsOrHistories(path: string): readonly string[] {
 
 /** The extension is not enough, because files such as deps.edn and package.json are not histories. */
 function findHistoryFiles(folder: string): readonly string[] {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => /\.(edn|json)$/.test(name))
-    .map((name) => join(folder, name))
+  return listPaths(folder)
+    .filter((path) => /\.(edn|json)$/.test(path))
     .filter((path) => isFile(path) && OPERATION_TYPE.test(readHead(path, SNIFF_BYTES)))
     .sort();
+}
+
+/** Node 20.0 ignores the option `recursive`. */
+function listPaths(folder: string): readonly string[] {
+  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
+    const path = join(folder, entry.name);
+    return entry.isDirectory() ? listPaths(path) : [path];
+  });
 }

@@ -1,0 +1,68 @@
+/** Everything names the same oldest Node. `.ci/old-nodes` runs the bins on real old Nodes; here the version is faked. */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { expect, test } from "vitest";
+import { runProgram } from "./run-program.ts";
+
+const root = resolve(import.meta.dirname, "../../..");
+
+function read(path: string): string {
+  return readFileSync(join(root, path), "utf8");
+}
+
+const { engines, bin: bins } = JSON.parse(read("package.json"));
+const major = Number(engines.node.replace(">=", ""));
+
+function runOn(version: string, name: string, ...args: string[]) {
+  const fake = `Object.defineProperty(process.versions, "node", { value: "${version}" })`;
+  const command = ["--import", `data:text/javascript,${fake}`, join(root, bins[name]), ...args];
+  return runProgram(process.execPath, command, { cwd: root });
+}
+
+test("every package has the root's engines", () => {
+  const paths = ["packages", "tooling"].flatMap((parent) =>
+    readdirSync(join(root, parent)).map((name) => join(parent, name, "package.json")),
+  );
+  for (const path of paths.filter((candidate) => existsSync(join(root, candidate)))) {
+    const manifest = JSON.parse(read(path));
+    if (manifest.private !== true || "engines" in manifest) expect(manifest.engines, path).toEqual(engines);
+  }
+});
+
+test.each(["README.md", "CONTRIBUTING.md", "tooling/glomers/README.md", "tooling/workbench/README.md"])(
+  "%s names the oldest Node",
+  (path) => expect(read(path)).toContain(`Node ${major} or newer`),
+);
+
+test("CI runs on exactly the oldest Node", () => {
+  expect(read(".ci/old-nodes")).toContain(`\nOLDEST=${major}.0.0\n`);
+  expect(read(".github/workflows/ci.yml")).toContain(`node: ["${major}.0.0",`);
+});
+
+test("doctor accepts the oldest Node, and names it", async () => {
+  const { stdout } = await runOn(`${major}.0.0`, "glomers", "doctor");
+  expect(stdout).toMatch(new RegExp(`✓ Node +${major}.0.0; glomers needs Node ${major} or newer`));
+});
+
+test.each(Object.keys(bins))("%s ends with one sentence on a Node that is too old", async (name) => {
+  expect(await runOn("16.10.0", name, "--help")).toMatchObject({
+    code: name === "glomers" ? 254 : 1,
+    stdout: "",
+    output: `${name} needs Node ${major} or newer, but this is Node 16.10.0.\n`,
+  });
+});
+
+test.each([
+  ["glomers-echo", "16.11.0"],
+  ["glomers-unique-ids", "16.11.0"],
+  ["glomers-g-counter", "16.11.0"],
+  ["glomers-broadcast", "19.0.0"],
+  ["glomers-kafka", "19.0.0"],
+  ["glomers-txn", "19.0.0"],
+])("%s goes on after the sentence on Node %s, where it has always run", async (name, version) => {
+  expect(await runOn(version, name, "--version")).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/^\d+\.\d+\.\d+\n$/),
+    output: expect.stringContaining(`${name} needs Node ${major} or newer, but this is Node ${version}.\n`),
+  });
+});
