@@ -53,7 +53,7 @@ const writeCommand = (bin: string): string => `maelstrom test -w broadcast --bin
 const CHANGES: Readonly<Record<string, Change>> = {
   "a backup": (folder, { backup }, solved) => writeFiles(folder, { [backup]: solved }),
   "notes in place of the README": (folder, { backup }, solved) =>
-    writeFiles(folder, { [backup]: solved, "README.md": writeCommand(backup) }),
+    writeFiles(folder, { [backup]: solved, "README.md": `Before, I ran:\n# ${writeCommand(backup)}` }),
   scripts(folder, { source, importer }) {
     writeFiles(folder, { "3a.sh": "#!/bin/sh\necho broadcast_ok", "check.sh": writeCommand("3a.sh") });
     if (importer !== undefined) writeFiles(folder, { [`profile${extname(source)}`]: importer });

@@ -64,6 +64,16 @@ describe("only a node runs unasked:", () => {
     },
   );
 
+  it("a home folder that tracks only its dotfiles is no project, and one that tracks a node is", async () => {
+    const home = createProject({ "Downloads/echo.mjs": ECHO, ".bashrc": "" });
+    const list = async () => (await glomersWithEnv({ HOME: home }, home, "challenges", "1", "--list")).err;
+    git(home, "init");
+    git(home, "add", ".bashrc");
+    expect(await list()).toContain("is no project");
+    git(home, "add", "Downloads");
+    expect(await list()).toBe("");
+  });
+
   it("an ignored executable that a command names is offered", async () => {
     const path = createProject({
       "echo.c": '"echo_ok"',
@@ -126,6 +136,15 @@ describe("a part that nobody attempted", () => {
     });
     expect((await glomers(path, "challenges", "--list")).out).toMatch(/^3c–3e +not attempted$/m);
     expect((await glomers(path, "challenges", "3c", "--list")).out).toMatch(/^3c +--module second\.mjs/m);
+  });
+
+  it.each<[naming: string, files: Files, program: RegExp]>([
+    ["a rule", { Makefile: "test-3e: test-3d" }, /^3d 3e +--module 3d\.mjs/m],
+    ["a script", { "test-3e.sh": "sh test-3d.sh" }, /^3d 3e +--module 3d\.mjs/m],
+    ["notes", { "TODO.md": "3e: later" }, /^3e +not attempted/m],
+  ])("is told from one that is named, given %s", async (_, files, program) => {
+    const path = createProject({ "3d.mjs": SINGLE_BROADCAST, ...files });
+    expect((await glomers(path, "challenges", "--list")).out).toMatch(program);
   });
 
   it("is not assumed beside a program for the whole challenge", async () => {

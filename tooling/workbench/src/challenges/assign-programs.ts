@@ -20,7 +20,7 @@ import {
 import { findEntry } from "../program/config/config.ts";
 import { formatSubject } from "../program/describe-program.ts";
 import { rankPrograms } from "../program/discovery/rank-programs.ts";
-import { isUnattempted } from "../program/discovery/unattempted.ts";
+import { isNamedByTask, isUnattempted } from "../program/discovery/unattempted.ts";
 import { Folder } from "../program/folder.ts";
 import { getGoal } from "./challenge-options.ts";
 import { findTemplateLanguage } from "./folder-node.ts";
@@ -127,6 +127,7 @@ export function draftTable(
 /** Returns null if the guessed program may run although nobody has asked for its row. */
 function withholdGuess({ candidate, evidence }: Guess, row: Challenge, folder: Folder): NoChoice | null {
   if (evidence?.kind === "command" || evidence?.kind === "template") return null;
+  if (evidence?.kind === "earlier part" && isNamedByTask(folder.contents, getGoal(row))) return null;
   const namesMessages = evidence?.kind === "name" || evidence?.kind === "messages";
   if (namesMessages && candidate.canReply) return null;
   const ranked = rankPrograms(folder.contents, getGoal(row));

@@ -201,6 +201,38 @@ describe("the node of a project from glomers new", () => {
     expect(choose("1", files)).toBe("--bin 'python3 node.py'");
   });
 
+  it.each<[folder: string, file: string]>([
+    ["", "Makefile"],
+    ["", "README.md"],
+    ["mine/", "mine/test.sh"],
+  ])("in %j, yields to a command in %s, for that part only", (folder, file) => {
+    const files = {
+      [`${folder}node.mjs`]: TITLE + BROADCAST,
+      [`${folder}retrying.mjs`]: TITLE + BROADCAST,
+      [file]: `${RUN_3C} retrying.mjs`,
+    };
+    expect(choose("3c", files)).toBe(`--module ${folder}retrying.mjs`);
+    expect(choose("3d", files)).toBe(`--module ${folder}node.mjs`);
+  });
+
+  it("yields to the owner's command although its README has one for the same part", () => {
+    const files = {
+      "node.mjs": TITLE + BROADCAST,
+      "README.md": `${RUN_3C} mine/node.mjs`,
+      "other.mjs": BROADCAST,
+      Makefile: `${RUN_3C} other.mjs`,
+    };
+    expect(choose("3c", files)).toBe("--module other.mjs");
+  });
+
+  it("outlasts a copy to which a command for the node itself also leads", () => {
+    const command = { Makefile: `${RUN_3C} node.mjs` };
+    const namesake = { "node.mjs": TITLE + BROADCAST, "3c/node.mjs": BROADCAST };
+    expect(choose("3c", { ...command, ...namesake })).toBe("--module node.mjs");
+    const halfWritten = { "node.mjs": TITLE.replace("echo", "broadcast"), "3c.mjs": BROADCAST };
+    expect(choose("3c", { ...command, ...halfWritten })).toBe("--module node.mjs");
+  });
+
   it("gets the arguments of the owner's command", () => {
     const files = { "node.mjs": TITLE + BROADCAST, "run.sh": `${RUN_3C} node.mjs -- gossip` };
     expect(choose("3c", files)).toBe("--module node.mjs -- gossip");

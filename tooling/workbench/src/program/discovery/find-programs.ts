@@ -5,13 +5,14 @@ import { dirname, isAbsolute, join } from "node:path";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../code-files.ts";
 import { isWithin, listProjectFiles } from "../project-files.ts";
 import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../source-tree.ts";
+import { listTrackedPaths } from "../tracked-files.ts";
 import type { Candidate } from "./candidate.ts";
 import { findCargoPrograms } from "./cargo.ts";
 import { mentionsProtocol } from "./code-signs.ts";
 import { type CommandTarget, findCommandTargets } from "./command-targets.ts";
 import { findGoPrograms } from "./go.ts";
 import { findJavaPrograms } from "./java.ts";
-import { findOwnerCommands, type OwnerCommand } from "./owner-commands.ts";
+import { listCommandFiles, listTaskNames, type OwnerCommand, parseOwnerCommands } from "./owner-commands.ts";
 import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
 import { identifyTemplate, type Template } from "./template.ts";
 
@@ -23,15 +24,19 @@ export interface FolderContents {
   readonly hasCode: boolean;
   /** Whether any of that code speaks Maelstrom's protocol. */
   readonly hasNodeCode: boolean;
-  /** False in a home folder, and in the folders above it. */
+  /** False in a home folder and in the folders above it, unless that is a checkout. */
   readonly isProject: boolean;
   /** Whether the search has reached every folder. */
   readonly isComplete: boolean;
   readonly candidates: readonly Candidate[];
   /** The projects from `glomers new`, by the entries of their nodes. */
   readonly templates: ReadonlyMap<string, Template>;
-  /** The owner's commands for Maelstrom, each with a program that it means. */
+  /** The owner's commands for Maelstrom. */
+  readonly commands: readonly OwnerCommand[];
+  /** Those commands whose programs were found, each with a program that it means. */
   readonly targets: readonly CommandTarget[];
+  /** The names of the owner's scripts and rules, such as `test-3e`. */
+  readonly taskNames: readonly string[];
 }
 
 export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.env): FolderContents {
@@ -45,8 +50,10 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
   const listed = findCandidates(tree, env);
 
   // The scripts in `tests` are no nodes, but they do name them.
-  const commandFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
-  const commands = findOwnerCommands({ ...tree, files: commandFiles }, listWorkflows(folder));
+  const ownFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
+  const commandFiles = listCommandFiles({ ...tree, files: ownFiles }, listWorkflows(folder));
+  const commands = commandFiles.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
+  let taskNames: readonly string[] | undefined;
   const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
   const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
   // A target of the Makefile takes the place of the old executable at its path.
@@ -63,11 +70,16 @@ export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.en
         tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
       );
     },
-    isProject: !containsHome(folder, env),
+    isProject: !containsHome(folder, env) || isCheckout(tree, found),
     isComplete,
     candidates: [...byEntry.values()],
     templates: indexTemplates(folder, found),
+    commands,
     targets,
+    get taskNames() {
+      taskNames ??= commandFiles.flatMap((file) => listTaskNames(file, readSource(tree, file)));
+      return taskNames;
+    },
   };
 }
 
@@ -104,6 +116,14 @@ function findIgnoredExecutables(
 function containsHome(folder: string, env: NodeJS.ProcessEnv): boolean {
   const resolveLinks = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
   return isWithin(resolveLinks(env.HOME || homedir()), resolveLinks(folder));
+}
+
+/** A home folder may be a repository too, of its dotfiles. That has no manifest, and tracks no node. */
+function isCheckout({ root, manifests }: SourceTree, candidates: readonly Candidate[]): boolean {
+  if (!existsSync(join(root, ".git"))) return false;
+  if (manifests.some((path) => dirname(path) === ".")) return true;
+  const tracked = listTrackedPaths(root, root);
+  return candidates.some(({ entry, isNode }) => isNode && tracked.has(join(root, entry)));
 }
 
 /** Code that is ignored or retired is still the user's. */

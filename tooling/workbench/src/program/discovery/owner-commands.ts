@@ -5,8 +5,8 @@
 import { basename, dirname, join, normalize } from "node:path";
 import { CHALLENGES, getOfficialOptions, splitShellWords } from "@gossip-glomers/engine";
 import { flagValue, getOrAdd } from "@gossip-glomers/history";
-import { readSource, type SourceTree } from "../source-tree.ts";
-import { type Claim, getPartLetter, readClaim } from "./name-fit.ts";
+import type { SourceTree } from "../source-tree.ts";
+import { type Claim, type Goal, getPartLetter, readClaim } from "./name-fit.ts";
 import { type OwnerVariables, readOwnerVariables } from "./owner-variables.ts";
 
 export interface OwnerCommand extends Claim {
@@ -51,13 +51,25 @@ const SHELL_OPERATOR = /^(&&?|\|\|?|;|\d?[<>&].*|#.*)$/;
 const DEFAULT_NODE_COUNT = 5;
 
 /** @param workflows - the names of the files in `.github/workflows`, which the tree leaves out as hidden */
-export function findOwnerCommands(tree: SourceTree, workflows: readonly string[]): readonly OwnerCommand[] {
-  const files = [
+export function listCommandFiles(tree: SourceTree, workflows: readonly string[]): readonly string[] {
+  return [
     ...tree.files.filter((path) => COMMAND_FILES.test(basename(path))),
     ...tree.executables,
     ...workflows.map((name) => join(WORKFLOWS, name)),
   ];
-  return files.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
+}
+
+/** Lists the names by which the owner runs things: that of the file, and those of its rules. Notes run nothing. */
+export function listTaskNames(file: string, text: string): readonly string[] {
+  if (/\.(md|txt|org)$/i.test(file)) return [];
+  const rules = text.split("\n").flatMap((line) => RULE.exec(line)?.[1] ?? []);
+  return [file, ...rules.map((rule) => join(dirname(file), rule))];
+}
+
+/** A command for one part of a challenge is not for a goal without a row, which stands for all of them. */
+export function isForGoal({ workload, letters }: OwnerCommand, goal: Goal): boolean {
+  const letter = getPartLetter(goal.row);
+  return workload === goal.workload && (letter === null ? letters === "" : letters.includes(letter));
 }
 
 export function parseOwnerCommands(file: string, text: string): readonly OwnerCommand[] {

@@ -6,15 +6,16 @@
  * 3. a command of the owner's runs it on another part of this challenge;
  * 4. its code handles the challenge's messages.
  *
- * In a project from `glomers new`, there is nothing to weigh: nothing displaces its node.
+ * In a project from `glomers new`, only the first displaces its node.
  */
 import { LANGUAGES, languageNames } from "../../new/project.ts";
 import { isWithin } from "../project-files.ts";
 import { type Candidate, withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";
+import type { CommandTarget } from "./command-targets.ts";
 import type { FolderContents } from "./find-programs.ts";
 import { type Fit, type Goal, getPartLetter, namesWorkload, rateClaim, readClaim } from "./name-fit.ts";
-import { narrowLetters, type OwnerCommand } from "./owner-commands.ts";
+import { isForGoal, narrowLetters, type OwnerCommand } from "./owner-commands.ts";
 
 export type Evidence =
   | { readonly kind: "command"; readonly command: OwnerCommand }
@@ -22,7 +23,7 @@ export type Evidence =
   | { readonly kind: "template"; readonly rival: string | null }
   /** With `name alone`, the code shows none of the part's messages. It runs only if the user asks for that part. */
   | { readonly kind: "name" | "name alone" | "messages" }
-  /** The names stop before this part, at this program. It too runs only if the user asks for the part. */
+  /** The names stop before this part, at this program. It runs only if the user or a rule asks for the part. */
   | { readonly kind: "earlier part" };
 
 export interface RankedProgram {
@@ -84,7 +85,14 @@ export function rankPrograms(contents: FolderContents, goal: Goal): readonly Ran
   const eligible = own === undefined ? candidates : [own.node];
   const ranked = weighEvidence(eligible, contents.targets, goal);
   const [best, ...others] = ranked;
-  if (best === undefined || !projects.some(({ node }) => node.entry === best.candidate.entry)) return ranked;
+  if (best === undefined || projects.length === 0) return ranked;
+  const nodes = projects.map(({ node }) => node);
+  const isTemplateBest = nodes.some(({ entry }) => entry === best.candidate.entry);
+  const commanded = rankCommandedNodes(contents, nodes, goal);
+  const wanted = commanded[0]?.candidate.entry ?? best.candidate.entry;
+  const isWeighed = !isTemplateBest && eligible.some(({ entry }) => entry === wanted);
+  if (wanted !== best.candidate.entry && !isWeighed) return commanded;
+  if (!isTemplateBest) return ranked;
   // The owner may mean a program that is named for the part, and must not take the node's pass for its pass.
   const displaced = contents.candidates.filter(
     (candidate) => candidate.isNode && !eligible.includes(candidate),
@@ -93,6 +101,30 @@ export function rankPrograms(contents: FolderContents, goal: Goal): readonly Ran
   const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
   if (own !== undefined) return [{ ...best, evidence }];
   return rival === undefined || best.evidence === null ? ranked : [{ ...best, evidence }, ...others];
+}
+
+/** Ranks the nodes that the owner's own commands run on this very part. Only they displace a template's node. */
+function rankCommandedNodes(
+  { targets, templates }: FolderContents,
+  templateNodes: readonly Candidate[],
+  goal: Goal,
+): readonly RankedProgram[] {
+  // A command for the node also leads to a copy of the same name, or to any copy while the node is half written.
+  function mayBeMistaken({ command, candidate }: CommandTarget): boolean {
+    if (templateNodes.includes(candidate)) return false;
+    if (targets.some((other) => other.command === command && templateNodes.includes(other.candidate)))
+      return true;
+    return templateNodes.some(({ isNode }) => !isNode) && !command.bin.endsWith(candidate.entry);
+  }
+  const owners = targets.filter((target) => {
+    const { command, candidate } = target;
+    const isOurs = command.file === templates.get(candidate.entry)?.readme;
+    return (
+      candidate.isNode && isForGoal(command, goal) && !command.isComment && !isOurs && !mayBeMistaken(target)
+    );
+  });
+  const nodes = new Set(owners.map(({ candidate }) => candidate));
+  return weighEvidence([...nodes], owners, goal).filter(({ score }) => score.hasPartCommand);
 }
 
 /** A node may have been rewritten for another workload, so its code counts before its title. */

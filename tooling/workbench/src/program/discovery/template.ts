@@ -20,6 +20,8 @@ const SUPPORT_FILE_OPENINGS = [
 /** Paths are relative to the root of the search. */
 export interface Template {
   readonly folder: string;
+  /** The command in this file is ours, and says nothing about the owner's plans. */
+  readonly readme: string;
   /** The node and its support files. */
   readonly files: readonly string[];
   /** The workload for which it was created. Null if no file says so any longer. */
@@ -44,6 +46,7 @@ export function identifyTemplate(root: string, entry: string): Template | null {
     .map((name) => join(folder, name));
   return {
     folder,
+    readme: join(folder, "README.md"),
     files: paths.filter((path) => existsSync(join(root, path))),
     workload: title?.[1] ?? null,
   };

@@ -1,5 +1,6 @@
 import type { FolderContents } from "./find-programs.ts";
-import type { Goal } from "./name-fit.ts";
+import { type Goal, rateClaim, readClaim } from "./name-fit.ts";
+import { isForGoal } from "./owner-commands.ts";
 import { findFinalLetterBefore, rankPrograms } from "./rank-programs.ts";
 
 /** Whether the owner's commands and names stop at an earlier part of the challenge. */
@@ -7,9 +8,17 @@ export function isUnattempted(contents: FolderContents, goal: Goal): boolean {
   const ranked = rankPrograms(contents, goal);
   const [best] = ranked;
   if (best === undefined || findFinalLetterBefore(ranked, goal) === null) return false;
+  if (isNamedByTask(contents, goal)) return false;
   if (best.evidence === null || best.isDoubtful) return true;
   // The command in a template's README is ours, and does not show how far the owner has come.
   if (contents.templates.has(best.candidate.entry)) return false;
   // Beside `kafka-single-node`, nothing limits `kafka` to any part.
   return best.letters !== "";
+}
+
+/** Whether a rule such as `test-3e: test-3d` names the part, which has no command or program of its own. */
+export function isNamedByTask({ taskNames, commands, candidates }: FolderContents, goal: Goal): boolean {
+  const namesPart = (name: string): boolean => rateClaim(readClaim(name), goal) === "this part";
+  if (commands.some((command) => isForGoal(command, goal))) return false;
+  return !candidates.some(({ entry }) => namesPart(entry)) && taskNames.some(namesPart);
 }
