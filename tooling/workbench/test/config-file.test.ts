@@ -5,7 +5,7 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
 import { createProject, type Files } from "../src/program/project.fixture.ts";
-import { glomers, glomersInChild, scriptOperations } from "./glomers.ts";
+import { glomers, glomersInChild, glomersWithEnv, scriptOperations } from "./glomers.ts";
 
 /** Is correct as long as no variable, argument or file gives it a prefix. */
 const ECHO = `import { readFileSync } from "node:fs";
@@ -93,6 +93,13 @@ describe("an entry", () => {
     expect(err).toContain('glomers.json:1: "ecoh.mjs" does not exist. Did you mean "echo.mjs"?');
   });
 
+  it("finds its program and its build's files in the home folder", async () => {
+    const home = createProject({ "source.mjs": ECHO, "prefix.txt": "" });
+    const entry = { module: "~/echo.mjs", build: "cp ~/source.mjs ~/echo.mjs" };
+    const folder = createProject({ "glomers.json": JSON.stringify({ parts: { "1–2": entry } }) });
+    expect((await glomersWithEnv({ HOME: home }, folder, "challenges", "1", "--official")).code).toBe(0);
+  });
+
   it("that is missing is offered, and not guessed", async () => {
     const { code, err } = await glomers(createRepository({}), "challenges", "1");
     expect(code).toBe(254);
@@ -108,6 +115,69 @@ it("--save adds guesses and named programs, runs nothing, and overwrites no entr
     parts: { 1: MODULE, 3: { bin: "node", build: "mkdir store" } },
   });
   expect(existsSync(join(folder, "store"))).toBe(false);
+});
+
+it("--save writes a path in the home folder with ~", async () => {
+  const home = createProject({});
+  const folder = createProject({});
+  const save = ["challenges", "1", "--save", "--bin", join(home, "go/bin/echo")];
+  expect((await glomersWithEnv({ HOME: home }, folder, ...save)).out).toContain('"bin": "~/go/bin/echo"');
+});
+
+describe("a draft from --save", () => {
+  const BROADCAST = '"broadcast_ok"';
+
+  async function save(files: Files) {
+    const folder = createProject(files);
+    await glomers(folder, "challenges", "--save");
+    const path = join(folder, "glomers.json");
+    return { folder, path, text: readFileSync(path, "utf8") };
+  }
+
+  it.each([
+    ["Echo/test.sh", '"$(pwd)/bin/Echo"', '"bin": "Echo/bin/Echo", "build": ""'],
+    [
+      "README.md",
+      "$HOME/.cabal/bin/echo -- fast",
+      '"bin": "~/.cabal/bin/echo", "build": "", "args": ["fast"]',
+    ],
+    [".github/workflows/ci.yml", "./out/echo", '"bin": "out/echo", "build": ""'],
+    ["test.sh", "$(cabal list-bin echo)", '"bin": "", "build": ""'],
+  ])("has the executable that %s names as %s", async (file, bin, fields) => {
+    const { text } = await save({ "Echo/Main.hs": "", [file]: `maelstrom test -w echo --bin ${bin}` });
+    expect(text).toContain(`// Draft for 1: as in ${file}:1.\n    // "1": { ${fields} },\n`);
+  });
+
+  it("does not run until it is finished, and is written once", async () => {
+    const { folder, path, text } = await save({
+      "ids.mjs": '"init_ok dest in_reply_to generate_ok"',
+      "Main.hs": "",
+      "test.sh": "maelstrom test -w echo --bin out/echo",
+    });
+    await glomers(folder, "challenges", "--save");
+    expect(readFileSync(path, "utf8")).toBe(text);
+    const list = () => glomers(folder, "challenges", "--list");
+    expect((await list()).out).toMatch(/^1 +not attempted/m);
+    const uncommented = text.replace('// "1"', '"1"');
+    writeFileSync(path, uncommented);
+    expect((await list()).err).toContain("glomers.json:5: Fill in the command");
+    writeFileSync(path, uncommented.replace('""', '"cabal build"'));
+    expect((await list()).out).toMatch(/^1 +--bin out\/echo --build 'cabal build'/m);
+  });
+
+  it("names every candidate of a tie, and gives none of them a part", async () => {
+    const { text } = await save({ "x.mjs": BROADCAST, "y.mjs": BROADCAST });
+    expect(text.split("\n").slice(2, -3)).toEqual([
+      "    // Draft for 3a-3e: these 2 fit equally well. Fill in the parts of each.",
+      '    // "": { "module": "x.mjs" },',
+      '    // "": { "module": "y.mjs" },',
+    ]);
+  });
+
+  it("stays a comment although a file's name has a line break", async () => {
+    const { folder } = await save({ "Main.hs": "", "a\nb.sh": "maelstrom test -w echo --bin out/echo" });
+    expect((await glomers(folder, "challenges", "--list")).code).toBe(0);
+  });
 });
 
 describe("--changed", () => {

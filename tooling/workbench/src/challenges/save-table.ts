@@ -1,4 +1,4 @@
-/** `challenges --save`: writes the programs that were named, remembered or guessed into `glomers.json`. */
+/** `challenges --save`: writes the programs that were named, remembered or guessed into `glomers.json`, and drafts the rest. */
 import { existsSync, realpathSync } from "node:fs";
 import { isAbsolute, join, relative } from "node:path";
 import { isDeepStrictEqual } from "node:util";
@@ -7,19 +7,16 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { writeOutputFile } from "../files.ts";
 import { ENTRY_RULES, introduceEntries, suggestEntry } from "../program/ask-for-program.ts";
-import { CONFIG_FILE, findEntry, getChallengeNumber } from "../program/config/config.ts";
+import { CONFIG_FILE, findEntry } from "../program/config/config.ts";
+import { locateHome } from "../program/config/expand-home.ts";
 import { parseConfig } from "../program/config/parse-config.ts";
+import { getChallengeNumber } from "../program/config/part-keys.ts";
 import { readConfigText } from "../program/config/read-config.ts";
 import { addEntries, formatEntry } from "../program/config/write-config.ts";
 import { Folder } from "../program/folder.ts";
 import { isWithin } from "../program/project-files.ts";
-import {
-  draftTable,
-  listOpenQuestions,
-  listUnassigned,
-  type ProgramRequest,
-  type ProgramTable,
-} from "./assign-programs.ts";
+import { draftTable, listUnassigned, type ProgramRequest, type ProgramTable } from "./assign-programs.ts";
+import { listDrafts } from "./draft-entries.ts";
 
 const SCHEMA_FILE = "glomers.schema.json";
 
@@ -35,31 +32,36 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
   }
   const rows = CHALLENGES.filter(({ id }) => request.ownIds.includes(id));
   const kept = rows.filter(({ id }) => config !== null && findEntry(config, id) !== undefined);
+  const folder = new Folder(context);
   const table = draftTable(
     rows.filter((row) => !kept.includes(row)),
     request,
-    new Folder(context),
+    folder,
   );
-  const entries = formatEntries(table, directory);
-  const updated = addEntries(text, entries, locateSchema(context));
+  const entries = formatEntries(table, context);
+  // A flag names every program, so the folder need not be searched.
+  const drafts = request.flags.named === null ? listDrafts(table, folder.contents, directory) : [];
+  const newDrafts = drafts.filter((draft) => !draft.entries.every((entry) => text.includes(entry)));
+  const added = [...entries, ...newDrafts.flatMap((draft) => [draft.heading, ...draft.entries])];
+  const updated = addEntries(text, added, locateSchema(context));
   const path = join(directory, CONFIG_FILE);
   if (updated !== text)
     writeOutputFile({ flag: "--save", path: existsSync(path) ? realpathSync(path) : path }, updated);
 
-  const lines = entries.map((entry) => `  ${entry}`);
-  if (entries.length > 0) lines.unshift(`Added to ${CONFIG_FILE}:`);
+  const lines = added.map((line) => `  ${line}`);
+  if (added.length > 0) lines.unshift(`Added to ${CONFIG_FILE}:`);
   else
     lines.push(config === null ? `Created ${CONFIG_FILE}, without entries.` : `${CONFIG_FILE} is unchanged.`);
   if (kept.length > 0) lines.push(`Kept the entries for ${kept.map(({ id }) => id).join(" ")}.`);
-  output.print([...lines, ...describeGaps(table)].join("\n"));
+  output.print([...lines, ...describeGaps(table, drafts.length > 0)].join("\n"));
   return exitCode.valid;
 }
 
 /** A challenge whose parts all have the same program takes one line. */
-function formatEntries(table: ProgramTable, directory: string): readonly string[] {
+function formatEntries(table: ProgramTable, context: Context): readonly string[] {
   const programs = new Map<string, Subject>();
   for (const [{ id }, choice] of table) {
-    if ("subject" in choice) programs.set(id, toPortable(choice.options, directory));
+    if ("subject" in choice) programs.set(id, toPortable(choice.options, context));
   }
   const entries = new Set<string>();
   for (const [id, options] of programs) {
@@ -71,22 +73,26 @@ function formatEntries(table: ProgramTable, directory: string): readonly string[
   return [...entries];
 }
 
-function toPortable(options: Subject, directory: string): Subject {
-  const isInside = isAbsolute(options.file) && isWithin(options.file, directory);
-  return isInside ? { ...options, file: `.${options.file.slice(directory.length)}` } : options;
+/** The shell has expanded `--bin ~/go/bin/node`, to a path that is wrong on the next machine. */
+function toPortable(options: Subject, context: Context): Subject {
+  const { file } = options;
+  if (!isAbsolute(file)) return options;
+  if (isWithin(file, context.directory))
+    return { ...options, file: `.${file.slice(context.directory.length)}` };
+  const home = locateHome(context);
+  return file.startsWith(`${home}/`) ? { ...options, file: `~${file.slice(home.length)}` } : options;
 }
 
-function describeGaps(table: ProgramTable): readonly string[] {
+function describeGaps(table: ProgramTable, hasDrafts: boolean): readonly string[] {
   const unassigned = listUnassigned(table);
-  if (unassigned.length === 0) return [ENTRY_RULES];
-  const questions = listOpenQuestions(table);
-  const shown = questions.length > 0 ? questions : unassigned.slice(0, 1);
-  return [
-    `\nWithout an entry, ${unassigned.map(([row]) => row.id).join(" ")} will not be attempted.`,
-    introduceEntries(true),
-    ...shown.map(([row, choice]) => suggestEntry(row.id, choice)),
-    ENTRY_RULES,
-  ];
+  const [first] = unassigned;
+  if (first === undefined) return [ENTRY_RULES];
+  const [row, choice] = first;
+  const advice = hasDrafts
+    ? ['A draft does not run. Check it, fill in each "", and remove the // before its entry.']
+    : [introduceEntries(true), suggestEntry(row.id, choice)];
+  const ids = unassigned.map(([{ id }]) => id).join(" ");
+  return [`\nWithout an entry, ${ids} will not be attempted.`, ...advice, ENTRY_RULES];
 }
 
 /** The file is committed, so only a path inside the folder is of use. */

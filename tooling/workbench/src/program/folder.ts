@@ -2,6 +2,7 @@ import { relative, resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import { readHead } from "../files.ts";
 import type { Config } from "./config/config.ts";
+import { expandHome } from "./config/expand-home.ts";
 import { readConfig } from "./config/read-config.ts";
 import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
 import { MAX_FOLDERS } from "./project-files.ts";
@@ -43,7 +44,10 @@ export class Folder {
    * @throws {OptionError} if the file is invalid
    */
   get config(): Config | null {
-    if (this.#config === undefined) this.#config = readConfig(this.#place.directory);
+    if (this.#config === undefined) {
+      const config = readConfig(this.#place.directory);
+      this.#config = config && expandHome(config, this.#place);
+    }
     return this.#config?.isSolutions ? null : this.#config;
   }
 

@@ -1,9 +1,12 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../project.fixture.ts";
+import { createProject, type Files } from "../project.fixture.ts";
+import { findEntry } from "./config.ts";
+import { expandHome } from "./expand-home.ts";
 import schema from "./glomers.schema.json" with { type: "json" };
-import { ENTRY_KEYS, PART_KEYS, parseConfig, ROOT_KEYS } from "./parse-config.ts";
+import { ENTRY_KEYS, parseConfig, ROOT_KEYS } from "./parse-config.ts";
+import { listKeyRows, PART_KEYS } from "./part-keys.ts";
 import { readConfig } from "./read-config.ts";
 import { addEntries, formatEntry } from "./write-config.ts";
 
@@ -57,6 +60,12 @@ it.each([
   ['"kafka": { "bin": "a" }', 'Did you mean "5"?'],
   ['"1": { "bin": "a" }, "1": { "bin": "b" }', "occurs twice"],
   ['"1": { "bin": "a", "module": "b" }', "Expected either"],
+  ['"3a-3c": { "bin": "a" }, "3c 3d": { "bin": "b" }', "in line 3 both include 3c"],
+  ['"3": { "bin": "a" }, "3a–3e": { "bin": "b" }', "both include 3a"],
+  ['"3e-3a": { "bin": "a" }', 'such as "3a-3c"'],
+  ['"": { "bin": "a" }', "Fill in the parts"],
+  ['"1": { "bin": "a", "build": "" }', "Fill in the command"],
+  ['"1": { "bin": "a", "build": "cc ~ann/a.c" }', "~ needs one"],
   ['"1": "a"', "Expected an object"],
   ['"1": { "bin": "a", "args": "-v" }', "Expected a list"],
   ['"1": { "bin": "a", "env": { "A": 5 } }', 'Did you mean "5"?'],
@@ -76,6 +85,73 @@ it("the schema has the parser's keys", () => {
   expect(Object.keys(schema.properties)).toEqual(ROOT_KEYS);
   expect(Object.keys(schema.definitions.program.properties)).toEqual(ENTRY_KEYS);
   expect(new Set(Object.keys(schema.properties.parts.properties))).toEqual(new Set(PART_KEYS));
+});
+
+describe("a key", () => {
+  const [pattern = ""] = Object.keys(schema.properties.parts.patternProperties);
+
+  it.each([
+    ["3a–3c", "3a 3b 3c"],
+    ["3a-3c", "3a 3b 3c"],
+    ["3a — c", "3a 3b 3c"],
+    ["3e-5a", "3e 3e+f 4 5a"],
+    ["5–6", "5a 5b 5c 5c+f 6a 6b 6c"],
+    ["3d+f–4", "3d+f 3e+f 4"],
+    ["6b 6c", "6b 6c"],
+    ["1, 3a-3b,4", "1 3a 3b 4"],
+    ["3a-3f", ""],
+    ["3a-", ""],
+    ["-3a", ""],
+    ["1-2-3", ""],
+    ["1 7", ""],
+    ["12", ""],
+  ])("%s stands for the rows '%s', and the schema agrees", (key, ids) => {
+    expect(listKeyRows(key).join(" ")).toBe(ids);
+    expect(new RegExp(pattern, "u").test(key)).toBe(ids !== "");
+  });
+
+  it("wins over those that include it, in any order", () => {
+    const keys = ["3e+f", "3e", "3c-3e", "3", "1-6"];
+    for (const order of [keys, keys.toReversed()]) {
+      const parts = Object.fromEntries(order.map((key) => [key, { bin: key }]));
+      const config = parseConfig(JSON.stringify({ parts }));
+      const winners = ["3e+f", "3e", "3d+f", "3a", "4"].map(
+        (id) => config && findEntry(config, id)?.options.file,
+      );
+      expect(winners).toEqual(keys);
+    }
+  });
+});
+
+describe("~", () => {
+  function expand(entry: object, files: Files = {}) {
+    const directory = createProject(files);
+    const config = parseConfig(JSON.stringify({ parts: { 1: entry } }));
+    const expanded = config && expandHome(config, { directory, env: { HOME: "my home" } });
+    return JSON.stringify(expanded?.parts.get("1")?.options).replaceAll(directory, "");
+  }
+
+  it.each([
+    [{ bin: "~/go/bin/echo" }, '"file":"/my home/go/bin/echo"'],
+    [{ module: "~/my echo" }, '"file":"/my home/my echo"'],
+    [{ bin: "~/bin/java -jar ~/a.jar" }, `"file":"'/my home'/bin/java -jar '/my home'/a.jar"`],
+    [{ bin: "a", build: "make -C ~" }, `"build":"make -C '/my home'"`],
+  ])("is the home folder in %j", (entry, expected) => {
+    expect(expand(entry)).toContain(expected);
+  });
+
+  it.each([
+    { bin: "sh -c 'exec ~/echo'" },
+    { bin: "node a.mjs~ ~ann/a --to=~/a a\\ ~/b" },
+    { bin: "a", args: ["~/a"], env: { A: "~/a" } },
+  ])("stays as it is in %j", (entry) => {
+    expect(expand(entry)).not.toContain("my home");
+  });
+
+  it("does not make a command line of a file with a space, or hide a folder named ~", () => {
+    expect(expand({ bin: "~/my echo" }, { "my home/my echo": "" })).toContain('"/my home/my echo"');
+    expect(expand({ bin: "~/echo" }, { "~/echo": "" })).toContain('"~/echo"');
+  });
 });
 
 describe("a new entry", () => {

@@ -8,6 +8,7 @@ import {
 } from "@gossip-glomers/engine";
 import { closest, distance } from "fastest-levenshtein";
 import type { Goal } from "../discovery/name-fit.ts";
+import { listKeyRows } from "./part-keys.ts";
 
 export const CONFIG_FILE = "glomers.json";
 
@@ -17,19 +18,17 @@ export interface ConfigEntry {
 }
 
 export interface Config {
-  /** The key is a row's id, or a challenge's number. */
+  /** By the keys as they are written, which `part-keys.ts` reads. */
   readonly parts: ReadonlyMap<string, ConfigEntry>;
   /** Whether the entries are a workspace's packages, which run as with `--solutions`. */
   readonly isSolutions: boolean;
 }
 
-export function getChallengeNumber(id: string): string {
-  return String(Number.parseInt(id, 10));
-}
-
-/** The most specific key wins: `3e+f`, then `3e`, then `3`. */
+/** The key with the fewest rows wins: `3e+f`, then `3e`, then `3c–3e`, then `3`. */
 export function findEntry({ parts }: Config, id: string): ConfigEntry | undefined {
-  return parts.get(id) ?? parts.get(id.replace("+f", "")) ?? parts.get(getChallengeNumber(id));
+  const keys = [...parts.keys()].filter((key) => listKeyRows(key).includes(id));
+  const [narrowest] = keys.sort((a, b) => listKeyRows(a).length - listKeyRows(b).length);
+  return narrowest === undefined ? undefined : parts.get(narrowest);
 }
 
 /** A goal without a row stands for all official rows of its workload, which may be none. */

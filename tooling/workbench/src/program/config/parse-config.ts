@@ -1,21 +1,13 @@
 /** Validates `glomers.json`. Ignoring a misspelt key would silently test the wrong thing. */
-import { CHALLENGE_IDS, CHALLENGES, type Subject } from "@gossip-glomers/engine";
+import { CHALLENGES, type Subject } from "@gossip-glomers/engine";
 import { findNodeAtLocation, type Node } from "jsonc-parser";
 import { findShellSyntax, hasOpenQuote, toForwardSlashes, wrapInShell } from "./commands.ts";
-import {
-  type Config,
-  type ConfigEntry,
-  createConfigError,
-  findNearestWord,
-  getChallengeNumber,
-} from "./config.ts";
+import { type Config, type ConfigEntry, createConfigError, findNearestWord } from "./config.ts";
+import { getChallengeNumber, listContestedRows, listKeyRows, PART_KEYS } from "./part-keys.ts";
 import { BACKSLASH_PROBLEM, findLine, parseSyntax } from "./syntax.ts";
 
 export const ROOT_KEYS: readonly string[] = ["parts", "solutions", "$schema"];
 export const ENTRY_KEYS: readonly string[] = ["module", "bin", "build", "args", "env"];
-export const PART_KEYS: readonly string[] = [
-  ...new Set(CHALLENGE_IDS.flatMap((id) => [getChallengeNumber(id), id])),
-];
 
 /** Words that are near in meaning, and not in spelling. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
@@ -65,11 +57,26 @@ function readRoot(root: Node, text: string): Config {
   const table = fields.get("parts");
   if (table === undefined) throw new Mistake(root, `Expected "parts": ${example}.`);
   const parts = new Map<string, ConfigEntry>();
-  for (const [key, node] of readObject(table, example, PART_KEYS)) {
+  for (const [key, node] of readObject(table, example, null)) {
+    checkPartKey(key, node.parent ?? node, parts);
     const options = readEntry(node, isSolutions ? ["module", "args"] : ENTRY_KEYS);
     parts.set(key, { options, line: findLine(text, node.offset) });
   }
   return { parts, isSolutions };
+}
+
+function checkPartKey(key: string, property: Node, earlier: Config["parts"]): void {
+  if (key === "") throw new Mistake(property, 'Fill in the parts that this program solves, such as "3a".');
+  if (listKeyRows(key).length === 0) {
+    const advice = `${adviseOnKey(key, PART_KEYS)} A key may also be a range or a list, such as "3a-3c" or "5b 5c".`;
+    throw new Mistake(property, `Unknown key ${JSON.stringify(key)}. ${advice}`);
+  }
+  for (const [otherKey, { line }] of earlier) {
+    const [id] = listContestedRows(key, otherKey);
+    if (id === undefined) continue;
+    const keys = `${JSON.stringify(key)} and ${JSON.stringify(otherKey)} in line ${line}`;
+    throw new Mistake(property, `${keys} both include ${id}, and neither is narrower. Take it out of one.`);
+  }
 }
 
 function readEntry(node: Node, knownKeys: readonly string[]): Subject {
@@ -94,7 +101,7 @@ function readCommand(node: Node): string {
   // In "bin\node", JSON sees a line break.
   if (/\p{Cc}/u.test(command)) throw new Mistake(node, BACKSLASH_PROBLEM);
   if (command.trim() === "")
-    throw new Mistake(node, "Expected a path or a command, but the string is empty.");
+    throw new Mistake(node, "Expected a path or a command, but the string is empty. Fill it in.");
   return toForwardSlashes(command);
 }
 
@@ -106,6 +113,11 @@ function readBin(node: Node): string {
 }
 
 function readBuild(node: Node): string {
+  if (node.value === "")
+    throw new Mistake(
+      node,
+      'Fill in the command that builds the program, or delete "build" if there is none.',
+    );
   const command = readCommand(node);
   if (hasOpenQuote(command)) throw new Mistake(node, "A quote in the build is not closed.");
   const syntax = findShellSyntax(command);
@@ -167,7 +179,7 @@ function readObject(
 }
 
 function adviseOnKey(key: string, knownKeys: readonly string[]): string {
-  if (knownKeys === ROOT_KEYS && PART_KEYS.includes(key)) return 'It belongs inside "parts".';
+  if (knownKeys === ROOT_KEYS && listKeyRows(key).length > 0) return 'It belongs inside "parts".';
   const nearest = findNearestWord(SYNONYMS.get(key) ?? key, knownKeys);
   const list = `The keys here are ${knownKeys.join(", ")}.`;
   return nearest === undefined ? list : `Did you mean "${nearest}"? ${list}`;

@@ -23,19 +23,20 @@ export function formatEntry(key: string, { kind, file, build, args, env = {} }: 
 /**
  * The parser's own `modify` would spread an entry over many lines, and move a comment away from its line.
  *
+ * @param lines - entries without their commas, and after them any comments
  * @param schema - the value of `$schema` for a new table, if any
  * @throws {OptionError} if the text is some other JSON
  */
-export function addEntries(text: string, entries: readonly string[], schema?: string): string {
+export function addEntries(text: string, lines: readonly string[], schema?: string): string {
   const root = parseSyntax(text);
-  if (root === undefined) return addEntries(`${text}\n${formatEmptyTable(schema)}`.trimStart(), entries);
+  if (root === undefined) return addEntries(`${text}\n${formatEmptyTable(schema)}`.trimStart(), lines);
   const parts = findNodeAtLocation(root, ["parts"]);
   if (parts === undefined)
     throw createConfigError(
       1,
       `This is no table of programs. Rename it, to make room for a new ${CONFIG_FILE}.`,
     );
-  if (entries.length === 0) return text;
+  if (lines.length === 0) return text;
 
   const last = parts.children?.at(-1);
   const lastEnd = last === undefined ? parts.offset + 1 : last.offset + last.length;
@@ -44,12 +45,14 @@ export function addEntries(text: string, entries: readonly string[], schema?: st
   const hasTrailingComma = stripComments(tail).includes(",");
   const newline = text.includes("\r\n") ? "\r\n" : "\n";
   const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? "  ";
+  // An entry before a comment keeps its comma, so that a draft needs only its `//` removed.
+  const addComma = (line: string, index: number): string =>
+    !line.startsWith("//") && (hasTrailingComma || index < lines.length - 1) ? `${line},` : line;
   return [
     text.slice(0, lastEnd),
     last === undefined || hasTrailingComma ? "" : ",",
     tail,
-    entries.map((entry) => newline + indent + indent + entry).join(","),
-    hasTrailingComma ? "," : "",
+    ...lines.map(addComma).map((line) => newline + indent + indent + line),
     newline + indent,
     text.slice(closingBrace),
   ].join("");
