@@ -112,6 +112,7 @@ function formatDraft({ ids, proposals }: Group): Draft {
 
 /** A line break in a file's name would end the comment. */
 function formatComment(text: string): string {
-  const toEscape = (character: string): string => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+  const toEscape = (character: string): string =>
+    `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
   return `// ${text.replace(/[\p{Cc}\u2028\u2029]/gu, toEscape)}`;
 }

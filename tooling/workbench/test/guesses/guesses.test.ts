@@ -1,0 +1,51 @@
+/**
+ * The guess is finished: each change to it has broken somebody's repository. `guesses.json` holds its answers for
+ * our fixtures, and only grows. It is no snapshot of Vitest's, so that `-u` cannot rewrite it.
+ */
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { createProject, type Files } from "../../src/program/project.fixture.ts";
+import { glomers } from "../glomers.ts";
+import { writeFiles } from "../released/user.ts";
+
+interface Fixture {
+  /** The options of `glomers new`, if the folder starts as its project. */
+  readonly template?: string;
+  /** The path of each copy, by that of the template's file. */
+  readonly copies?: Files;
+  readonly files?: Files;
+  /** The parts and programs in the table of `challenges --list`. */
+  readonly unasked: readonly string[];
+  /** The same, if every part is asked for. */
+  readonly asked: readonly string[];
+}
+
+const FIXTURES: Readonly<Record<string, Fixture>> = JSON.parse(
+  readFileSync(join(import.meta.dirname, "guesses.json"), "utf8"),
+);
+
+async function createFolder({ template, copies = {}, files = {} }: Fixture): Promise<string> {
+  const parent = createProject({});
+  const folder = template === undefined ? parent : join(parent, "mine");
+  if (template !== undefined) await glomers(parent, "new", "mine", ...template.split(" "));
+  for (const [source, copy] of Object.entries(copies)) cpSync(join(folder, source), join(folder, copy));
+  writeFiles(folder, files);
+  return folder;
+}
+
+/** Leaves out the column of reasons, whose wording may change. Where our solutions are meant, there is no table. */
+async function listGuesses(folder: string, ...rows: readonly string[]): Promise<readonly string[]> {
+  const { code, out } = await glomers(folder, "challenges", ...rows, "--list");
+  expect(code).toBe(0);
+  const [table = ""] = /(?<=^Part +Program .*\n)(.+\n)+/m.exec(out) ?? [];
+  const lines = table.split("\n").filter((line) => line !== "");
+  return lines.map((line) => line.split(/ {3,}/, 2).join(": "));
+}
+
+it.each(Object.entries(FIXTURES))("the guess is unchanged for: %s", async (_, fixture) => {
+  const folder = await createFolder(fixture);
+  const unasked = await listGuesses(folder);
+  const asked = await listGuesses(folder, "1", "2", "3", "4", "5", "6");
+  expect({ unasked, asked }).toEqual({ unasked: fixture.unasked, asked: fixture.asked });
+});
