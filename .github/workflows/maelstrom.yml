@@ -1,5 +1,5 @@
 # Runs each solution's official challenges on the real Maelstrom, through Turborepo's task `maelstrom`.
-# A solution that passed before is a cache hit until its bin, its manifest or the workbench changes.
+# A solution that passed before is a cache hit until its bin, its rows or the code that judges it changes.
 name: Maelstrom
 
 on:
@@ -52,11 +52,11 @@ jobs:
           path: ~/.cache/glomers/maelstrom
           key: maelstrom-release-${{ hashFiles('tooling/maelstrom/src/release.ts') }}
       - run: npx -y pnpm@12 install --frozen-lockfile
-      - run: npx -y pnpm@12 exec turbo run build --filter="./packages/$PACKAGE..."
+      - run: npx -y pnpm@12 exec turbo run judge
       - name: Install Maelstrom, gnuplot and Graphviz
         run: |
           bash .github/actions/maelstrom/maelstrom.sh packages
-          node tooling/workbench/dist/bin.js maelstrom install
+          node tooling/workbench/judge/bin.js maelstrom install
       - name: Run the challenges
         env:
           # Nightly and manual runs ignore the cache: Maelstrom chooses other faults every time.

@@ -30,7 +30,7 @@ const lazyBuiltins: NonNullable<Options["esbuildPlugins"]>[number] = {
   },
 };
 
-export default defineConfig({
+export const commandLine: Options = {
   // The command line, its threads and the entry points `simulate` and `workload` share chunks.
   ...bin({
     bin: "src/bin.ts",
@@ -52,11 +52,6 @@ export default defineConfig({
   esbuildPlugins: [lazyBuiltins, licenceNotices],
   // The plugin that removes the `node:` prefix would resolve built-in modules before `lazyBuiltins`.
   removeNodeProtocol: false,
-  onSuccess: async () =>
-    copyFileSync(
-      fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),
-      "dist/playground.html.br",
-    ),
   // Node parses the bundle at every start, so its size matters.
   minifyWhitespace: true,
   minifySyntax: true,
@@ -64,4 +59,13 @@ export default defineConfig({
   banner: {
     js: 'import { createRequire as requireOf } from "node:module";\nconst require = (name) => requireOf(import.meta.url)(name);',
   },
+};
+
+export default defineConfig({
+  ...commandLine,
+  onSuccess: async () =>
+    copyFileSync(
+      fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),
+      "dist/playground.html.br",
+    ),
 });

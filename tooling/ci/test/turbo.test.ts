@@ -21,20 +21,33 @@ interface Task {
   readonly command: string;
   readonly inputs: Readonly<Record<string, string>>;
   readonly outputs: readonly string[] | null;
+  readonly excludedOutputs: readonly string[] | null;
   readonly dependencies: readonly string[];
 }
 
+interface Plan {
+  readonly tasks: readonly Task[];
+  readonly globalCacheInputs: { readonly files: Readonly<Record<string, string>> };
+}
+
 let tasks: readonly Task[] = [];
+/** The files that are part of every task's hash. */
+let globalFiles: readonly string[] = [];
+
+const tracked = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" })
+  .split("\0")
+  .filter((file) => file !== "" && existsSync(join(root, file)));
 
 beforeAll(async () => {
   const { code, stdout, output } = await runProgram(
     join(root, "node_modules/.bin/turbo"),
-    ["run", "build", "typecheck", "test", "test:slow", "maelstrom", "--dry=json"],
+    ["run", "build", "manuals", "typecheck", "test", "test:slow", "maelstrom", "--dry=json"],
     { cwd: root },
   );
   expect(code, output).toBe(0);
-  const plan: { readonly tasks: readonly Task[] } = JSON.parse(stdout.slice(stdout.indexOf("{")));
+  const plan: Plan = JSON.parse(stdout.slice(stdout.indexOf("{")));
   tasks = plan.tasks;
+  globalFiles = Object.keys(plan.globalCacheInputs.files);
 });
 
 function findTask(id: string): Task {
@@ -55,10 +68,8 @@ test("a build's inputs include its configuration, and exclude tests and docs", (
     expect(files, taskId).toEqual(
       expect.arrayContaining(buildInputs.filter((name) => existsSync(join(root, directory, name)))),
     );
-    // A template's guide is part of the product, and so are the docs of the libraries that come with it.
-    const sources = files.filter(
-      (file) => !/(^|\/)templates\/|\/packages\/(protocol|kv-client)\/.*\.md$/.test(file),
-    );
+    // A template's guide is part of the product.
+    const sources = files.filter((file) => !/(^|\/)templates\//.test(file));
     expect(
       sources.filter((file) => /\.(test|bench)\.ts$|\.md$|^(test|bench)\//.test(file)),
       taskId,
@@ -66,23 +77,62 @@ test("a build's inputs include its configuration, and exclude tests and docs", (
   }
 });
 
-test.each(solutions.map(({ manifest }) => manifest.name))(
-  "the Maelstrom task of %s depends only on its build, its manifest and the workbench",
-  (name) => {
-    const { inputs, dependencies, outputs } = findTask(`${name}#maelstrom`);
-    expect([...dependencies].sort()).toEqual([`${name}#build`, "@gossip-glomers/workbench#build"].sort());
-    // The flags for each challenge are in glomers.json, which is a global dependency.
-    expect(Object.keys(inputs)).toEqual(["package.json"]);
-    expect(outputs).toEqual(["maelstrom/**"]);
-  },
-);
+test("an edit of a README repeats no build", () => {
+  for (const task of tasks.filter(({ task }) => task === "build")) {
+    const readmes = [...collectHashedFiles(task)].filter((file) => basename(file) === "README.md");
+    expect(readmes, task.taskId).toEqual([]);
+  }
+});
 
-test("there are six solutions, and a change to the challenges' table rebuilds the workbench", () => {
+describe.each(solutions.map(({ folder }) => basename(folder)))("the solution %s", (name) => {
+  const ownFolders = [`packages/${name}/`, "packages/protocol/", "packages/kv-client/", "tooling/config/"];
+  const listForeignFiles = (task: string): string[] =>
+    [...collectHashedFiles(findTask(`@gossip-glomers/${name}#${task}`))].filter(
+      (file) => !ownFolders.some((folder) => file.startsWith(folder)),
+    );
+
+  test.each(["build", "typecheck", "test"])("needs only the libraries and the presets for %s", (task) => {
+    expect(listForeignFiles(task)).toEqual(["pnpm-lock.yaml"]);
+  });
+
+  test("is not run on Maelstrom again for a change to another solution, the playground, a page or a test", () => {
+    const files = [...collectHashedFiles(findTask(`@gossip-glomers/${name}#maelstrom`))];
+    expect(files.filter((file) => /\.md$|\.test\.ts$/.test(file))).toEqual([]);
+    const foreignFiles = listForeignFiles("maelstrom");
+    expect(foreignFiles.filter((file) => /^(packages|tooling\/playground)\//.test(file))).toEqual([]);
+  });
+
+  test("is run on Maelstrom again for a change to its bin, its rows or the code that judges it", () => {
+    const task = findTask(`@gossip-glomers/${name}#maelstrom`);
+    const hashed = collectHashedFiles(task);
+    const mustBeHashed = [
+      `packages/${name}/src/bin.ts`,
+      "glomers.json",
+      "tooling/engine/src/challenges/challenges.ts",
+      ".ci/maelstrom",
+      ...listJudgeSources(),
+    ];
+    expect(mustBeHashed.filter((file) => !hashed.has(file))).toEqual([]);
+    expect(task.outputs).toEqual(["maelstrom/**"]);
+  });
+});
+
+/** Lists the sources of the workbench and of all our packages that it imports, except the playground. */
+function listJudgeSources(): string[] {
+  const listSources = (name: string): string[] =>
+    tracked.filter((file) => file.includes(`/${name}/src/`) && !/\.(test|bench)\.ts$|\.md$/.test(file));
+  const names = new Set(["workbench"]);
+  for (const file of listSources("workbench")) {
+    const text = readFileSync(join(root, file), "utf8");
+    for (const [, name = ""] of text.matchAll(/(?:from |import\()"@gossip-glomers\/([\w-]+)/g))
+      names.add(name);
+  }
+  names.delete("playground");
+  return [...names].flatMap(listSources);
+}
+
+test("there are six solutions", () => {
   expect(solutions).toHaveLength(6);
-  expect(Object.keys(findTask("@gossip-glomers/engine#build").inputs)).toContain(
-    "src/challenges/challenges.ts",
-  );
-  expect(findTask("@gossip-glomers/workbench#build").dependencies).toContain("@gossip-glomers/engine#build");
 });
 
 test("the Maelstrom workflow has one job for each solution", () => {
@@ -93,7 +143,7 @@ test("the Maelstrom workflow has one job for each solution", () => {
 
 /** Returns the files that a task's hash covers, itself or through its dependencies, as paths from the root. */
 function collectHashedFiles(task: Task): ReadonlySet<string> {
-  const files = new Set<string>();
+  const files = new Set(globalFiles);
   const reached = new Set([task]);
   for (const { directory, inputs, dependencies } of reached) {
     for (const file of Object.keys(inputs)) files.add(join(directory, file));
@@ -121,10 +171,6 @@ function matchesAny(file: string, globs: readonly string[]): boolean {
 }
 
 describe("no cached result outlives a change to a file that it depends on", () => {
-  const tracked = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "utf8" })
-    .split("\0")
-    .filter((file) => file !== "" && existsSync(join(root, file)));
-
   test.each(["build", "typecheck", "test", "test:slow"])(
     "%s hashes all that its code names",
     async (name) => {
@@ -140,7 +186,7 @@ describe("no cached result outlives a change to a file that it depends on", () =
     },
   );
 
-  test.each(["protocol", "kv-client"])("the workbench's build hashes all that it copies of %s", (library) => {
+  test.each(["protocol", "kv-client"])("the workbench hashes all that it copies of %s", (library) => {
     const folder = `packages/${library}`;
     const manifest: { files: string[] } = JSON.parse(
       readFileSync(join(root, folder, "package.json"), "utf8"),
@@ -148,7 +194,14 @@ describe("no cached result outlives a change to a file that it depends on", () =
     const copied = tracked.filter((file) =>
       manifest.files.some((name) => file.startsWith(`${folder}/${name}`)),
     );
-    const hashed = collectHashedFiles(findTask("@gossip-glomers/workbench#build"));
-    expect(copied.filter((file) => !hashed.has(file))).toEqual([]);
+    for (const name of ["@gossip-glomers/workbench", "glomers"]) {
+      const build = collectHashedFiles(findTask(`${name}#build`));
+      const manuals = collectHashedFiles(findTask(`${name}#manuals`));
+      expect(copied.filter((file) => !(file.endsWith(".md") ? manuals : build).has(file))).toEqual([]);
+    }
+  });
+
+  test.each(["@gossip-glomers/workbench", "glomers"])("the cached build of %s has no manuals", (name) => {
+    expect(findTask(`${name}#build`).excludedOutputs).toEqual(findTask(`${name}#manuals`).outputs);
   });
 });

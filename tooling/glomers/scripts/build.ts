@@ -59,7 +59,9 @@ for (const { folder, manifest, outputPath } of solutions) {
 }
 cpSync(join(import.meta.dirname, "../../../glomers.json"), "dist/glomers.json");
 const workbench = join(nodeModules, "@gossip-glomers/workbench/dist");
-cpSync(workbench, "dist", { recursive: true });
+// The task `manuals` may be rewriting the workbench's manuals now, so this build gets its own from the source.
+const isManual = (path: string): boolean => /\/library\/vendor\/.*\.md$/.test(path);
+cpSync(workbench, "dist", { recursive: true, filter: (path) => !isManual(path) });
 copyTypes(workbench, "dist");
 for (const { folder, outputPath } of libraries) copyTypes(join(folder, "dist"), `dist/${outputPath}`);
 acceptServersOfProtocol("dist/simulate/api.d.ts");

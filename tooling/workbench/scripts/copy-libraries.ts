@@ -1,7 +1,6 @@
 /** Copies our libraries into `dist/templates`, so that `glomers new --library` needs no registry. */
 import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join, relative } from "node:path";
-import { relink } from "@gossip-glomers/config/relink";
+import { join } from "node:path";
 
 const SOURCE_MAP_COMMENT = /^\/\/# sourceMappingURL=.*$/m;
 
@@ -13,8 +12,8 @@ for (const library of ["protocol", "kv-client"]) {
   const { name, version, type, license, exports, files } = JSON.parse(
     readFileSync(join(source, "package.json"), "utf8"),
   );
-  // Source maps would double the size.
-  const options = { recursive: true, filter: (path: string) => !path.endsWith(".map") };
+  // Source maps would double the size, and the manuals are left to `copy-manuals.ts`.
+  const options = { recursive: true, filter: (path: string) => !/\.(map|md)$/.test(path) };
   for (const file of files) {
     if (existsSync(join(source, file))) cpSync(join(source, file), join(target, file), options);
   }
@@ -27,13 +26,4 @@ for (const library of ["protocol", "kv-client"]) {
   const manifest = { name, version, type, license, exports };
   // It gets its name in the new project, because publint rejects a nested package.json that has exports.
   writeFileSync(`dist/templates/library/${library}.json`, `${JSON.stringify(manifest, null, 2)}\n`);
-}
-
-// The manuals link to sources and pages of this repository, which a new project does not have.
-for (const file of readdirSync(VENDOR, { recursive: true, encoding: "utf8" })) {
-  if (!file.endsWith(".md")) continue;
-  const path = join(VENDOR, file);
-  const hasFile = (target: string): boolean =>
-    target.startsWith("packages/") && existsSync(join(VENDOR, relative("packages", target)));
-  writeFileSync(path, relink(readFileSync(path, "utf8"), { page: join("packages", file), hasFile }));
 }

@@ -4,7 +4,7 @@
  * A solution is the package that a workspace's `glomers.json` names, or else `packages/<challenge>`, in the
  * working directory or above it. If there is none,
  * the solutions that ship with the `glomers` package are used. The workbench never imports a solution,
- * because the solutions' tests depend on the workbench.
+ * so that a change to one cannot change how another is judged.
  */
 
 import { readFileSync } from "node:fs";

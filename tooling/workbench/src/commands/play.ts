@@ -7,7 +7,6 @@ import { selectChallenges } from "../challenges/solutions.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";
-import { ProgramRunner } from "../serve/program-runner.ts";
 import { openBrowser } from "../store/browser.ts";
 
 export const play = defineCommand({
@@ -40,6 +39,8 @@ export const play = defineCommand({
   },
   async run({ subject, port, challengeId }, { output, directory, installDirectory, interruption }) {
     const { signal } = interruption;
+    // Only this module imports the playground, which the build `judge` lacks.
+    const { ProgramRunner } = await import("../serve/program-runner.ts");
     const runner = subject === null ? null : await ProgramRunner.create(subject, directory, signal);
     // Node's HTTP server is slow to load, and most commands do not need it.
     const { createPlayServer } = await import("../serve/play-server.ts");
