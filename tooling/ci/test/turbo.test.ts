@@ -92,7 +92,7 @@ describe.each(solutions.map(({ folder }) => basename(folder)))("the solution %s"
     );
 
   test.each(["build", "typecheck", "test"])("needs only the libraries and the presets for %s", (task) => {
-    expect(listForeignFiles(task)).toEqual(["pnpm-lock.yaml"]);
+    expect(listForeignFiles(task)).toEqual([".gitattributes", "pnpm-lock.yaml"]);
   });
 
   test("is not run on Maelstrom again for a change to another solution, the playground, a page or a test", () => {
