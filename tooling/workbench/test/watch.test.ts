@@ -39,6 +39,22 @@ it("tests a module again after it is saved, and exits on Ctrl-C", async () => {
   expect(out).toContain("--rate 50 --time-limit 3 --seed 7");
 });
 
+it("comes to rest although the node writes a file beside itself, and still notices an edit of it", async () => {
+  const project = createTempDirectory();
+  onTestFinished(() => project.remove());
+  const script =
+    '#!/bin/sh\ncd "$(dirname "$0")"\ncode=$(cat code.txt)\necho run >> runs.txt\nexit "$code"\n';
+  writeFileSync(join(project.path, "node.sh"), script, { mode: 0o755 });
+  writeFileSync(join(project.path, "code.txt"), "4");
+  const watch = spawnGlomers(project.path, "challenges 1 --bin node.sh --watch".split(" "));
+  onTestFinished(() => watch.kill("SIGKILL"));
+  await watch.waitForOutput("Add those that the nodes write to .gitignore.");
+  writeFileSync(join(project.path, "code.txt"), "5");
+  await watch.waitForOutput("exited with code 5");
+  watch.kill("SIGINT");
+  expect((await watch.finished).code).toBe(130);
+});
+
 it("a save cancels a run, whose report is not printed", async () => {
   const project = createTempDirectory();
   onTestFinished(() => project.remove());

@@ -12,7 +12,8 @@ import { resolveSubject, resolveSubjectPath } from "../program/resolve-subject.t
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import type { Assignment } from "./assign-programs.ts";
 import { getGoal, getWorkload } from "./challenge-options.ts";
-import { type ProgramVersion, readProgramVersion } from "./passed-rows.ts";
+import { addOlderDigests, listPasses } from "./passed-rows.ts";
+import { listBaselinePasses } from "./stored-baseline.ts";
 
 export interface OwnProgram extends ChosenProgram {
   /** The absolute path. */
@@ -20,8 +21,6 @@ export interface OwnProgram extends ChosenProgram {
   readonly isGo: boolean;
   /** Whether it is an imported module with variables, which other programs in its process would see too. */
   readonly needsOwnProcess: boolean;
-  readonly version: ProgramVersion;
-  /** Null if they are unknown, or were edited during the build. */
   readonly inputs: InputSnapshot | null;
   /** The build for virtual time, which all rows in this process share. Null if each row makes its own. */
   readonly built: ResolvedSubject | null;
@@ -42,7 +41,15 @@ export async function prepareOwnProgram(
   let inputs = await snapshotInputs(program.subject, store, context);
   const subject = await buildProgram(program, context);
   if (inputs !== null && subject.build !== undefined) {
-    inputs = isUnedited(inputs) ? await snapshotInputs(program.subject, store, context) : null;
+    const wasEdited = !isUnedited(inputs);
+    inputs = await snapshotInputs(program.subject, store, context);
+    if (inputs !== null && wasEdited) inputs = { ...inputs, digest: null };
+  }
+  if (inputs !== null) {
+    inputs = await addOlderDigests(inputs, [
+      ...listPasses(inputs.scope),
+      ...listBaselinePasses(rows, inputs.scope),
+    ]);
   }
   const file = await resolveSubjectPath(subject, context.directory);
   const isGo = subject.kind === "module" && isGoProgram(file);
@@ -56,16 +63,12 @@ export async function prepareOwnProgram(
     const isShared = (origin === "guessed" || origin === "configured") && !needsOwnProcess;
     return subject.kind === "module" && isShared ? resolve() : null;
   }
-  // The user may edit the code while it is built, or while the rows run.
-  const [version, built] = await Promise.all([
-    readProgramVersion(program.subject, context.directory),
-    build(),
-  ]);
+  const built = await build();
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (origin === "named" || hasNewBuild) {
     rememberProgram({ program, rows: selectRowsToRemember(program, file, rows, context) }, context);
   }
-  return { ...program, subject, file, isGo, needsOwnProcess, version, inputs, built };
+  return { ...program, subject, file, isGo, needsOwnProcess, inputs, built };
 }
 
 /**

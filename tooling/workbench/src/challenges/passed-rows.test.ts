@@ -4,7 +4,9 @@ import { CHALLENGES, gradeRun, type MetricName } from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/glomers.ts";
-import { listPassedRows, type ProgramVersion, readProgramVersion, recordResults } from "./passed-rows.ts";
+import { computeOlderDigests } from "../program/inputs/older-digests.ts";
+import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
+import { addOlderDigests, classifyPasses, listPasses, recordResults } from "./passed-rows.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 
 let root: ReturnType<typeof createTempDirectory>;
@@ -25,60 +27,82 @@ function createFolder(name: string) {
   const directory = join(root.path, name);
   const store = join(directory, "store");
   mkdirSync(store, { recursive: true });
-  function edit(source: string): Promise<ProgramVersion> {
-    writeFileSync(join(directory, "node.py"), `#!/usr/bin/env python3\n# ${source}\n`, { mode: 0o755 });
-    return readProgramVersion({ kind: "bin", file: "node.py", args: [] }, directory);
+  async function edit(source: string, args: readonly string[] = []): Promise<InputSnapshot> {
+    const path = join(directory, "node.py");
+    writeFileSync(path, `#!/usr/bin/env python3\n# ${source}\n`, { mode: 0o755 });
+    const context = { directory, env: {}, version: "1.0.0" };
+    const snapshot = await snapshotInputs({ kind: "bin", file: "node.py", args }, store, context);
+    if (snapshot === null) throw new Error(`no ${path}`);
+    return addOlderDigests(snapshot, listPasses(snapshot.scope));
   }
-  const lookUp5b = (version: ProgramVersion) => createStoredLookup(store, directory, version)("5b");
-  return { store, edit, lookUp5b };
+  return { store, edit };
 }
+
+const listPassedRows = (snapshot: InputSnapshot) => classifyPasses(listPasses(snapshot.scope), snapshot);
+const lookUp5b = (snapshot: InputSnapshot) => createStoredLookup(snapshot)("5b");
 
 describe("a pass", () => {
   it("counts only while the code is the one that passed", async () => {
-    const { store, edit } = createFolder("broadcast");
-    recordResults(store, await edit("retries"), [createResult("3c", "passed")]);
+    const { edit } = createFolder("broadcast");
+    recordResults(await edit("retries"), [createResult("3c", "passed")]);
     const edited = await edit("batches");
-    recordResults(store, edited, [createResult("3e", "passed")]);
-    expect(listPassedRows(store, edited)).toEqual({ current: ["3e"], outdated: ["3c"] });
-    expect(listPassedRows(store, await edit("retries"))).toEqual({ current: ["3c"], outdated: ["3e"] });
+    recordResults(edited, [createResult("3e", "passed")]);
+    expect(listPassedRows(edited)).toEqual({ current: ["3e"], outdated: ["3c"] });
+    expect(listPassedRows(await edit("retries"))).toEqual({ current: ["3c"], outdated: ["3e"] });
   });
 
   it("is undone by a failure of the same code with the same arguments", async () => {
-    const { store, edit } = createFolder("broadcast");
+    const { edit } = createFolder("broadcast");
     const version = await edit("races");
-    recordResults(store, version, [createResult("3d", "passed")]);
-    recordResults(store, { ...version, args: ["--frugal"] }, [createResult("3d", "failed")]);
-    expect(listPassedRows(store, version).current).toEqual(["3d"]);
-    recordResults(store, version, [createResult("3d", "failed")]);
-    expect(listPassedRows(store, version)).toEqual({ current: [], outdated: [] });
+    recordResults(version, [createResult("3d", "passed")]);
+    recordResults(await edit("races", ["--frugal"]), [createResult("3d", "failed")]);
+    expect(listPassedRows(version).current).toEqual(["3d"]);
+    recordResults(version, [createResult("3d", "failed")]);
+    expect(listPassedRows(version)).toEqual({ current: [], outdated: [] });
   });
 
   it("is checked by the method that made its digest, and by no other", async () => {
     const { store, edit } = createFolder("broadcast");
-    recordResults(store, await edit("retries"), [createResult("3c", "passed")]);
+    const digestMethod = "code-files";
+    const code = (await computeOlderDigests((await edit("retries")).scope)).get(digestMethod);
+    writeFileSync(
+      join(store, "passed.json"),
+      JSON.stringify({ "../node.py": [{ row: "3c", code, digestMethod }] }),
+    );
+    expect(listPassedRows(await edit("retries")).current).toEqual(["3c"]);
     // An earlier method skips this folder, and still arrives at the stored digest.
     writeFileSync(join(store, "log.py"), "");
-    expect(listPassedRows(store, await edit("retries")).outdated).toEqual(["3c"]);
+    expect(listPassedRows(await edit("retries")).outdated).toEqual(["3c"]);
+  });
+
+  it("of an older release needs the older digests only until a run has replaced them", async () => {
+    const { store, edit } = createFolder("broadcast");
+    const code = (await computeOlderDigests((await edit("old")).scope)).get("gitignore");
+    writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [{ row: "3a", code }] }));
+    recordResults(await edit("old"), [createResult("3b", "passed")]);
+    const later = await edit("old");
+    expect(later.olderDigests.size).toBe(0);
+    expect(listPassedRows(later).current).toEqual(["3a", "3b"]);
   });
 
   it("of an older release still counts, until the code changes after the next run", async () => {
     const { store, edit } = createFolder("broadcast");
     writeFileSync(join(store, "passed.json"), '{"../node.py":["3a","3b"]}');
     const version = await edit("old");
-    expect(listPassedRows(store, version).current).toEqual(["3a", "3b"]);
-    recordResults(store, version, [createResult("3c", "passed")]);
-    expect(listPassedRows(store, version).current).toEqual(["3a", "3b", "3c"]);
-    expect(listPassedRows(store, await edit("new")).current).toEqual([]);
+    expect(listPassedRows(version).current).toEqual(["3a", "3b"]);
+    recordResults(version, [createResult("3c", "passed")]);
+    expect(listPassedRows(version).current).toEqual(["3a", "3b", "3c"]);
+    expect(listPassedRows(await edit("new")).current).toEqual([]);
   });
 });
 
 describe("the 5b to compare with", () => {
   it("is the folder's costliest, also after the improved code has passed 5b again", async () => {
-    const { store, edit, lookUp5b } = createFolder("kafka");
-    recordResults(store, await edit("lin-kv"), [createResult("5b", "passed", 9)]);
-    recordResults(store, await edit("cache"), [createResult("5b", "passed", 5)]);
+    const { edit } = createFolder("kafka");
+    recordResults(await edit("lin-kv"), [createResult("5b", "passed", 9)]);
+    recordResults(await edit("cache"), [createResult("5b", "passed", 5)]);
     const improved = await edit("leader");
-    recordResults(store, improved, [createResult("5b", "passed", 1)]);
+    recordResults(improved, [createResult("5b", "passed", 1)]);
     expect(lookUp5b(improved)).toEqual({
       metrics: new Map([["msgs/op", 9]]),
       name: "the stored 5b of this program",
@@ -88,9 +112,9 @@ describe("the 5b to compare with", () => {
 
   it("may be in a sibling folder, and a copy of its code is recognised", async () => {
     const sibling = createFolder("5b");
-    const { edit, lookUp5b } = createFolder("5c");
+    const { edit } = createFolder("5c");
     expect(lookUp5b(await edit("leader"))).toMatch(/^run 5b first/);
-    recordResults(sibling.store, await sibling.edit("lin-kv"), [createResult("5b", "passed", 9)]);
+    recordResults(await sibling.edit("lin-kv"), [createResult("5b", "passed", 9)]);
     expect(lookUp5b(await edit("leader"))).toMatchObject({
       name: "the stored 5b of ../5b/node.py",
       isSameProgram: false,

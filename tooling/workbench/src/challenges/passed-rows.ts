@@ -1,103 +1,98 @@
 /**
- * Records in the store which rows each program has passed, and with which code. The record outlives the runs,
+ * Records in the store which rows each program has passed, and with which inputs. The record outlives the runs,
  * which `clean` deletes.
  *
  * `passed.json` maps a program's path from the store, which survives a move of the whole folder, to its passes.
- * Older releases wrote only the id of each row, or a digest without its method.
+ * Older releases wrote only the id of each row, or a digest by one of the methods in `older-digests.ts`.
  */
 import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { CHALLENGE_IDS, OptionError, type Subject } from "@gossip-glomers/engine";
+import { CHALLENGE_IDS, type Subject } from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
 import { writeOutputFile } from "../files.ts";
-import { CURRENT_DIGEST_METHOD, DIGEST_METHODS } from "../program/digest-methods.ts";
-import { digestFiles, listProgramFiles, locateProgram } from "../program/program-sources.ts";
+import { computeOlderDigests } from "../program/inputs/older-digests.ts";
+import type { InputScope } from "../program/inputs/scope.ts";
+import type { InputSnapshot } from "../program/inputs/snapshot.ts";
 
 const FILE_NAME = "passed.json";
 
-/** One version of a program. */
-export interface ProgramVersion {
-  /** The absolute path. */
-  readonly path: string;
-  /** The digests of its files, by method. There are none of an executable that has not been built yet. */
-  readonly digests: ReadonlyMap<string, string>;
-  readonly args: readonly string[];
-  readonly env?: Subject["env"];
-  /** The digest of all its inputs. Absent if they are not known. */
-  readonly inputs?: string | undefined;
-  readonly namedInputs?: string | undefined;
-}
+/** Marks a pass whose `code` is the `codeDigest` of a snapshot. */
+const DIGEST_METHOD = "inputs";
 
-interface Pass {
+export interface Pass {
   readonly row: string;
-  /** The digest of the program's files. Null if an older release recorded the pass. */
+  /** The digest of the program's code. Null if the release stored none. */
   readonly code: string | null;
-  /** Null if the release did not say. Any method may then have made the digest. */
+  /** Null if the release did not say. Any older method may then have made the digest. */
   readonly digestMethod: string | null;
   readonly args: readonly string[];
   readonly env?: Subject["env"];
-  /** Absent if the inputs were not known, as in older releases. Such a pass is listed, but spares no run. */
+  /** The snapshot's `digest`. A pass without one is listed, but `--changed` runs its row again. */
   readonly inputs?: string | undefined;
+  /** The snapshot's `namedDigest`. */
   readonly namedInputs?: string | undefined;
   readonly msgsPerOp: number | null;
 }
 
+type ProgramPlace = Pick<InputScope, "subject" | "directory" | "store">;
+
 interface PassedRows {
   readonly current: readonly string[];
-  /** The rows that only an earlier version of the code has passed. */
+  /** The rows that only an earlier version of the program has passed. */
   readonly outdated: readonly string[];
 }
 
-export async function readProgramVersion(subject: Subject, directory: string): Promise<ProgramVersion> {
-  const digests = new Map<string, string>();
-  try {
-    const location = await locateProgram(subject, directory);
-    for (const method of DIGEST_METHODS) {
-      digests.set(method.name, digestFiles(listProgramFiles(location, method)));
-    }
-  } catch (error) {
-    if (!(error instanceof OptionError)) throw error;
-  }
-  return { path: resolve(directory, subject.file), digests, args: subject.args, env: subject.env };
+/** Returns a program's passes, oldest first. */
+export function listPasses(place: ProgramPlace): readonly Pass[] {
+  return readPasses(place.store).get(getKey(place)) ?? [];
 }
 
-/** @param store - an absolute path */
-export function listPassedRows(store: string, version: ProgramVersion): PassedRows {
-  const passes = readPasses(store).get(relative(store, version.path)) ?? [];
-  const current = listRows(passes.filter((pass) => isCurrent(pass, version)));
+function getKey({ subject, directory, store }: ProgramPlace): string {
+  return relative(store, resolve(directory, subject.file));
+}
+
+/** Makes a snapshot comparable with those of the passes that an earlier release has stored. */
+export async function addOlderDigests(
+  snapshot: InputSnapshot,
+  passes: readonly Pass[],
+): Promise<InputSnapshot> {
+  const hasOlderPass = passes.some(
+    ({ code, digestMethod }) => code !== null && digestMethod !== DIGEST_METHOD,
+  );
+  return hasOlderPass ? { ...snapshot, olderDigests: await computeOlderDigests(snapshot.scope) } : snapshot;
+}
+
+/** @param snapshot - null if the program has not been built yet, which leaves its passes as they are */
+export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot | null): PassedRows {
+  const current = listRows(passes.filter((pass) => snapshot === null || isCurrent(pass, snapshot)));
   return { current, outdated: listRows(passes).filter((id) => !current.includes(id)) };
 }
 
-/** Any new file makes `--changed` run again, but only one that the program names takes the mark of a pass away. */
-function isCurrent(pass: Pass, version: ProgramVersion): boolean {
-  if (pass.inputs !== undefined && version.inputs !== undefined) {
-    if (pass.inputs === version.inputs) return true;
-    if (pass.namedInputs !== version.namedInputs) return false;
-  }
-  return pass.code === null || version.digests.size === 0 || hasSameCode(pass, version);
+/** A pass is outdated once the program's code has changed, or a file that it names. A new report in its folder is neither. */
+function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
+  if (hasSameInputs(pass, snapshot)) return true;
+  const knowsInputs = pass.inputs !== undefined && snapshot.digest !== null;
+  if (knowsInputs && pass.namedInputs !== snapshot.namedDigest) return false;
+  return pass.code === null || hasSameCode(pass, snapshot);
 }
 
-/** Returns the rows that the program at this absolute path has passed with exactly these inputs. */
-export function listValidRows(store: string, path: string, inputs: string): readonly string[] {
-  const passes = readPasses(store).get(relative(store, path)) ?? [];
-  return listRows(passes.filter((pass) => pass.inputs === inputs));
+/** Returns the rows that the program has passed with exactly these inputs. */
+export function listUnchangedRows(snapshot: InputSnapshot): readonly string[] {
+  return listRows(listPasses(snapshot.scope).filter((pass) => hasSameInputs(pass, snapshot)));
 }
 
 /** A failure undoes a pass of the same version. It leaves others alone: the node for 3e rightly fails 3d. */
-export function recordResults(store: string, version: ProgramVersion, results: readonly RowResult[]): void {
-  const { digests, args, env, inputs, namedInputs } = version;
-  const digestMethod = CURRENT_DIGEST_METHOD.name;
-  const code = digests.get(digestMethod) ?? null;
-  const passesByProgram = new Map(readPasses(store));
-  const key = relative(store, version.path);
-  const stored = passesByProgram.get(key) ?? [];
-  // A pass of unknown code counts until the code next changes. One of this code gets the current method.
+export function recordResults(snapshot: InputSnapshot, results: readonly RowResult[]): void {
+  const { scope } = snapshot;
+  const passesByProgram = new Map(readPasses(scope.store));
+  const stored = passesByProgram.get(getKey(scope)) ?? [];
+  const digest = { code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
+  // An older pass of this code gets the new digest. So does one of unknown code, which counts until the next change.
   let passes = stored.map((pass) =>
-    pass.code === null || hasSameCode(pass, version) ? { ...pass, code, digestMethod } : pass,
+    pass.code === null || hasSameCode(pass, snapshot) ? { ...pass, ...digest } : pass,
   );
-  const isReplaced = (pass: Pass): boolean =>
-    isPassOf(pass, version) || (inputs !== undefined && pass.inputs === inputs);
+  const isReplaced = (pass: Pass): boolean => isPassOf(pass, snapshot) || hasSameInputs(pass, snapshot);
   for (const result of results) {
     const row = result.row.id;
     if (result.outcome !== "passed" && result.outcome !== "failed") continue;
@@ -105,29 +100,35 @@ export function recordResults(store: string, version: ProgramVersion, results: r
     if (result.outcome === "passed" && "measures" in result) {
       passes.push({
         row,
-        code,
-        digestMethod,
-        args,
-        env,
-        inputs,
-        namedInputs,
+        ...digest,
+        args: scope.subject.args,
+        env: scope.subject.env,
+        inputs: snapshot.digest ?? undefined,
+        namedInputs: snapshot.namedDigest ?? undefined,
         msgsPerOp: result.measures.get("msgs/op") ?? null,
       });
     }
   }
   if (isDeepStrictEqual(passes, stored)) return;
-  passesByProgram.set(key, prunePasses(passes));
-  const file = { flag: "--store", path: join(store, FILE_NAME) };
+  passesByProgram.set(getKey(scope), prunePasses(passes));
+  const file = { flag: "--store", path: join(scope.store, FILE_NAME) };
   writeOutputFile(file, `${JSON.stringify(Object.fromEntries(passesByProgram))}\n`);
 }
 
-export function isPassOf(pass: Pass, version: ProgramVersion): boolean {
-  return hasSameCode(pass, version) && isDeepStrictEqual([pass.args, pass.env], [version.args, version.env]);
+/** Whether the pass is of this code, with these arguments and variables. */
+export function isPassOf(pass: Pass, snapshot: InputSnapshot): boolean {
+  const { args, env } = snapshot.scope.subject;
+  return hasSameCode(pass, snapshot) && isDeepStrictEqual([pass.args, pass.env], [args, env]);
 }
 
-function hasSameCode({ code, digestMethod }: Pass, { digests }: ProgramVersion): boolean {
-  if (code === null) return digests.size === 0;
-  return digestMethod === null ? [...digests.values()].includes(code) : digests.get(digestMethod) === code;
+function hasSameInputs({ inputs }: Pass, { digest }: InputSnapshot): boolean {
+  return inputs === digest;
+}
+
+function hasSameCode({ code, digestMethod }: Pass, { codeDigest, olderDigests }: InputSnapshot): boolean {
+  if (digestMethod === DIGEST_METHOD) return code === codeDigest;
+  if (digestMethod === null) return [...olderDigests.values()].some((digest) => digest === code);
+  return code === olderDigests.get(digestMethod);
 }
 
 /** Keeps each row's latest pass, and its costliest, with which a later row may be compared. */

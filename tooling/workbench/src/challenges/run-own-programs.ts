@@ -105,10 +105,7 @@ async function runBatch(
   if (kind === undefined) return unbuilt;
   prepareStore(store, options.store);
   const attempts = await runSolutions(prepared.flatMap(listRowPrograms), { ...options, kind }, context);
-  return [
-    ...unbuilt,
-    ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options, context)),
-  ];
+  return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options))];
 }
 
 /** The targets are for this project's solutions. The user's program must meet only the official limits. */
@@ -125,21 +122,14 @@ function tabulateProgram(
   assignment: Pick<TestedProgram, "program" | "rows">,
   attempts: ChallengeResults,
   options: Options,
-  { directory }: Context,
 ): TestedProgram {
-  const { version, inputs } = assignment.program;
-  const store = resolve(directory, options.store);
-  const results = tabulateRows(
-    listRowPrograms(assignment),
-    attempts,
-    createStoredLookup(store, directory, version),
-  );
+  const { inputs } = assignment.program;
+  const results = tabulateRows(listRowPrograms(assignment), attempts, inputs && createStoredLookup(inputs));
   const falseStart = findFalseStart(assignment.program, results, attempts);
   // Without its hard runs, or with other options, a row is not passed in full.
-  if (!options.official && options.testArguments.length === 0) {
+  if (inputs !== null && !options.official && options.testArguments.length === 0) {
     // After an edit during the run, it is unclear which version the nodes have read.
-    const digest = inputs !== null && isUnedited(inputs) ? inputs.digest : undefined;
-    recordResults(store, { ...version, inputs: digest, namedInputs: inputs?.namedDigest }, results);
+    recordResults(isUnedited(inputs) ? inputs : { ...inputs, digest: null }, results);
   }
   return { ...assignment, results, attempts, falseStart };
 }

@@ -1,13 +1,12 @@
 /** `challenges --changed`: takes the rows with a valid pass out of the table. It builds nothing. */
 import { resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
-import type { ChosenProgram } from "../program/choose-program.ts";
 import { printChoice, toResultProgram } from "../program/describe-program.ts";
 import { DiskCache } from "../program/inputs/disk-cache.ts";
 import { snapshotInputs } from "../program/inputs/snapshot.ts";
 import { listAssignments, type ProgramTable } from "./assign-programs.ts";
 import type { ChallengesOptions } from "./command-options.ts";
-import { listValidRows } from "./passed-rows.ts";
+import { listUnchangedRows } from "./passed-rows.ts";
 
 /** Reports those rows as passed, and returns the others. */
 export async function skipUnchanged(
@@ -19,17 +18,11 @@ export async function skipUnchanged(
   if (options.testArguments.length > 0) return table;
   const store = resolve(context.directory, options.store);
   const disk = new DiskCache();
-  async function listValidIds({ subject }: ChosenProgram): Promise<readonly string[]> {
-    const inputs = await snapshotInputs(subject, store, context, disk);
-    return inputs === null
-      ? []
-      : listValidRows(store, resolve(context.directory, subject.file), inputs.digest);
-  }
-
   const remaining = new Map(table);
   for (const { program, rows } of listAssignments(table)) {
-    const validIds = await listValidIds(program);
-    for (const row of rows.filter(({ id }) => validIds.includes(id))) {
+    const inputs = await snapshotInputs(program.subject, store, context, disk);
+    const unchangedIds = inputs === null ? [] : listUnchangedRows(inputs);
+    for (const row of rows.filter(({ id }) => unchangedIds.includes(id))) {
       remaining.delete(row);
       context.results?.setProgram(toResultProgram(program.subject, program.origin));
       const test = { name: row.id, findings: [], page: null, store: null, again: null };

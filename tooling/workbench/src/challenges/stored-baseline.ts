@@ -1,48 +1,63 @@
 /** Finds the stored pass of 5b with which a program's 5c is compared. */
 import { readdirSync } from "node:fs";
 import { dirname, isAbsolute, join, relative, resolve } from "node:path";
-import type { Baseline, LookUpMetrics } from "@gossip-glomers/engine";
+import { type Baseline, type Challenge, type LookUpMetrics, listRequirements } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import { isPassOf, type ProgramVersion, readPasses } from "./passed-rows.ts";
+import type { InputScope } from "../program/inputs/scope.ts";
+import type { InputSnapshot } from "../program/inputs/snapshot.ts";
+import { isPassOf, type Pass, readPasses } from "./passed-rows.ts";
 
-/**
- * Looks in the store, and then in the stores of the folders beside the working directory. A pass of other code
- * comes before one of this version. Among several, the costliest counts, because it is the one to improve on.
- *
- * @param store - an absolute path
- */
-export function createStoredLookup(store: string, directory: string, version: ProgramVersion): LookUpMetrics {
-  function listBaselines(id: string, stores: readonly string[]): readonly Baseline[] {
-    const baselines: Baseline[] = [];
-    for (const folder of stores) {
-      for (const [path, passes] of readPasses(folder)) {
-        const program = resolve(folder, path);
-        const owner = program === version.path ? "this program" : relative(directory, program) || ".";
-        for (const pass of passes) {
-          if (pass.row !== id || pass.msgsPerOp === null) continue;
-          baselines.push({
-            metrics: new Map([["msgs/op", pass.msgsPerOp]]),
-            name: `the stored ${id} of ${escapeControls(owner)}`,
-            isSameProgram: isPassOf(pass, version),
-          });
-        }
-      }
-    }
-    return baselines.sort((a, b) => getCost(b) - getCost(a));
+interface StoredPass extends Pass {
+  /** The absolute path of its program. */
+  readonly program: string;
+  readonly msgsPerOp: number;
+}
+
+/** A pass of other code comes before one of this version. */
+export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
+  const { subject, directory } = snapshot.scope;
+  function toBaseline(pass: StoredPass): Baseline {
+    const isOwn = pass.program === resolve(directory, subject.file);
+    const owner = isOwn ? "this program" : relative(directory, pass.program) || ".";
+    return {
+      metrics: new Map([["msgs/op", pass.msgsPerOp]]),
+      name: `the stored ${pass.row} of ${escapeControls(owner)}`,
+      isSameProgram: isPassOf(pass, snapshot),
+    };
   }
-
   return (id) => {
-    const baselines = [
-      ...listBaselines(id, [store]),
-      ...listBaselines(id, listSiblingStores(store, directory)),
-    ];
+    const baselines = listStoredPasses(id, snapshot.scope).map(toBaseline);
     const chosen = baselines.find(({ isSameProgram }) => !isSameProgram) ?? baselines[0];
     return chosen ?? `run ${id} first, in this folder or one beside it, with the code that is to be beaten`;
   };
 }
 
-function getCost({ metrics }: Baseline): number {
-  return metrics.get("msgs/op") ?? 0;
+/** Returns the passes with which any of these rows may be compared. */
+export function listBaselinePasses(rows: readonly Challenge[], scope: InputScope): readonly Pass[] {
+  return rows
+    .flatMap((row) => listRequirements(row))
+    .flatMap((requirement) =>
+      "lessThanRow" in requirement ? listStoredPasses(requirement.lessThanRow, scope) : [],
+    );
+}
+
+/** Looks in the store, and then in the stores of the folders beside the working directory. */
+function listStoredPasses(id: string, { store, directory }: InputScope): readonly StoredPass[] {
+  return [...listByCost(id, [store]), ...listByCost(id, listSiblingStores(store, directory))];
+}
+
+/** The costliest pass comes first, because it is the one to improve on. */
+function listByCost(id: string, stores: readonly string[]): readonly StoredPass[] {
+  const found: StoredPass[] = [];
+  for (const store of stores) {
+    for (const [path, passes] of readPasses(store)) {
+      for (const { msgsPerOp, ...pass } of passes) {
+        if (pass.row === id && msgsPerOp !== null)
+          found.push({ ...pass, msgsPerOp, program: resolve(store, path) });
+      }
+    }
+  }
+  return found.sort((a, b) => b.msgsPerOp - a.msgsPerOp);
 }
 
 /** Only a store inside the working directory has counterparts in other folders. */

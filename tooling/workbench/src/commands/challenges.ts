@@ -21,7 +21,7 @@ import {
 } from "../challenges/assign-programs.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { rememberProgram } from "../challenges/own-program.ts";
-import { listPassedRows, readProgramVersion } from "../challenges/passed-rows.ts";
+import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
 import { renderList } from "../challenges/render-list.ts";
 import { renderProgramTable } from "../challenges/render-program-table.ts";
 import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
@@ -246,13 +246,10 @@ async function printTable(
   const passed: string[] = [];
   const changed: string[] = [];
   for (const { program, rows } of listAssignments(table)) {
-    const version = await readProgramVersion(program.subject, directory);
+    const passes = listPasses({ subject: program.subject, directory, store });
+    if (passes.length === 0) continue;
     const inputs = await snapshotInputs(program.subject, store, context, disk);
-    const { current, outdated } = listPassedRows(store, {
-      ...version,
-      inputs: inputs?.digest,
-      namedInputs: inputs?.namedDigest,
-    });
+    const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
     const ids = rows.map(({ id }) => id);
     passed.push(...current.filter((id) => ids.includes(id)));
     changed.push(...outdated.filter((id) => ids.includes(id)));

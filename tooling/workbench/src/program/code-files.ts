@@ -1,4 +1,4 @@
-/** Lists the files in which a folder's programs may be, for the search, `--watch` and the digest of a pass. */
+/** Lists the files in which a folder's programs may be. */
 import { dirname, join } from "node:path";
 import { mentionsProtocol } from "./discovery/code-signs.ts";
 import { listTemplateFiles } from "./discovery/template.ts";

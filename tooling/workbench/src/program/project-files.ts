@@ -28,6 +28,8 @@ interface ScanOptions {
   readonly withIgnored?: boolean;
   /** Whether to list the files that Git tracks although a pattern ignores them. */
   readonly withTracked?: boolean;
+  /** Is called with the absolute path of each folder that is read. */
+  readonly onFolder?: (path: string) => void;
   /** Is called for each folder beyond `MAX_FOLDERS`. */
   readonly onSkipped?: (() => void) | undefined;
 }
@@ -35,7 +37,7 @@ interface ScanOptions {
 /** Returns paths that are relative to `root`, the nearest first. Hidden files are left out. */
 export function listProjectFiles(
   root: string,
-  { withIgnored = false, withTracked = false, onSkipped }: ScanOptions = {},
+  { withIgnored = false, withTracked = false, onFolder, onSkipped }: ScanOptions = {},
 ): readonly string[] {
   const repository = withTracked ? findRepository(root) : null;
   const isTracked = (path: string): boolean =>
@@ -46,6 +48,7 @@ export function listProjectFiles(
   for (const { path: folder, inherited } of folders) {
     const entries = listEntries(folder);
     if (folder !== root && entries.some(({ name }) => GENERATED_FOLDER_MARKS.has(name))) continue;
+    onFolder?.(folder);
     const hasIgnoreFile = entries.some(({ name }) => name === ".gitignore");
     const ignoreFiles = hasIgnoreFile ? [...readIgnoreFile(folder), ...inherited] : inherited;
     for (const entry of entries) {
@@ -109,7 +112,7 @@ export function findRepository(folder: string): string | null {
   return listAncestors(folder).find((ancestor) => existsSync(join(ancestor, ".git"))) ?? null;
 }
 
-/** `--watch` scans many times a second, and compiling the patterns is the slow part. */
+/** A command scans a folder many times, and compiling the patterns is the slow part. */
 const patternsByText = new Map<string, Ignore>();
 
 function readIgnoreFile(folder: string): readonly IgnoreFile[] {

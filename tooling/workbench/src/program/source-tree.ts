@@ -36,7 +36,7 @@ export function createSourceTree(root: string, files: readonly string[]): Source
   const executables: string[] = [];
   for (const path of files) {
     if (isSource(path)) sources.push(path);
-    else if (MANIFESTS.test(basename(path))) manifests.push(path);
+    else if (isManifest(path)) manifests.push(path);
     else if (isExecutable(join(root, path))) executables.push(path);
   }
   return { root, files, sources, manifests, executables };
@@ -44,6 +44,10 @@ export function createSourceTree(root: string, files: readonly string[]): Source
 
 export function isSource(path: string): boolean {
   return SOURCE_EXTENSIONS.has(extname(path));
+}
+
+export function isManifest(path: string): boolean {
+  return MANIFESTS.test(basename(path));
 }
 
 function isExecutable(path: string): boolean {

@@ -6,7 +6,7 @@ import { listAncestors } from "../files.ts";
 
 const TIMEOUT_MS = 10_000;
 
-/** `--watch` scans many times a second, so Git is asked again only if its index has changed. */
+/** A command scans a folder many times, so Git is asked again only if its index has changed. */
 const cache = new Map<string, { readonly indexTimeMs: number | null; readonly paths: ReadonlySet<string> }>();
 
 /** Returns the absolute paths of the tracked files in a folder, and of their folders. Without Git, there are none. */

@@ -14,10 +14,10 @@ import { evaluateLimits } from "@gossip-glomers/playground/limits";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/playground/messages";
 import { buildPageData } from "@gossip-glomers/report";
 import { getCliName } from "../cli/cli-name.ts";
-import { snapshotFiles, waitForChange } from "../program/program-files.ts";
+import { InputWatcher } from "../program/inputs/input-watcher.ts";
+import { findInputScope } from "../program/inputs/scope.ts";
 import { resolveSubject, resolveSubjectPath } from "../program/resolve-subject.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
-import { findWatchedPath, listWatchedDependencies } from "../program/watched-path.ts";
 import { runTest } from "../run/run-test.ts";
 import { createBuiltInTest } from "../run/test.ts";
 
@@ -38,17 +38,16 @@ interface ActiveRun {
 export class ProgramRunner {
   readonly subject: Subject;
   readonly #directory: string;
-  readonly #watchedPath: string;
-  #watchedDependencies: readonly string[] = [];
+  readonly #watcher: InputWatcher;
   readonly #shutdown: AbortSignal;
   #latestRun: ActiveRun | null = null;
   /** The latest build, which serves all runs until the files change. */
   #resolved: { readonly snapshot: string; readonly subject: ResolvedSubject } | null = null;
 
-  private constructor(subject: Subject, directory: string, watchedPath: string, shutdown: AbortSignal) {
+  private constructor(subject: Subject, directory: string, watcher: InputWatcher, shutdown: AbortSignal) {
     this.subject = subject;
     this.#directory = directory;
-    this.#watchedPath = watchedPath;
+    this.#watcher = watcher;
     this.#shutdown = shutdown;
   }
 
@@ -57,7 +56,8 @@ export class ProgramRunner {
    * @throws {OptionError} if the program does not exist, or is a module that exports a server
    */
   static async create(subject: Subject, directory: string, shutdown: AbortSignal): Promise<ProgramRunner> {
-    const runner = new ProgramRunner(subject, directory, await findWatchedPath(subject, directory), shutdown);
+    const scope = await findInputScope(subject, join(directory, "store"), directory);
+    const runner = new ProgramRunner(subject, directory, new InputWatcher([scope]), shutdown);
     const path = await resolveSubjectPath(subject, directory);
     if (subject.kind === "bin" || isGoProgram(path)) return runner;
     // The page shows why a program cannot be built, and tries again after an edit.
@@ -133,29 +133,20 @@ export class ProgramRunner {
   }
 
   async #resolveSubject(): Promise<ResolvedSubject> {
-    const snapshot = this.#takeSnapshot();
+    const snapshot = JSON.stringify(this.#watcher.read());
     if (this.#resolved?.snapshot !== snapshot) {
       this.#resolved = { snapshot, subject: await resolveSubject(this.subject, this.#directory) };
     }
     return this.#resolved.subject;
   }
 
-  #takeSnapshot(): string {
-    const store = join(this.#watchedPath, "store");
-    return [this.#watchedPath, ...this.#watchedDependencies]
-      .map((path) => snapshotFiles(path, store))
-      .join("\n");
-  }
-
   /** Yields 1 immediately, and the next number after each change to the program's files. */
   async *watchVersions(signal: AbortSignal): AsyncGenerator<number> {
     const stop = AbortSignal.any([signal, this.#shutdown]);
-    const takeSnapshot = (): string => this.#takeSnapshot();
     for (let version = 1; !stop.aborted; version++) {
-      this.#watchedDependencies = await listWatchedDependencies(this.subject, this.#directory);
-      const snapshot = takeSnapshot();
+      const start = this.#watcher.read();
       yield version;
-      await waitForChange(takeSnapshot, snapshot, stop);
+      await this.#watcher.waitUntil(({ code, data }) => code !== start.code || data !== start.data, stop);
     }
   }
 }

@@ -10,9 +10,8 @@ import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
 import { CONFIG_FILE } from "../program/config/config.ts";
-import { snapshotFiles, waitForChange } from "../program/program-files.ts";
-import { digestFiles, listFolderSources } from "../program/program-sources.ts";
-import { findWatchedPath, hasOpaqueSources, listWatchedDependencies } from "../program/watched-path.ts";
+import { InputWatcher, type WatchedState } from "../program/inputs/input-watcher.ts";
+import { findInputScope } from "../program/inputs/scope.ts";
 import { OwnRuns } from "./own-runs.ts";
 import { Runner } from "./runner.ts";
 
@@ -25,6 +24,13 @@ const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
 
 /** The number of earlier verdicts that are listed below the latest report. */
 const MAX_EARLIER_VERDICTS = 5;
+
+/** If data has changed during this many rounds in a row, the nodes are taken to write it themselves. */
+const MAX_RESTARTS_FOR_DATA = 2;
+
+const WRITTEN_DATA_NOTE =
+  "Files beside the program change during each run, so they start the next one only if they change later. " +
+  "Add those that the nodes write to .gitignore.";
 
 interface WatchedCommand {
   readonly subjects: readonly Subject[];
@@ -55,39 +61,44 @@ export async function watchAndRepeat(
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory, entryPoint } = context;
-  const programs = await Promise.all(
-    subjects.map(async (subject) => ({ subject, path: await findWatchedPath(subject, directory) })),
+  const storePath = resolve(directory, store);
+  const scopes = await Promise.all(subjects.map((subject) => findInputScope(subject, storePath, directory)));
+  const otherCode = workloadFile === null ? [CONFIG_FILE] : [CONFIG_FILE, workloadFile];
+  const watcher = new InputWatcher(
+    scopes,
+    otherCode.map((file) => resolve(directory, file)),
   );
   const names = new Set(
-    programs.map(({ path }) => (path === directory ? "this folder" : displayPath(path, directory))),
+    scopes.map(({ codeRoot }) => (codeRoot === directory ? "this folder" : displayPath(codeRoot, directory))),
   );
   if (workloadFile !== null) names.add(workloadFile);
   const watched = [...names].join(" or ");
-  const storePath = resolve(directory, store);
   const args = [...argv, "--", ...programArgs];
   // A worker loads a workload's file only once.
   const runner = new Runner({ entryPoint, interruption, args, mayReuse: workloadFile === null });
   const ownRuns = new OwnRuns();
   const earlierVerdicts: string[] = [];
+  let roundsWithDataChange = 0;
   try {
     while (interruption.cause === null) {
-      const takers = await Promise.all(
-        programs.map(({ subject, path }) => prepareSnapshots(subject, path, storePath, directory)),
-      );
-      if (workloadFile !== null)
-        takers.push(() => snapshotFiles(resolve(directory, workloadFile), storePath));
-      takers.push(() => snapshotFiles(resolve(directory, CONFIG_FILE), storePath));
-      const takeSnapshot = (): string => takers.map((take) => take()).join("\n");
-      const snapshot = takeSnapshot();
+      const start = watcher.read();
+      // Null while a change of the data does not count.
+      let expectedData = roundsWithDataChange < MAX_RESTARTS_FOR_DATA ? start.data : null;
+      const hasChanged = ({ code, data }: WatchedState): boolean =>
+        code !== start.code || (expectedData !== null && data !== expectedData);
       output.clearScreen();
       const round = runner.runRound();
-      const change = waitForChange(takeSnapshot, snapshot, interruption.signal);
+      const change = watcher.waitUntil(hasChanged, interruption.signal);
       // Ctrl-C also ends the wait for a change.
       const isCancelled = await Promise.race([round.then(() => false), change.then(() => true)]);
       if (isCancelled) runner.cancelRound();
       const { code, folders } = await round;
       ownRuns.addRound(folders, { isCancelled });
+      const end = watcher.read();
+      roundsWithDataChange = end.data === start.data ? 0 : roundsWithDataChange + 1;
       if (isCancelled) continue;
+      if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
+      expectedData ??= end.data;
       if (earlierVerdicts.length > 0) output.print(`Before  ${earlierVerdicts.join(", ")}`);
       output.print(`Waiting for a change in ${watched}. Press Ctrl-C to stop.`);
       earlierVerdicts.unshift(`${describeExitCode(code)} at ${new Date().toLocaleTimeString()}`);
@@ -98,29 +109,6 @@ export async function watchAndRepeat(
     runner.end();
   }
   return interruption.cause.code;
-}
-
-/**
- * A build and a command line write into the watched folder, and each run would trigger the next. So only their
- * sources count, by content: one that the build generates is then the same after the second build.
- */
-async function prepareSnapshots(
-  subject: Subject,
-  path: string,
-  store: string,
-  directory: string,
-): Promise<() => string> {
-  if (!hasOpaqueSources(subject, directory)) {
-    const roots = new Set([path, ...(await listWatchedDependencies(subject, directory))]);
-    return () => [...roots].map((root) => snapshotFiles(root, store)).join("\n");
-  }
-  let latest = { times: "", digest: "" };
-  return () => {
-    const files = listFolderSources(path, subject, directory);
-    const times = files.map((file) => snapshotFiles(file, store)).join("\n");
-    if (times !== latest.times) latest = { times, digest: digestFiles(files) };
-    return latest.digest;
-  };
 }
 
 /** Removes `--watch`, and adds each default that the user has not overridden. */

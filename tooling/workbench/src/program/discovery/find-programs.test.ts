@@ -2,7 +2,6 @@ import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { listProgramFiles, locateProgram } from "../program-sources.ts";
 import { createProject, type Files } from "../project.fixture.ts";
 import { findPrograms } from "./find-programs.ts";
 
@@ -199,12 +198,6 @@ describe("a script", () => {
     const name = '-it\'s a "$node".py';
     expect(splitShellWords(listNames({ [name]: REPLIES })[0] ?? "")).toEqual(["python3", `./${name}`]);
   });
-});
-
-it("a program's files include its library, but not the other programs in its folder", async () => {
-  const root = createProject({ "lib.py": REPLIES, "a.py": "import lib", "b.py": "#!/bin/sh\nimport lib" });
-  const files = listProgramFiles(await locateProgram({ kind: "bin", file: "b.py", args: [] }, root));
-  expect(files.map((file) => file.split("/").at(-1))).toEqual(["b.py", "lib.py"]);
 });
 
 it("a link to a node outside the folder is no candidate", () => {

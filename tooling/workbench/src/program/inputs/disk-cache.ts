@@ -2,26 +2,29 @@ import { createHash } from "node:crypto";
 import { readFileSync, type Stats, statSync } from "node:fs";
 import { join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
-import { selectLiveFiles } from "../code-files.ts";
+import { listCodeFiles, selectLiveFiles } from "../code-files.ts";
 import type { Candidate } from "../discovery/candidate.ts";
 import { findCandidates } from "../discovery/find-programs.ts";
 import { listEntries, listProjectFiles } from "../project-files.ts";
 import { createSourceTree, readSource } from "../source-tree.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 
-/** A larger file, such as Maelstrom's jar, is told by its size and time. */
+/** A larger file, such as Maelstrom's jar, is identified by its size and time. */
 const MAX_HASHED_BYTES = 2 ** 23;
 
-/** The paths are relative to the folder. */
+/** The paths of files are relative to the folder. */
 interface Listing {
   readonly files: readonly string[];
   readonly ignored: readonly string[];
+  /** The absolute paths of the folder and of those below it, unless they are ignored. */
+  readonly folders: readonly string[];
   readonly isComplete: boolean;
 }
 
 /** Reads each file once, because a repository's programs share most of them. Use a new one after a build. */
 export class DiskCache {
   readonly #listings = new Map<string, Listing>();
+  readonly #unignored = new Map<string, ReadonlySet<string>>();
   readonly #names = new Map<string, ReadonlySet<string>>();
   readonly #nodes = new Map<string, readonly Candidate[]>();
   readonly #mentions = new Map<string, Mentions>();
@@ -33,10 +36,18 @@ export class DiskCache {
       function onSkipped(): void {
         isComplete = false;
       }
-      const files = new Set(listProjectFiles(folder, { withTracked: true }));
+      const folders: string[] = [];
+      const onFolder = (path: string) => folders.push(path);
+      const files = new Set(listProjectFiles(folder, { withTracked: true, onFolder }));
       const all = listProjectFiles(folder, { withIgnored: true, onSkipped });
-      return { files: [...files], ignored: all.filter((path) => !files.has(path)), isComplete };
+      return { files: [...files], ignored: all.filter((path) => !files.has(path)), folders, isComplete };
     });
+  }
+
+  /** Returns absolute paths, the nearest first. A `.gitignore` that hides every node does not count. */
+  listUnignored(folder: string): ReadonlySet<string> {
+    const list = () => new Set(listCodeFiles(folder).map((path) => join(folder, path)));
+    return getOrAdd(this.#unignored, folder, list);
   }
 
   listNames(folder: string): ReadonlySet<string> {
@@ -61,7 +72,8 @@ export class DiskCache {
   readMentions(path: string): Mentions {
     return getOrAdd(this.#mentions, path, () => {
       const text = readSource({ root: "/" }, path);
-      return findMentions(text.includes("\0") ? "" : text, path.endsWith(".sh") || /^#!.*sh\b/.test(text));
+      const hasBarePaths = /(\.sh|\/go\.work)$/.test(path) || /^#!.*sh\b/.test(text);
+      return findMentions(text.includes("\0") ? "" : text, hasBarePaths);
     });
   }
 

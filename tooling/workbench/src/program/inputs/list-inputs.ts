@@ -1,5 +1,6 @@
 /**
- * Lists the files on which a program's behaviour may depend, without running any tool.
+ * Lists the files on which a program's behaviour may depend, without running any tool. `--changed`, `--list`,
+ * `--watch` and the comparison of 5c with 5b all start from this list.
  *
  * A file too many costs a run, and a file too few keeps a stale pass. So the list begins with the program's whole
  * project, and grows by whatever its command and its code name, be that ignored, hidden or outside. Only notes,
@@ -34,20 +35,30 @@ import { type InputScope, isInProject } from "./scope.ts";
 const MAX_FILES = 10_000;
 const MAX_SOURCES = 1_000;
 
+/** All paths are absolute. */
 export interface Inputs {
   readonly files: readonly string[];
   /** The files that the code or the command names, apart from logs. */
   readonly namedFiles: readonly string[];
   /** Those of the command and of each file with code. */
   readonly mentions: readonly Mentions[];
+  /** The folders that count as a whole. */
+  readonly folders: readonly string[];
+  /** The entries of the project's other nodes, which are no part of this program. */
+  readonly otherEntries: readonly string[];
+  /** False if there are too many files to know them all. The list then has those nearest to the program. */
+  readonly isComplete: boolean;
 }
 
-/** Returns null if there are too many files to know them all. */
-export function listInputs(scope: InputScope, disk: DiskCache): Inputs | null {
-  if (scope.root === homedir()) return null;
-  const { files, isComplete } = disk.listFiles(scope.root);
+export function listInputs(scope: InputScope, disk: DiskCache): Inputs {
+  return new InputSearch(scope, disk).run();
+}
+
+function isTooLarge(root: string, disk: DiskCache): boolean {
+  if (root === homedir()) return true;
+  const { files, isComplete } = disk.listFiles(root);
   const sources = files.filter((path) => isSource(path) && !VENDORED.test(path));
-  return isComplete && sources.length <= MAX_SOURCES ? new InputSearch(scope, disk).run() : null;
+  return !isComplete || sources.length > MAX_SOURCES;
 }
 
 class InputSearch {
@@ -61,18 +72,20 @@ class InputSearch {
   readonly #texts = new Set<string>();
   readonly #namedPaths = new Set<string>();
   readonly #folders = new Set<string>();
-  #isComplete = true;
+  #isComplete: boolean;
 
   constructor(scope: InputScope, disk: DiskCache) {
     this.#scope = scope;
     this.#disk = disk;
     this.#hasBuild = scope.subject.build !== undefined;
-    this.#otherEntries = new Set(listOtherEntries(scope, disk));
+    this.#isComplete = !isTooLarge(scope.root, disk);
+    this.#otherEntries = new Set(this.#isComplete ? listOtherEntries(scope, disk) : []);
   }
 
-  run(): Inputs | null {
-    const { subject, directory, root, path } = this.#scope;
-    this.#addFolder(root);
+  run(): Inputs {
+    const { subject, directory, root, codeRoot, path } = this.#scope;
+    if (this.#isComplete) this.#addFolder(root);
+    if (statIfPresent(codeRoot)?.isDirectory()) this.#addFolder(codeRoot);
     this.#addNamed(path);
     for (const folder of new Set([...listAncestors(path), ...listAncestors(root)])) {
       const names = [...this.#disk.listNames(folder)].filter((name) => SETTINGS.test(name));
@@ -90,17 +103,21 @@ class InputSearch {
       this.#addNamed(resolve(directory, word));
     }
 
+    const mentions = [command];
     // The iterator also visits the files that the loop adds.
     for (const text of this.#texts) {
-      this.#isComplete &&= this.#texts.size <= MAX_SOURCES;
-      if (!this.#isComplete) break;
-      this.#followMentions(text);
+      if (mentions.length > MAX_SOURCES) break;
+      mentions.push(this.#followMentions(text));
     }
-    if (!this.#isComplete) return null;
-    const mentions = [...this.#texts].map((text) => this.#disk.readMentions(text));
     const files = [...this.#files].sort();
-    const namedFiles = files.filter((file) => this.#namedPaths.has(file) && !NOTES.test(file));
-    return { files, namedFiles, mentions: [command, ...mentions] };
+    return {
+      files,
+      namedFiles: files.filter((file) => this.#namedPaths.has(file) && !NOTES.test(file)),
+      mentions,
+      folders: [...this.#folders],
+      otherEntries: [...this.#otherEntries],
+      isComplete: this.#isComplete && this.#texts.size <= MAX_SOURCES,
+    };
   }
 
   #addSetting(path: string): void {
@@ -112,18 +129,22 @@ class InputSearch {
 
   #addFolder(folder: string): void {
     if (this.#folders.has(folder)) return;
+    if (this.#files.size >= MAX_FILES) {
+      this.#isComplete = false;
+      return;
+    }
     this.#folders.add(folder);
     const { files, ignored, isComplete } = this.#disk.listFiles(folder);
     this.#isComplete &&= isComplete && this.#files.size + files.length <= MAX_FILES;
-    if (!this.#isComplete) return;
     const ignoredSources = ignored.filter((name) => isSource(name) && !OUTPUT_FOLDERS.test(name));
-    for (const name of [...files, ...ignoredSources]) {
+    for (const name of [...files.slice(0, MAX_FILES), ...ignoredSources.slice(0, MAX_FILES)]) {
       const path = join(folder, name);
       const isStored = isWithin(path, this.#scope.store) && !isSource(path);
       if (isStored || NOTES.test(path)) continue;
       const isCode = isSource(path) || MANIFESTS.test(path);
       const isRelevant = TASK_FILES.test(path) ? this.#hasBuild : isCode;
-      this.#addFile(path, isInProject(path, this.#scope) ? isRelevant : PACKAGE_MANIFESTS.test(name));
+      const followsCode = this.#isComplete && isInProject(path, this.#scope);
+      this.#addFile(path, followsCode ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
   }
 
@@ -163,7 +184,7 @@ class InputSearch {
     }
   }
 
-  #followMentions(file: string): void {
+  #followMentions(file: string): Mentions {
     const mentions = this.#disk.readMentions(file);
     for (const entry of this.#otherEntries) {
       if (!mayImport(file, mentions, entry)) continue;
@@ -175,5 +196,6 @@ class InputSearch {
       else if (kind === "version") this.#addFile(path, false);
       else this.#addNamed(path);
     }
+    return mentions;
   }
 }

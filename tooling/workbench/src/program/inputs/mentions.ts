@@ -12,9 +12,9 @@ const BARE_PATH = /[\p{L}\d_@./-]+/gu;
 const QUOTED_PATH = /(?<=["'`])[\p{L}\d_@./ -]+(?=["'`])/gu;
 const PARENT_PATH = /["'/]\.\.\/?["']|sys\.path|LOAD_PATH/;
 
-/** @param isShell - whether a plain word may be a path, as in `java -cp out Main` */
-export function findMentions(text: string, isShell: boolean): Mentions {
-  const bare = (text.match(BARE_PATH) ?? []).filter((word) => isShell || /[./]/.test(word));
+/** @param hasBarePaths - whether a plain word may be a path, as in `java -cp out Main` */
+export function findMentions(text: string, hasBarePaths: boolean): Mentions {
+  const bare = (text.match(BARE_PATH) ?? []).filter((word) => hasBarePaths || /[./]/.test(word));
   // In `$HERE/../lib` and `${folder}/data`, the path follows a variable.
   const suffixes = bare.map((word) => word.replace(/^[A-Z_]*\/+|^\w+\/(?=\.\.)/, ""));
   return {

@@ -1,5 +1,18 @@
+/** Finds the folders in which the search for a program's inputs begins. */
+import { statSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
+import {
+  findFolderWith,
+  findProgramFolder,
+  isGoProgram,
+  isJavaScriptProgram,
+} from "@gossip-glomers/guests/node";
+import { readHead } from "../../files.ts";
+import { isCommandLine } from "../command-line.ts";
+import { identifyTemplate } from "../discovery/template.ts";
 import { isWithin } from "../project-files.ts";
+import { resolveSubjectPath } from "../resolve-subject.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
@@ -9,8 +22,56 @@ export interface InputScope {
   readonly store: string;
   /** The program's entry, Go package or executable. */
   readonly path: string;
-  /** The folder of its project. */
+  /** The folder of its project. A process may read any file there. */
   readonly root: string;
+  /** The part of `root` that has the program's code: a folder, or a compiled executable. */
+  readonly codeRoot: string;
+}
+
+/** @throws {OptionError} if the program has no build, and does not exist */
+export async function findInputScope(
+  subject: Subject,
+  store: string,
+  directory: string,
+): Promise<InputScope> {
+  const place = { subject, store, directory };
+  if (subject.build !== undefined) {
+    return { ...place, path: resolve(directory, subject.file), root: directory, codeRoot: directory };
+  }
+  const path = await resolveSubjectPath(subject, directory);
+  const codeRoot = await findCodeRoot(subject, path, directory);
+  const root = findProjectRoot(subject, path, codeRoot, directory);
+  return { ...place, path, root, codeRoot: isWithin(codeRoot, root) || codeRoot === path ? codeRoot : root };
+}
+
+function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, directory: string): string {
+  // A project from `glomers new` is self-contained, and often lies in our clone. For Go, its module decides.
+  const template = isGoProgram(path) ? null : identifyTemplate("/", path.slice(1));
+  if (template !== null) return resolve("/", template.folder);
+  // Only a guest is confined to its package.
+  if (kind === "bin" && isWithin(path, directory)) return directory;
+  return statSync(codeRoot).isDirectory() ? codeRoot : directory;
+}
+
+/**
+ * A script may import its neighbours, and a guest is built from its whole Go module or npm package. A compiled
+ * executable stands alone, because an edit of its sources has no effect until the next build.
+ */
+export async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
+  if (runsCommand(subject, directory)) return directory;
+  if (subject.kind === "bin") return readHead(path, 2) === "#!" ? dirname(path) : path;
+  if (isGoProgram(path)) {
+    const file = statSync(path).isDirectory() ? join(path, "main.go") : path;
+    return findFolderWith("go.mod", file) ?? dirname(file);
+  }
+  // A file with a syntax error counts as a program until it is fixed.
+  const isProgram = await isJavaScriptProgram(path).catch(() => true);
+  return isProgram ? findProgramFolder(path) : dirname(path);
+}
+
+/** A build or a command line runs in the working directory, where it may read and write any file. */
+export function runsCommand(subject: Subject, directory: string): boolean {
+  return subject.build !== undefined || isCommandLine(subject, directory);
 }
 
 /** Elsewhere, only manifests and named files lead further, or the search would wander over the whole disk. */

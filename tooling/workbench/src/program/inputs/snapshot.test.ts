@@ -28,6 +28,7 @@ const FILES: Files = {
   "go/go.mod": "module m\nreplace shared => ../shared",
   "go/a/main.go": GO_MAIN,
   "go/b/main.go": GO_MAIN,
+  "go/b/handler.go": "package main",
   "go/local/generated.go": "",
   "shared/go.mod": "module shared",
   "shared/cmd/go.mod": "replace shared => ../",
@@ -39,6 +40,11 @@ const FILES: Files = {
   "run.sh": "#!/bin/sh\njava -cp out Main",
   "out/Main.class": "",
   "node.c": "",
+  "py/node.py": PYTHON_MAIN,
+  "py/store/log.py": "",
+  "out/node.mjs": 'import "./lib.mjs"; process.stdin;',
+  "out/lib.mjs": "",
+  "out/version.c": "",
   "build/node": "",
 };
 
@@ -50,6 +56,8 @@ const SUBJECTS = {
   "a dispatcher": { kind: "bin", file: "first.py", args: ["third"] },
   "a launcher": { kind: "bin", file: "run.sh", args: [] },
   C: { kind: "bin", file: "build/node", build: "make", args: [] },
+  "a script in a subfolder": { kind: "bin", file: "py/node.py", args: [] },
+  "an ignored module": { kind: "module", file: "out/node.mjs", args: [] },
 } as const;
 
 async function digest(
@@ -57,9 +65,9 @@ async function digest(
   directory: string,
   env = {},
   version = "1.0.0",
-): Promise<string | undefined> {
+): Promise<string | null | undefined> {
   const snapshot = await snapshotInputs(subject, join(directory, "store"), { directory, env, version });
-  expect(snapshot).not.toBeNull();
+  expect(snapshot?.digest).toBeTypeOf("string");
   return snapshot?.digest;
 }
 
@@ -83,6 +91,26 @@ it.each([
     const before = await digest(SUBJECTS[name], directory);
     appendFileSync(join(directory, file), "\n");
     if ((await digest(SUBJECTS[name], directory)) !== before) noticed.push(file);
+  }
+  expect(noticed.join(" ")).toBe(covered);
+});
+
+it.each([
+  ["Go", "go/a/main.go go/a/new.go shared/shared.go", "go/b/main.go go/b/handler.go go/a/notes.txt"],
+  ["Python", "second.py first.py", "third.py"],
+  ["a script in a subfolder", "py/node.py py/store/log.py", "node.c first.py"],
+  ["an ignored module", "out/node.mjs out/lib.mjs", "first.py"],
+  ["C", "node.c", "out/version.c js/local.c"],
+] as const)("the code of %s includes %s, and not %s", async (name, covered, uncovered) => {
+  const directory = createProject(FILES);
+  const context = { directory, env: {}, version: "1.0.0" };
+  const read = async () =>
+    (await snapshotInputs(SUBJECTS[name], join(directory, "store"), context))?.codeDigest;
+  const noticed: string[] = [];
+  for (const file of `${covered} ${uncovered}`.split(" ")) {
+    const before = await read();
+    appendFileSync(join(directory, file), "\n");
+    if ((await read()) !== before) noticed.push(file);
   }
   expect(noticed.join(" ")).toBe(covered);
 });

@@ -3,17 +3,14 @@
  * `list-inputs.ts` finds the files, and `challenges/passed-rows.ts` stores the digests with each pass.
  */
 import { createHash } from "node:crypto";
-import { relative, resolve } from "node:path";
+import { basename, relative } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../../cli/context.ts";
-import { identifyTemplate } from "../discovery/template.ts";
 import { isWithin } from "../project-files.ts";
-import { resolveSubjectPath } from "../resolve-subject.ts";
-import { findWatchedPath } from "../watched-path.ts";
-import { DiskCache, hashFile, statIfPresent } from "./disk-cache.ts";
-import { listInputs } from "./list-inputs.ts";
-import type { InputScope } from "./scope.ts";
+import { DiskCache, hashFile } from "./disk-cache.ts";
+import { type Inputs, listInputs } from "./list-inputs.ts";
+import { findInputScope, type InputScope } from "./scope.ts";
+import { selectCode } from "./select-inputs.ts";
 
 /** A shell changes these by itself. */
 const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
@@ -22,51 +19,66 @@ const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHL
 const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
+/** One version of a program. Its digests survive a move of the folder. */
 export interface InputSnapshot {
-  /** Decides whether `--changed` skips a part. It survives a move of the folder. */
-  readonly digest: string;
-  /** Decides, with the code, whether `--list` marks a pass. A new report in the folder leaves it alone. */
-  readonly namedDigest: string;
+  readonly scope: InputScope;
+  /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
+  readonly digest: string | null;
+  /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
+  readonly codeDigest: string;
+  /** Covers the files that the code or the command names. Null if not all inputs are known. */
+  readonly namedDigest: string | null;
+  /** The code's digests by the methods of earlier releases. Empty unless a stored pass needs them. */
+  readonly olderDigests: ReadonlyMap<string, string>;
   /** By absolute path. */
   readonly hashes: ReadonlyMap<string, string>;
 }
 
 /**
- * Returns null if the program does not exist, or its inputs cannot all be listed.
+ * Returns null if the program does not exist.
  *
  * @param store - an absolute path
  */
 export async function snapshotInputs(
   subject: Subject,
   store: string,
-  { directory, env, version }: Pick<Context, "directory" | "env" | "version">,
+  context: Pick<Context, "directory" | "env" | "version">,
   disk: DiskCache = new DiskCache(),
 ): Promise<InputSnapshot | null> {
-  const location = await locateProject(subject, directory);
-  const inputs = location && listInputs({ ...location, subject, directory, store }, disk);
-  if (location === null || inputs === null) return null;
+  const scope = await findInputScope(subject, store, context.directory).catch((error: unknown) => {
+    if (error instanceof OptionError) return null;
+    throw error;
+  });
+  if (scope === null) return null;
+  const inputs = listInputs(scope, disk);
+  // Without their folders in the digest, a copy of the code is recognised.
+  const code = selectCode(inputs, scope, disk).map((path) => `${basename(path)} ${disk.hashFile(path)}`);
+  const snapshot = { scope, codeDigest: hashJson(code.sort()), olderDigests: new Map() };
+  if (!inputs.isComplete) return { ...snapshot, digest: null, namedDigest: null, hashes: new Map() };
+
   const hashes = new Map(inputs.files.map((path) => [path, disk.hashFile(path)]));
-  const { root } = location;
+  const { root } = scope;
   const files = [...hashes].map(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
-
-  const isUsed = (name: string): boolean =>
-    TOOL_VARIABLES.test(name) || inputs.mentions.some(({ words }) => words.has(name));
-  const inherited = Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && isUsed(name));
-  const variables = Object.entries(subject.env ?? {});
-  // Another version of glomers may judge more strictly.
   const facts = [
-    version,
+    // Another version of glomers may judge more strictly.
+    context.version,
     subject.kind,
     subject.build,
     subject.args,
-    variables.sort(),
-    inherited.sort(),
+    Object.entries(subject.env ?? {}).sort(),
+    selectUsedVariables(context.env, inputs).sort(),
     files.sort(),
   ];
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
-  return { digest: hashJson(facts), namedDigest: hashJson(namedHashes), hashes };
+  return { ...snapshot, digest: hashJson(facts), namedDigest: hashJson(namedHashes), hashes };
+}
+
+function selectUsedVariables(env: Context["env"], { mentions }: Inputs): [string, string | undefined][] {
+  const isUsed = (name: string): boolean =>
+    TOOL_VARIABLES.test(name) || mentions.some(({ words }) => words.has(name));
+  return Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && isUsed(name));
 }
 
 function hashJson(value: unknown): string {
@@ -76,24 +88,4 @@ function hashJson(value: unknown): string {
 /** Whether each file is still as it was. A new file, such as a build's lockfile, is no edit. */
 export function isUnedited({ hashes }: InputSnapshot): boolean {
   return [...hashes].every(([path, hash]) => hashFile(path) === hash);
-}
-
-async function locateProject(
-  subject: Subject,
-  directory: string,
-): Promise<Pick<InputScope, "path" | "root"> | null> {
-  if (subject.build !== undefined) return { path: resolve(directory, subject.file), root: directory };
-  try {
-    const path = await resolveSubjectPath(subject, directory);
-    // A project from `glomers new` is whole in itself, and often lies in our clone. For Go, its module decides.
-    const template = isGoProgram(path) ? null : identifyTemplate("/", path.slice(1));
-    if (template !== null) return { path, root: resolve("/", template.folder) };
-    // Only a guest is confined to its package.
-    if (subject.kind === "bin" && isWithin(path, directory)) return { path, root: directory };
-    const watched = await findWatchedPath(subject, directory);
-    return { path, root: statIfPresent(watched)?.isDirectory() ? watched : directory };
-  } catch (error) {
-    if (error instanceof OptionError) return null;
-    throw error;
-  }
 }

@@ -1,0 +1,99 @@
+/**
+ * Detects changes to the inputs of programs, for `--watch` and `glomers play`.
+ *
+ * It polls instead of using `fs.watch`. Polling works on every file system, and with editors that save by replacing
+ * the file. A poll reads only sizes and times. The inputs are listed again once a source or a folder has changed.
+ */
+import { dirname } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import { isWithin } from "../project-files.ts";
+import { DiskCache, statIfPresent } from "./disk-cache.ts";
+import { listInputs } from "./list-inputs.ts";
+import { type InputScope, runsCommand } from "./scope.ts";
+import { selectCode, selectData, selectFolders } from "./select-inputs.ts";
+
+/** A save is noticed after one to two intervals. */
+const MIN_POLL_INTERVAL_MS = 25;
+const MAX_POLL_INTERVAL_MS = 1_000;
+
+/** A large folder is polled less often, so that waiting takes little of a core. */
+const PAUSE_PER_SCAN_TIME = 30;
+
+/** The watched files at one time. Each field is only good for a comparison. */
+export interface WatchedState {
+  readonly code: string;
+  readonly data: string;
+}
+
+export class InputWatcher {
+  readonly #scopes: readonly InputScope[];
+  readonly #otherCode: readonly string[];
+  /** The files and folders whose change may alter the list of inputs. */
+  #sentinels: readonly string[] = [];
+  #sentinelStamps: string | null = null;
+  #dataFiles: readonly string[] = [];
+  #code = "";
+
+  /** @param otherCode - the absolute paths of further files to watch, such as a workload's */
+  constructor(scopes: readonly InputScope[], otherCode: readonly string[] = []) {
+    this.#scopes = scopes;
+    this.#otherCode = otherCode;
+  }
+
+  read(): WatchedState {
+    // The stamps are older than the list, so the next poll sees a file that was added in between.
+    const stamps = stampFiles(this.#sentinels);
+    if (stamps !== this.#sentinelStamps) this.#listAgain();
+    this.#sentinelStamps = stamps;
+    return { code: this.#code + stampFiles(this.#otherCode), data: stampFiles(this.#dataFiles) };
+  }
+
+  /** Resolves once the state counts as changed and the code has stopped changing, or when the signal aborts. */
+  async waitUntil(hasChanged: (state: WatchedState) => boolean, signal: AbortSignal): Promise<void> {
+    let unsettledCode: string | null = null;
+    while (!signal.aborted) {
+      const scanStart = performance.now();
+      const state = this.read();
+      const isChanged = hasChanged(state);
+      if (isChanged && state.code === unsettledCode) return;
+      unsettledCode = isChanged ? state.code : null;
+      const pauseMs = isChanged ? 0 : PAUSE_PER_SCAN_TIME * (performance.now() - scanStart);
+      const intervalMs = Math.min(Math.max(pauseMs, MIN_POLL_INTERVAL_MS), MAX_POLL_INTERVAL_MS);
+      await setTimeout(intervalMs, undefined, { signal }).catch(() => {});
+    }
+  }
+
+  #listAgain(): void {
+    const disk = new DiskCache();
+    const sentinels = new Set<string>();
+    const data = new Set<string>();
+    const versions: string[] = [];
+    for (const scope of this.#scopes) {
+      const inputs = listInputs(scope, disk);
+      // A build may generate a source anew in each round, so its time says nothing.
+      const comparesContent = runsCommand(scope.subject, scope.directory);
+      const code = new Set(selectCode(inputs, scope, disk));
+      for (const file of code) {
+        sentinels.add(file);
+        versions.push(comparesContent ? `${file} ${disk.hashFile(file)}` : stampFile(file));
+        if (isWithin(file, scope.store)) sentinels.add(dirname(file));
+      }
+      const folders = selectFolders(inputs, scope).flatMap((folder) => disk.listFiles(folder).folders);
+      for (const folder of folders.filter((path) => !isWithin(path, scope.store))) sentinels.add(folder);
+      for (const file of selectData(inputs, scope, disk)) if (!code.has(file)) data.add(file);
+    }
+    this.#sentinels = [...sentinels];
+    this.#dataFiles = [...data];
+    this.#code = versions.join("\n");
+  }
+}
+
+function stampFiles(paths: readonly string[]): string {
+  return paths.map(stampFile).join("\n");
+}
+
+/** Returns the path with its size and modification time. That of a folder changes when an entry comes or goes. */
+function stampFile(path: string): string {
+  const stats = statIfPresent(path);
+  return `${path} ${stats?.size} ${stats?.mtimeMs}`;
+}

@@ -1,0 +1,123 @@
+/**
+ * The ways in which earlier releases hashed a program's code. A stored pass is checked by the method that made it.
+ *
+ * This file is frozen: if it selected other files, those passes would count as outdated. It runs only for such a pass.
+ */
+import { createHash } from "node:crypto";
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { basename, dirname, join, resolve } from "node:path";
+import { isGoProgram, listGoWatchPaths } from "@gossip-glomers/guests/node";
+import { listCodeFiles, selectLiveFiles } from "../code-files.ts";
+import { isCommandLine, listNamedFiles } from "../command-line.ts";
+import { findCandidates } from "../discovery/find-programs.ts";
+import { listEntries, listProjectFiles, MAX_FOLDERS } from "../project-files.ts";
+import { createSourceTree } from "../source-tree.ts";
+import { findCodeRoot, type InputScope, runsCommand } from "./scope.ts";
+
+interface DigestMethod {
+  readonly listFiles: (folder: string) => readonly string[];
+  /** Selects the files that are searched for other programs, whose entries are not hashed. */
+  readonly selectSearched: (files: readonly string[]) => readonly string[];
+  /** Whether a script's own folder is listed, besides that of its package. */
+  readonly listsScriptFolder: boolean;
+}
+
+/** By the name that a pass stores, the newest first. */
+const METHODS: Readonly<Record<string, DigestMethod>> = {
+  "code-files": { listFiles: listCodeFiles, selectSearched: selectLiveFiles, listsScriptFolder: true },
+  gitignore: { listFiles: listProjectFiles, selectSearched: selectLiveFiles, listsScriptFolder: true },
+  "folder-names": {
+    listFiles: listByFolderNames,
+    selectSearched: (files) => files,
+    listsScriptFolder: false,
+  },
+};
+
+const SKIPPED_FOLDERS =
+  /^(node_modules|vendor|venv|__pycache__|deps|target|dist|dist-newstyle|_?build|out|obj|zig-out|store|tests?|__tests__|testdata)$/;
+
+/** Returns the digests by the names of their methods. */
+export async function computeOlderDigests(scope: InputScope): Promise<ReadonlyMap<string, string>> {
+  const root = await findCodeRoot(scope.subject, scope.path, scope.directory);
+  const dependencies = await listDependencies(scope);
+  const digests = new Map<string, string>();
+  for (const [name, method] of Object.entries(METHODS)) {
+    digests.set(name, digestFiles(listProgramFiles({ ...scope, root }, dependencies, method)));
+  }
+  return digests;
+}
+
+/** A Go program can depend on other modules on the disk. A script may be in a folder that `.gitignore` hides. */
+async function listDependencies({ subject, directory, path }: InputScope): Promise<readonly string[]> {
+  const named = resolve(directory, subject.file);
+  if (runsCommand(subject, directory) || !existsSync(named)) return [];
+  return subject.kind === "module" && isGoProgram(named) ? listGoWatchPaths(named) : [dirname(path)];
+}
+
+/** An executable without a build stands for itself. The list leaves out the entries of other programs. */
+function listProgramFiles(
+  { subject, directory, path, root }: InputScope,
+  dependencies: readonly string[],
+  method: DigestMethod,
+): readonly string[] {
+  if (!statSync(root).isDirectory()) return [root];
+  const isGo = existsSync(path) && isGoProgram(path);
+  const isPrebuiltCommand = subject.build === undefined && isCommandLine(subject, directory);
+  const files = new Set(isPrebuiltCommand ? listNamedFiles(subject.file, directory) : []);
+  for (const folder of new Set([root, ...(isGo || method.listsScriptFolder ? dependencies : [])])) {
+    const { sources, manifests } = createSourceTree(folder, method.listFiles(folder));
+    for (const file of [...sources, ...manifests]) files.add(join(folder, file));
+  }
+  if (subject.build === undefined && statSync(path).isFile()) files.add(path);
+
+  const candidates = findCandidates(createSourceTree(root, method.selectSearched(method.listFiles(root))));
+  const own = candidates.find(
+    ({ entry, launch: { start } }) =>
+      start.file === subject.file || [join(root, entry), resolve(root, start.file)].includes(path),
+  );
+  // If the program is none of the candidates, it may be built from any of them.
+  for (const other of own === undefined ? [] : candidates) {
+    if (other === own || !other.isNode) continue;
+    const entry = join(root, other.entry);
+    const isGoPackage = entry.endsWith(".go") && other.launch.start.file !== other.entry;
+    for (const file of files) {
+      const isInPackage = isGoPackage && file.endsWith(".go") && dirname(file) === dirname(entry);
+      if (file === entry || isInPackage) files.delete(file);
+    }
+  }
+  return [...files].sort();
+}
+
+function listByFolderNames(root: string): readonly string[] {
+  const files: string[] = [];
+  const folders = [""];
+  // The iterator also visits the folders that the loop appends.
+  for (const folder of folders) {
+    for (const entry of listEntries(join(root, folder))) {
+      const path = join(folder, entry.name);
+      const isDemo = entry.name === "demo" && existsSync(join(root, path, "ruby/echo.rb"));
+      if (entry.name.startsWith(".") || isDemo) continue;
+      if (!entry.isDirectory()) files.push(path);
+      else if (!SKIPPED_FOLDERS.test(entry.name) && folders.length < MAX_FOLDERS) folders.push(path);
+    }
+  }
+  return files;
+}
+
+function digestFiles(paths: readonly string[]): string {
+  const hash = createHash("sha256");
+  for (const path of paths) {
+    const content = readIfPresent(path);
+    hash.update(`${basename(path)}\0${content.length}\0`).update(content);
+  }
+  return hash.digest("hex");
+}
+
+/** An editor may be replacing the file just now. */
+function readIfPresent(path: string): Uint8Array {
+  try {
+    return readFileSync(path);
+  } catch {
+    return new Uint8Array();
+  }
+}
