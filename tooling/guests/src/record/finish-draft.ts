@@ -129,38 +129,50 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
   const merged: ExecutedLine[] = [];
   for (const line of lines) {
     const previous = merged.at(-1);
-    if (
-      previous === undefined ||
-      toLineKey(previous) !== toLineKey(line) ||
-      previous.thread !== line.thread
-    ) {
+    if (previous !== undefined && continuesLine(previous, line)) {
+      merged[merged.length - 1] = mergeLines(previous, line);
+    } else {
       merged.push(line);
-      continue;
     }
-    // Each pass of a loop on one line that sends has its own values.
-    if (line.action === "pass" && previous.messages.length > 0) {
-      merged.push(line);
-      continue;
-    }
-    const { isFalse, ...first } = previous;
-    const isDispatch = first.role === "plumbing" && line.action === "call" && line.role === "normal";
-    const saysMore = !isDispatch && LINE_ROLES.indexOf(line.role) > LINE_ROLES.indexOf(first.role);
-    const action = first.action === "loop" || line.action === "compute" || saysMore ? line.action : undefined;
-    merged[merged.length - 1] = {
-      ...first,
-      ...(saysMore && { role: line.role }),
-      ...(line.retry !== undefined && { retry: line.retry }),
-      ...(line.returnsReply && { returnsReply: true }),
-      ...(action && { action }),
-      ...(isFalse && line.isFalse && { isFalse }),
-      values: keepLatest([...first.values, ...line.values], ({ name }) => name),
-      messages: [...first.messages, ...line.messages],
-      facts: keepLatest([...first.facts, ...line.facts], (fact) => JSON.stringify(fact)),
-      visits: [...first.visits, ...line.visits],
-      origins: [...new Set([...(first.origins ?? []), ...(line.origins ?? [])])],
-    };
   }
   return merged;
+}
+
+function continuesLine(first: ExecutedLine, second: ExecutedLine): boolean {
+  // Each pass of a loop on one line that sends has its own values.
+  const beginsNewPass = second.action === "pass" && first.messages.length > 0;
+  return toLineKey(first) === toLineKey(second) && first.thread === second.thread && !beginsNewPass;
+}
+
+/**
+ * Merges two statements of one line. The line has the values, messages and facts of both, and the role and action
+ * of the more important one. A condition counts as false only if both were.
+ */
+function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedLine {
+  const { isFalse, ...fields } = first;
+  const isSecondMoreImportant = isMoreImportant(second, first);
+  // A loop's head yields to its body, and any statement to a computation.
+  const takesSecondAction = isSecondMoreImportant || first.action === "loop" || second.action === "compute";
+  const merged: { -readonly [field in keyof ExecutedLine]: ExecutedLine[field] } = {
+    ...fields,
+    role: isSecondMoreImportant ? second.role : first.role,
+    values: keepLatest([...first.values, ...second.values], ({ name }) => name),
+    messages: [...first.messages, ...second.messages],
+    facts: keepLatest([...first.facts, ...second.facts], (fact) => JSON.stringify(fact)),
+    visits: [...first.visits, ...second.visits],
+    origins: [...new Set([...(first.origins ?? []), ...(second.origins ?? [])])],
+  };
+  if (takesSecondAction && second.action !== undefined) merged.action = second.action;
+  if (second.retry !== undefined) merged.retry = second.retry;
+  if (second.returnsReply) merged.returnsReply = true;
+  if (isFalse && second.isFalse) merged.isFalse = true;
+  return merged;
+}
+
+function isMoreImportant(later: ExecutedLine, earlier: ExecutedLine): boolean {
+  // A dispatcher's line stays plumbing, although it also calls a handler.
+  const isDispatch = earlier.role === "plumbing" && later.action === "call" && later.role === "normal";
+  return !isDispatch && LINE_ROLES.indexOf(later.role) > LINE_ROLES.indexOf(earlier.role);
 }
 
 function keepLatest<Item>(items: readonly Item[], toKey: (item: Item) => string): Item[] {
