@@ -11,6 +11,7 @@ function transfer(event: TraceEvent): TraceEvent | undefined {
 
 test.each<[string, TraceEvent]>([
   ["a log line", { kind: "log", at: 1, node: "n0", line: '{"kind":"recv"}' }],
+  ["a log line with half of a character", { kind: "log", at: 1, node: "n0", line: "é\0\ud83d" }],
   ["a delivery", { kind: "recv", at: 1, id: 2 }],
   ["a drop", { kind: "drop", at: 1, id: 2, reason: "partition" }],
   ["a message without a source", { ...ENVELOPE, body: { type: "read" } }],

@@ -1,5 +1,4 @@
 /** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
-import { deserialize, serialize } from "node:v8";
 import type { Recording, RunConfig } from "@gossip-glomers/engine";
 import {
   createSendEvent,
@@ -69,13 +68,16 @@ export type Report<Note, Summary> =
   | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 
-/** Packs events into bytes, which a worker can keep at no cost to its garbage collector. */
+/**
+ * Packs events into bytes, which a worker can keep at no cost to its garbage collector. They are JSON, because
+ * `JSON.parse` builds many small objects about twice as fast as a structured clone does.
+ */
 export function encodeBatch(events: readonly TraceEvent[]): Uint8Array {
-  return serialize(events.map(encodeEvent));
+  return Buffer.from(JSON.stringify(events.map(encodeEvent)));
 }
 
 export function decodeBatch(batch: Uint8Array): TraceEvent[] {
-  const encoded: readonly EncodedEvent[] = deserialize(batch);
+  const encoded: readonly EncodedEvent[] = JSON.parse(new TextDecoder().decode(batch));
   return encoded.map(decodeEvent);
 }
 
@@ -90,13 +92,13 @@ type EncodedEvent =
       src: string,
       dest: string,
       body: ExactJson,
-      source: SourceLocation | undefined,
+      source: SourceLocation | null,
     ]
   | string;
 
 /**
- * A structured clone is the cheapest way to send an event, but loses the classes of keywords and exact numbers.
- * So an event that may have one travels as text. Unlike a stored trace, both keep the order of a body's keys.
+ * Plain JSON is the cheapest way to send an event, but has neither keywords nor exact numbers. So an event that
+ * may have one travels as a line of a trace. Unlike a stored trace, both keep the order of a body's keys.
  */
 function encodeEvent(event: TraceEvent): EncodedEvent {
   switch (event.kind) {
@@ -106,7 +108,7 @@ function encodeEvent(event: TraceEvent): EncodedEvent {
       return ["log", event.at, event.node, event.line];
     case "send": {
       if (isJson(event.body))
-        return ["send", event.at, event.id, event.src, event.dest, event.body, event.source];
+        return ["send", event.at, event.id, event.src, event.dest, event.body, event.source ?? null];
       const { source, ...fields } = event;
       return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
     }
@@ -128,7 +130,7 @@ function decodeEvent(encoded: EncodedEvent): TraceEvent {
     }
     case "send": {
       const [, at, id, src, dest, body, source] = encoded;
-      return createSendEvent(at, { id, src, dest, body }, source);
+      return createSendEvent(at, { id, src, dest, body }, source ?? undefined);
     }
   }
 }
