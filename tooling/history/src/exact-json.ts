@@ -37,7 +37,7 @@ export function isJson(value: ExactJson): value is Json {
   // This function and `copyWithNumbers` run for every message, so they use loops, not `every` and `map`.
   if (isExactList(value)) {
     for (const item of value) {
-      if (!isJson(item)) return false;
+      if (typeof item !== "number" && !isJson(item)) return false;
     }
     return true;
   }

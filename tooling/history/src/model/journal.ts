@@ -41,15 +41,15 @@ export class Journal {
   static readonly of: (run: Run) => Journal = perRun((run) => new Journal(run));
 
   readonly #run: Run;
-  // Message ids count from 0, so these four are arrays indexed by id.
+  // Message ids count from 0, so these five are arrays indexed by id.
   readonly #sendPositions: TracePosition[] = [];
   readonly #arrivalPositions: TracePosition[] = [];
   readonly #requestByReplyId: (SendEvent | undefined)[] = [];
+  /** A request that is delivered twice may get two replies. This holds the first. */
+  readonly #replyByRequestId: (SendEvent | undefined)[] = [];
   readonly #groups: (IdGroup | undefined)[] = [];
   readonly #bySender = new Map<string, SendEvent[]>();
   readonly #byReceiver = new Map<string, Delivery[]>();
-  /** A request that is delivered twice may get two replies. This holds the first. */
-  readonly #replyByRequest = new Map<SendEvent, SendEvent>();
   readonly #getCorrelated = lazily(() => this.#correlate());
 
   private constructor(run: Run) {
@@ -117,7 +117,7 @@ export class Journal {
 
   /** The first reply to a request, by `in_reply_to` or by a correlation id of the nodes' own. */
   replyTo(request: SendEvent): SendEvent | undefined {
-    return this.#replyByRequest.get(request) ?? this.#getCorrelated().replyByRequest.get(request);
+    return this.#replyByRequestId[request.id] ?? this.#getCorrelated().replyByRequest.get(request);
   }
 
   /**
@@ -175,7 +175,7 @@ export class Journal {
     const request = group?.waiting.pop() ?? group?.latest ?? this.#findRequestWithoutId(message);
     this.#requestByReplyId[id] = request;
     if (request === undefined || isMistyped) return;
-    if (!this.#replyByRequest.has(request)) this.#replyByRequest.set(request, message);
+    this.#replyByRequestId[request.id] ??= message;
   }
 
   /** A service also executes a request without a msg_id. It replies before it takes the next request. */
@@ -203,7 +203,8 @@ export class Journal {
     // A message that was answered by its msg_id is a request. Without this filter, `{"type":"cas","key":0}`
     // would pass for the reply to `{"type":"backup","key":0}`.
     const unmatched = [...this.#run.messages.values()].filter(
-      (message) => isBetweenNodes(message) && !this.isReply(message) && !this.#replyByRequest.has(message),
+      (message) =>
+        isBetweenNodes(message) && !this.isReply(message) && this.#replyByRequestId[message.id] === undefined,
     );
     const requestByReply = matchRepliesByCorrelationId(
       unmatched,

@@ -122,8 +122,8 @@ function writeAll(descriptor: number, bytes: Uint8Array): void {
 const MAX_SINGLE_MEMBER_BYTES = 150_000_000;
 /** A larger trace is compressed in chunks, because it may not fit in memory. Earlier versions chunked all. */
 export const COMPRESSION_CHUNK_BYTES: number = 2 ** 24;
-/** The next level takes half as long again, and saves 7%. */
-const GZIP_LEVEL = 5;
+/** Every stored run waits for this. Level 5 takes two to three times as long, and saves a fifth of the bytes. */
+const GZIP_LEVEL = 2;
 
 /**
  * Replaces a finished run's trace with a compressed one. One of the two files is complete at all times. If

@@ -70,9 +70,10 @@ function operationToJson(operation: Operation): { readonly [name: string]: Json 
 /** These keys come first, where readers look for them. All others follow in sorted order. */
 const LEADING_KEYS: readonly string[] = ["fault", "type", "msg_id", "in_reply_to"];
 
-/** Returns a deep copy whose object keys are in canonical order. */
+/** Returns an equal value whose object keys are in canonical order. */
 function sortKeys(json: ExactJson): ExactJson {
-  if (isExactList(json)) return json.map(sortKeys);
+  // Most of a trace's bytes are long lists of numbers, which need no copy.
+  if (isExactList(json)) return json.some((item) => typeof item === "object") ? json.map(sortKeys) : json;
   if (!isExactRecord(json)) return json;
   const sorted: { [name: string]: ExactJson } = {};
   for (const name of LEADING_KEYS) {
