@@ -13,6 +13,10 @@ export function createProject(node: string, parent: string): string {
     copyFileSync(join(TEMPLATES, "python/maelstrom.py"), join(project, "maelstrom.py"));
     return project;
   }
+  if (node.endsWith(".mjs")) {
+    copyFileSync(join(TEMPLATES, "js/maelstrom.mjs"), join(project, "maelstrom.mjs"));
+    return project;
+  }
   cpSync(join(TEMPLATES, "go/maelstrom"), join(project, "maelstrom"), { recursive: true });
   copyFileSync(join(TEMPLATES, "go/go.mod"), join(project, "go.mod"));
   copyFileSync(join(NODES, "main.go"), join(project, "main.go"));
