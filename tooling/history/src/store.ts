@@ -24,3 +24,4 @@ export const readResults: OnDisk<DatumRecord> = (path) => reader.readResults(pat
 export const readStoredRun: OnDisk<reader.StoredRun> = (path) => reader.readStoredRun(path, disk);
 export const traceFile: OnDisk<string | null> = (path) => findTraceFile(path, disk);
 export const readTrace: OnDisk<Trace> = (path) => reader.readTrace(path, disk);
+export { SpooledLogs } from "./run-store/spooled-logs.ts";

@@ -35,6 +35,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     seed: job.seed,
     workload,
     signal,
+    writeLogFile: context.sendLogFile,
     maxMessages: job.maxMessages,
     endsEarly: job.endsEarly,
     omitsSourceLines: job.omitsSourceLines,

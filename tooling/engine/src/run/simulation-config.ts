@@ -31,6 +31,7 @@ export interface RunConfig {
   readonly again?: string;
   /** Receives each event as it happens. */
   readonly trace?: TraceSink;
+  readonly writeLogFile?: SimulationConfig["writeLogFile"];
   /** Aborts the run. The results then contain the signal's reason. */
   readonly signal?: AbortSignal;
   readonly observer?: Observer;
@@ -110,6 +111,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     host,
     random,
     trace,
+    writeLogFile: config.writeLogFile,
     signal,
     observer,
     async ready() {

@@ -36,6 +36,8 @@ const GO_POLLING_ADVICE =
 export interface JobListener<Note> {
   /** Gets the events of the run that the job ends with. */
   onEvent(event: TraceEvent): void;
+  /** Gets the whole log of each node that prints more than the trace keeps. */
+  onLogFile?(node: string, text: string): void;
   onNote(note: Note): void;
 }
 
@@ -102,11 +104,12 @@ export class GuestWorker {
   /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */
   async perform<Note, Summary>(
     job: TestCase,
-    { onEvent, onNote }: JobListener<Note>,
+    { onEvent, onLogFile, onNote }: JobListener<Note>,
     signal: AbortSignal | undefined,
   ): Promise<JobResult<Summary>> {
     const listener = (report: Report<Note, Summary>): void => {
       if (report.kind === "note") onNote(report.note);
+      if (report.kind === "log-file") onLogFile?.(report.node, report.text);
       if (report.kind !== "events") return;
       for (const event of decodeBatch(report.batch)) onEvent(event);
     };

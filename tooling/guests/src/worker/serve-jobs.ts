@@ -58,6 +58,8 @@ export interface JobContext<Note> {
   stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd>;
   /** Repeats a run, and returns the executions that are asked for. Returns none unless it is the same run. */
   record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]>;
+  /** For the `writeLogFile` of the run that the job ends with. */
+  sendLogFile(node: string, text: string): void;
   /** Tells the main thread of progress, unless that has been done too recently or the job has only just begun. */
   notify(note: Note): void;
 }
@@ -200,6 +202,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
         simulate,
         stream,
         record,
+        sendLogFile: (node: string, text: string) => report({ kind: "log-file", node, text }),
         notify: createNotifier(),
       };
       const { run, summary } = await perform(decodeTestCase(job), context);

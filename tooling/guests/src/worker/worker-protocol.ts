@@ -63,6 +63,7 @@ export interface JobResult<Summary> {
 
 export type Report<Note, Summary> =
   | { readonly kind: "events"; readonly batch: Uint8Array }
+  | { readonly kind: "log-file"; readonly node: string; readonly text: string }
   | { readonly kind: "note"; readonly note: Note }
   | { readonly kind: "last-words"; readonly frames: readonly string[] }
   | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }

@@ -57,8 +57,17 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
     journal: readJournal(directory, files),
     arguments: readMaelstromArguments(directory, files),
     command: readCommand(directory, files),
-    nodeLogs: readNodeLogs(directory, files),
+    nodeLogs: trace === null ? readNodeLogs(directory, files) : extractNodeLogs(trace),
   };
+}
+
+/** The files in node-logs can be too large for memory. The trace has their beginnings and ends. */
+function extractNodeLogs({ header, events }: Trace): StoredRun["nodeLogs"] {
+  const logs = new Map<string, string[]>(header.nodes.toSorted().map((node) => [node, []]));
+  for (const event of events) {
+    if (event.kind === "log") logs.get(event.node)?.push(event.line);
+  }
+  return logs;
 }
 
 function extractHistory({ events }: Trace): ParsedHistory {

@@ -27,6 +27,7 @@ import { traceHeaderLine, traceLine } from "../trace/write.ts";
 import { compressTrace, LineWriter, makeFolder, replaceLink } from "./file-writing.ts";
 import { TRACE_FILE } from "./files.ts";
 import type { SavedFile } from "./node-files.ts";
+import type { SpooledLogs } from "./spooled-logs.ts";
 import { withStoreError } from "./store-error.ts";
 
 // Captured at load time. In virtual time most events are written while a node's handler runs, and the
@@ -48,6 +49,8 @@ export interface RunStore extends TraceSink {
   write(event: TraceEvent): void;
   /** Replaces the events of the trace with more detailed ones of the same run. Nothing may be written after it. */
   replaceTrace(events: readonly TraceEvent[]): void;
+  /** Replaces the logs that the trace has only in part with the whole ones. No event may be written after it. */
+  replaceLogs(logs: SpooledLogs): void;
   /** Writes files that the nodes left into the run's folder. */
   saveFiles(files: readonly SavedFile[]): void;
   finish(results: DatumRecord): void;
@@ -124,6 +127,16 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
     renameSync(`${path}.new`, path);
   }
 
+  function replaceLogs(logs: SpooledLogs): void {
+    flush();
+    for (const node of logs.listNodes()) {
+      const path = nodeLogPath(directory, node);
+      withStoreError(`${path} cannot be written`, "make room, or choose another folder", () =>
+        logs.copyTo(node, path),
+      );
+    }
+  }
+
   function saveFiles(files: readonly SavedFile[]): void {
     for (const file of files) {
       const path = join(directory, file.path);
@@ -158,7 +171,7 @@ export function createRunStore(root: string, { header, startedAt, run }: RunDesc
   trace.flush();
   // `exit` listeners also run after an uncaught exception, so a crash loses no events.
   process.on("exit", flush);
-  return { directory, write, replaceTrace, saveFiles, finish, close };
+  return { directory, write, replaceTrace, replaceLogs, saveFiles, finish, close };
 }
 
 /** Node names come from the command line, and one such as `../n1` must not escape the folder. */

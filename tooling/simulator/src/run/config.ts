@@ -7,6 +7,7 @@ import type { Impairment } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Random } from "../random/random.ts";
 import type { FaultKind } from "../vocabulary.ts";
+import type { WriteLogFile } from "./log-files.ts";
 import type { Script } from "./script.ts";
 import type { FinalStage, RecoveryProbe, Workload } from "./workload.ts";
 
@@ -62,6 +63,8 @@ export interface SimulationConfig {
   readonly random: Random;
   /** Receives operations, logs and node faults as they happen. The network writes its own events. */
   readonly trace: TraceSink;
+  /** Receives the whole log of each node that prints more than the trace keeps. */
+  readonly writeLogFile?: WriteLogFile | undefined;
   /** Interrupts the run: operations in flight complete as `info`, and the nodes are killed. */
   readonly signal?: AbortSignal;
   readonly observer?: Observer;

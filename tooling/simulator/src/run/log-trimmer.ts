@@ -26,30 +26,38 @@ class NodeLog {
 export class LogTrimmer {
   readonly #write: (node: string, line: string) => void;
   readonly #maxBytes: number;
+  readonly #measure: (line: string) => number;
   readonly #logs = new Map<string, NodeLog>();
   #printedBytes = 0;
 
-  constructor(write: (node: string, line: string) => void, maxBytes: number = DEFAULT_MAX_BYTES) {
+  constructor(
+    write: (node: string, line: string) => void,
+    maxBytes: number = DEFAULT_MAX_BYTES,
+    measure: (line: string) => number = measureEvent,
+  ) {
+    this.#measure = measure;
     this.#write = write;
     this.#maxBytes = maxBytes;
   }
 
-  add(node: string, line: string): void {
+  /** Returns whether a line of the node has been left out since it started. */
+  add(node: string, line: string): boolean {
     const log = getOrAdd(this.#logs, node, () => new NodeLog());
-    log.printedBytes += measure(line);
-    this.#printedBytes += measure(line);
+    log.printedBytes += this.#measure(line);
+    this.#printedBytes += this.#measure(line);
     if (this.#printedBytes <= this.#maxBytes || log.printedBytes <= KEPT_BYTES_PER_END) {
       this.#write(node, line);
-      return;
+      return false;
     }
     log.tail.push(line);
-    log.tailBytes += measure(line);
+    log.tailBytes += this.#measure(line);
     while (log.tailBytes > KEPT_BYTES_PER_END && log.tail.length > 1) {
       const omitted = log.tail.shift() ?? "";
-      log.tailBytes -= measure(omitted);
+      log.tailBytes -= this.#measure(omitted);
       log.omittedLines += 1;
       log.omittedBytes += omitted.length;
     }
+    return log.omittedLines > 0;
   }
 
   /** Writes the lines that are held back, after one that says how much is missing. */
@@ -64,6 +72,6 @@ export class LogTrimmer {
   }
 }
 
-function measure(line: string): number {
+function measureEvent(line: string): number {
   return Math.max(line.length, MIN_BYTES_PER_LINE);
 }

@@ -3,6 +3,7 @@
 import type { CrashPoint, NodeFault, NodeFaultEvent, Preemption, TraceSink } from "@gossip-glomers/history";
 import type { Clock } from "../clock/clock.ts";
 import type { DiskCall, HostEvents } from "../host/host.ts";
+import { LogFiles, type WriteLogFile } from "./log-files.ts";
 import { LogTrimmer } from "./log-trimmer.ts";
 
 export type ExitFault = Extract<NodeFault, { readonly fault: "exited" }>;
@@ -14,13 +15,15 @@ export class NodeRecorder implements HostEvents {
   readonly #clock: Clock;
   readonly #trace: TraceSink;
   readonly #logs: LogTrimmer;
+  readonly #files: LogFiles | null;
   readonly #exits = new Map<string, ExitFault>();
   readonly #exitWatchers = new Map<string, (fault: ExitFault) => void>();
   readonly #faults: NodeFaultEvent[] = [];
   #diskWatcher: DiskWatcher | null = null;
   #isClosed = false;
 
-  constructor(clock: Clock, trace: TraceSink) {
+  constructor(clock: Clock, trace: TraceSink, writeLogFile?: WriteLogFile) {
+    this.#files = writeLogFile === undefined ? null : new LogFiles(writeLogFile);
     this.#clock = clock;
     this.#trace = trace;
     this.#logs = new LogTrimmer((node, line) => trace.write({ kind: "log", at: clock.now(), node, line }));
@@ -32,12 +35,16 @@ export class NodeRecorder implements HostEvents {
 
   log(node: string, line: string): void {
     if (this.#isClosed) return;
-    this.#logs.add(node, line);
+    const isTrimmed = this.#logs.add(node, line);
+    this.#files?.add(node, line, isTrimmed);
   }
 
   fault(node: string, fault: NodeFault): void {
     if (this.#isClosed && !this.#countsAfterClose(node, fault)) return;
-    if (fault.fault === "exited") this.#logs.flush([node]);
+    if (fault.fault === "exited") {
+      this.#logs.flush([node]);
+      this.#files?.flush([node]);
+    }
     const event: NodeFaultEvent = { kind: "fault", at: this.#clock.now(), node, fault };
     this.#faults.push(event);
     this.#trace.write(event);
@@ -74,6 +81,7 @@ export class NodeRecorder implements HostEvents {
   close(): void {
     this.#isClosed = true;
     this.#logs.flush();
+    this.#files?.flush();
   }
 
   /**

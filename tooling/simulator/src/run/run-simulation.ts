@@ -80,7 +80,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
 
 function createComponents(config: SimulationConfig) {
   const { clock, network, trace, random, concurrency, observer = {} } = config;
-  const nodeRecorder = new NodeRecorder(clock, trace);
+  const nodeRecorder = new NodeRecorder(clock, trace, config.writeLogFile);
   const recorder = new HistoryRecorder(clock, trace);
   let clientCount = 0;
   // Clients are named c0, c1, … in the order in which they are opened, across the whole run.

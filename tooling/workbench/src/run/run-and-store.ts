@@ -80,6 +80,7 @@ export async function runIntoStore(
     isOpen = false;
     try {
       if (explained.outcome.events !== run.outcome.events) store.replaceTrace(explained.outcome.events);
+      if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
       store.saveFiles(listFiles(explained));
       store.finish(explained.outcome.results);
       return store.directory;
@@ -108,6 +109,7 @@ export function storeRun(run: CompletedRun, storeConfig: StoreConfig): string {
   const store = openStore(run, run.again, storeConfig);
   try {
     for (const event of run.outcome.events) store.write(event);
+    if (run.longLogs !== undefined) store.replaceLogs(run.longLogs);
     store.saveFiles(listFiles(run));
     store.finish(run.outcome.results);
     return store.directory;

@@ -78,6 +78,7 @@ async function perform(
       events.push(event);
       config.trace?.write(event);
     },
+    onLogFile: (node, text) => config.writeLogFile?.(node, text),
     onNote(note) {
       if (note.kind === "progress") config.observer?.progress?.(note.progress);
       else onExplored(note.progress);

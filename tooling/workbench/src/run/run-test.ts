@@ -15,6 +15,7 @@ import {
   runAndJudge,
 } from "@gossip-glomers/engine";
 import { createSendEvent, type SavedFile, type TraceEvent, traceLine } from "@gossip-glomers/history";
+import { SpooledLogs } from "@gossip-glomers/history/store";
 import {
   forbiddenGlobals,
   muteNodeConsole,
@@ -48,6 +49,8 @@ export interface CompletedRun extends Test {
   readonly machineLoad: MachineLoad | null;
   /** The files that the nodes left, with their paths in the run's folder. */
   readonly files: readonly SavedFile[];
+  /** The logs that the trace has only in part. */
+  readonly longLogs?: SpooledLogs;
 }
 
 export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
@@ -61,7 +64,9 @@ export async function runTest(test: Test, controls: RunControls = {}): Promise<C
 export async function runTrial(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
-  return { ...test, again, ...(await execute(test, { ...controls, again })) };
+  const longLogs = new SpooledLogs();
+  const writeLogFile = longLogs.append.bind(longLogs);
+  return { ...test, again, longLogs, ...(await execute(test, { ...controls, again, writeLogFile })) };
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Runs the seeds of a sweep, with as many at a time as suits the kind of subject. */
 import { availableParallelism } from "node:os";
 import { buildTestCommand } from "@gossip-glomers/engine";
+import { SpooledLogs } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
@@ -51,8 +52,14 @@ export async function runSeeds(
     const again = buildTestCommand(options, seed, getCliName());
     const test = withSubjectDefaults({ ...code, options, seed });
     const config = { ...test, again, signal: AbortSignal.any([signal, cancellation]) };
-    const result = await screenGuests(subject.pool, config);
-    return "outcome" in result ? { ...test, ...result, again } : { options, seed, ...result, again };
+    const longLogs = new SpooledLogs();
+    const result = await screenGuests(subject.pool, {
+      ...config,
+      writeLogFile: longLogs.append.bind(longLogs),
+    });
+    if ("outcome" in result) return { ...test, ...result, again, longLogs };
+    longLogs.discard();
+    return { options, seed, ...result, again };
   };
   // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
   let start = 0;

@@ -1,0 +1,74 @@
+/**
+ * Holds the logs that are too long for a trace, until their run is stored or forgotten. Each is in a temporary
+ * file without a name, so that none is left behind however the process ends.
+ */
+import { closeSync, openSync, readSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+
+const BYTES_PER_READ = 2 ** 20;
+
+type Descriptors = Map<string, number>;
+
+function closeAll(descriptors: Descriptors): void {
+  for (const descriptor of descriptors.values()) closeSync(descriptor);
+  descriptors.clear();
+}
+
+/** A run is a value that many commands pass around, and none knows when it is needed for the last time. */
+const finalizer = new FinalizationRegistry(closeAll);
+
+let fileCount = 0;
+
+export class SpooledLogs {
+  readonly #descriptors: Descriptors = new Map();
+  #isDiscarded = false;
+
+  /** If the disk fails, the logs are discarded. The run goes on, and is stored with the lines of its trace. */
+  append(node: string, text: string): void {
+    if (this.#isDiscarded) return;
+    try {
+      writeFileSync(this.#descriptors.get(node) ?? this.#open(node), text);
+    } catch {
+      this.discard();
+    }
+  }
+
+  listNodes(): readonly string[] {
+    return [...this.#descriptors.keys()];
+  }
+
+  /** Writes a node's log to a file, in place of what that has. */
+  copyTo(node: string, path: string): void {
+    const source = this.#descriptors.get(node);
+    if (source === undefined) return;
+    const target = openSync(path, "w");
+    try {
+      const buffer = new Uint8Array(BYTES_PER_READ);
+      let position = 0;
+      for (;;) {
+        const length = readSync(source, buffer, 0, buffer.length, position);
+        if (length === 0) return;
+        writeFileSync(target, buffer.subarray(0, length));
+        position += length;
+      }
+    } finally {
+      closeSync(target);
+    }
+  }
+
+  discard(): void {
+    this.#isDiscarded = true;
+    closeAll(this.#descriptors);
+  }
+
+  #open(node: string): number {
+    if (this.#descriptors.size === 0) finalizer.register(this, this.#descriptors);
+    fileCount += 1;
+    const path = join(tmpdir(), `glomers-log-${process.pid}-${process.hrtime.bigint()}-${fileCount}`);
+    const descriptor = openSync(path, "wx+", 0o600);
+    this.#descriptors.set(node, descriptor);
+    rmSync(path);
+    return descriptor;
+  }
+}

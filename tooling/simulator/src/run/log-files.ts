@@ -1,0 +1,58 @@
+/**
+ * Passes on the whole log of each node whose log the trace has had to trim. Until then the trace has every
+ * line, so an ordinary run passes on nothing.
+ */
+import { getOrAdd } from "@gossip-glomers/history";
+import { LogTrimmer } from "./log-trimmer.ts";
+
+/** Receives the next part of a node's log, which ends with a newline. */
+export type WriteLogFile = (node: string, text: string) => void;
+
+/** The allowance of all nodes together, so that a flood does not fill the disk. */
+const MAX_BYTES = 2 ** 30;
+
+const CHARS_PER_WRITE = 64 * 1024;
+
+class UnwrittenLog {
+  lines: string[] = [];
+  chars = 0;
+  isWanted = false;
+}
+
+export class LogFiles {
+  readonly #write: WriteLogFile;
+  readonly #trimmer: LogTrimmer;
+  readonly #logs = new Map<string, UnwrittenLog>();
+
+  constructor(write: WriteLogFile, maxBytes: number = MAX_BYTES) {
+    this.#write = write;
+    const measure = (line: string): number => line.length + 1;
+    this.#trimmer = new LogTrimmer((node, line) => this.#append(node, line), maxBytes, measure);
+  }
+
+  /** @param isTrimmed - whether the trace lacks a line of this node */
+  add(node: string, line: string, isTrimmed: boolean): void {
+    getOrAdd(this.#logs, node, () => new UnwrittenLog()).isWanted ||= isTrimmed;
+    this.#trimmer.add(node, line);
+  }
+
+  flush(nodes: readonly string[] = [...this.#logs.keys()]): void {
+    this.#trimmer.flush(nodes);
+    for (const node of nodes) this.#writeIfWanted(node);
+  }
+
+  #append(node: string, line: string): void {
+    const log = getOrAdd(this.#logs, node, () => new UnwrittenLog());
+    log.lines.push(line);
+    log.chars += line.length + 1;
+    if (log.chars >= CHARS_PER_WRITE) this.#writeIfWanted(node);
+  }
+
+  #writeIfWanted(node: string): void {
+    const log = this.#logs.get(node);
+    if (log === undefined || !log.isWanted || log.lines.length === 0) return;
+    this.#write(node, `${log.lines.join("\n")}\n`);
+    log.lines = [];
+    log.chars = 0;
+  }
+}
