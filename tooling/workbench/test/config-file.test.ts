@@ -141,6 +141,8 @@ describe("a draft from --save", () => {
       "$HOME/.cabal/bin/echo -- fast",
       '"bin": "~/.cabal/bin/echo", "build": "", "args": ["fast"]',
     ],
+    ["lib/echo.ex", "./main fast --rate 5", '"bin": "main", "build": "", "args": ["fast"]'],
+    ["README.md", "./main` to test it", '"bin": "main", "build": ""'],
     [".github/workflows/ci.yml", "./out/echo", '"bin": "out/echo", "build": ""'],
     ["test.sh", "$(cabal list-bin echo)", '"bin": "", "build": ""'],
   ])("has the executable that %s names as %s", async (file, bin, fields) => {

@@ -4,13 +4,16 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, isAbsolute, join } from "node:path";
-import type { Challenge, Subject } from "@gossip-glomers/engine";
+import type { Subject } from "@gossip-glomers/engine";
+import { getOrAdd } from "@gossip-glomers/history";
 import { applyFlags, NO_FLAGS, type NoChoice } from "../program/choose-program.ts";
+import { listCodeFiles, omitMaelstrom, selectLiveFiles } from "../program/code-files.ts";
 import { formatKey } from "../program/config/part-keys.ts";
 import { formatEntry } from "../program/config/write-config.ts";
 import { describeEvidence } from "../program/describe-program.ts";
 import type { FolderContents } from "../program/discovery/find-programs.ts";
-import { isForGoal, type OwnerCommand } from "../program/discovery/owner-commands.ts";
+import { isForGoal, type OwnerCommand, parseOwnerCommands } from "../program/discovery/owner-commands.ts";
+import { isSource, readSource } from "../program/source-tree.ts";
 import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
 import { getGoal } from "./challenge-options.ts";
 
@@ -40,8 +43,15 @@ export function listDrafts(
   directory: string,
 ): readonly Draft[] {
   const groups = new Map<string, Group>();
+  const unresolved = listUnresolvedCommands(contents);
+  const documented = listCommandsInSources(directory);
   for (const [row, choice] of listUnassigned(table)) {
-    const proposals = listProposals(row, choice, contents, directory);
+    const propose = (commands: readonly OwnerCommand[]): readonly Proposal[] =>
+      commands
+        .filter((command) => isForGoal(command, getGoal(row)))
+        .map((command) => proposeCommand(command, directory));
+    const known = [...proposeContenders(choice), ...propose(unresolved)];
+    const proposals = omitRepeats(known.length > 0 ? known : propose(documented));
     if (proposals.length === 0) continue;
     const key = JSON.stringify([row.challenge, proposals.map(({ options }) => options)]);
     const group = groups.get(key) ?? { ids: [], proposals };
@@ -50,25 +60,17 @@ export function listDrafts(
   return [...groups.values()].map(formatDraft);
 }
 
-function listProposals(
-  row: Challenge,
-  { contenders }: NoChoice,
-  contents: FolderContents,
-  directory: string,
-): readonly Proposal[] {
-  const found = contenders.map(({ candidate, args, evidence }) => ({
+function proposeContenders({ contenders }: NoChoice): readonly Proposal[] {
+  return contenders.map(({ candidate, args, evidence }) => ({
     options: applyFlags(candidate.launch, args, NO_FLAGS).options,
     reason: describeEvidence(evidence),
   }));
-  const commanded = listUnresolvedCommands(contents)
-    .filter((command) => isForGoal(command, getGoal(row)))
-    .map((command) => ({
-      options: draftOptions(command, directory),
-      reason: describeEvidence({ kind: "command", command }),
-    }));
-  const proposals = [...found, ...commanded];
-  const keys = proposals.map(({ options }) => formatEntry("", options));
-  return proposals.filter((_, index) => keys.indexOf(keys[index] ?? "") === index);
+}
+
+function omitRepeats(proposals: readonly Proposal[]): readonly Proposal[] {
+  const byEntry = new Map<string, Proposal>();
+  for (const proposal of proposals) getOrAdd(byEntry, formatEntry("", proposal.options), () => proposal);
+  return [...byEntry.values()];
 }
 
 /** Lists the owner's commands for which no program was found, as in a language whose build we do not know. */
@@ -78,21 +80,43 @@ function listUnresolvedCommands({ commands, targets, templates }: FolderContents
   return commands.filter((command) => !resolved.has(command) && !readmes.has(command.file));
 }
 
+/** Some owners keep each command in a comment of its program. The guess does not read those. */
+function listCommandsInSources(root: string): readonly OwnerCommand[] {
+  const files = selectLiveFiles(omitMaelstrom(listCodeFiles(root))).filter(isProgramSource);
+  return files.flatMap((file) => parseOwnerCommands(file, readSource({ root }, file).replaceAll("`", " ; ")));
+}
+
+function isProgramSource(file: string): boolean {
+  return isSource(file) && !/\.(sh|bash)$/.test(file);
+}
+
 /** The build is left to fill in even if the executable exists, because an old one must not pass for the source. */
-function draftOptions(command: OwnerCommand, directory: string): Subject {
-  const { args, variables } = command;
-  return { kind: "bin", file: locateExecutable(command, directory), build: "", args, env: variables.env };
+function proposeCommand(command: OwnerCommand, directory: string): Proposal {
+  const file = locateExecutable(command, directory);
+  const args = [...readOperands(command), ...command.args];
+  return {
+    options: { kind: "bin", file, build: "", args, env: command.variables.env },
+    reason: describeEvidence({ kind: "command", command }),
+  };
+}
+
+/** Maelstrom gives the program the `fast` of `--bin node fast --rate 10` too. At a line's end, that may be prose. */
+function readOperands({ context, bin }: OwnerCommand): readonly string[] {
+  const following = context.slice(context.lastIndexOf(bin) + 1);
+  const end = following.findIndex((word) => !/^\w[\w=.,:-]*$/.test(word));
+  return context.includes(bin) && following[end]?.startsWith("--") ? following.slice(0, end) : [];
 }
 
 /** Returns the path from the project's folder, or nothing if only a shell can tell. */
 function locateExecutable({ bin, file }: OwnerCommand, directory: string): string {
   const path = bin.replace(/^\$\{?HOME\}?\//, "~/").replace(OWN_FOLDER, "");
-  if (/[$`]|\{\{/.test(path)) return "";
+  if (/[$`{]/.test(path)) return "";
   if (path.startsWith("~") || isAbsolute(path)) return path;
-  // A script runs in its own folder or in the project's, and a workflow in the project's.
+  // A script runs in its own folder or in the project's, and any other command in the project's.
   const beside = join(dirname(file), path);
   const isFromRoot =
     file.startsWith(".github/") ||
+    isProgramSource(file) ||
     (!existsSync(join(directory, beside)) && existsSync(join(directory, path)));
   return isFromRoot ? join(".", path) : beside;
 }
