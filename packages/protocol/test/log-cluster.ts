@@ -7,7 +7,7 @@ import {
   type StateMachine,
 } from "../src/gossip/index.ts";
 import type { Node } from "../src/index.ts";
-import { cluster, type SentMessage, TestNode } from "../src/testing/index.ts";
+import { cluster, type SentMessage, type TestNode } from "../src/testing/index.ts";
 
 export interface LogNode<Log = GossipLog<number>> {
   readonly log: Log;
@@ -57,7 +57,6 @@ export async function createCluster<Log>(
 ): Promise<LogCluster<Log>> {
   const logs = new Map<string, Omit<LogNode<Log>, "testNode">>();
   let isDropped = (_: SentMessage): boolean => false;
-  let restartCount = 0;
 
   function setup(node: Node): void {
     node.onInit(() => {
@@ -71,19 +70,17 @@ export async function createCluster<Log>(
     });
   }
 
-  const { nodes, world } = await cluster(setup, {
+  const { node, world } = await cluster(setup, {
     nodes: nodeCount,
     latencyMs,
     loses: (message) => isDropped(message),
   });
-  const testNodes = new Map(nodes.map((testNode) => [testNode.id, testNode]));
 
   return {
     node(id) {
       const state = logs.get(id);
-      const testNode = testNodes.get(id);
-      if (state === undefined || testNode === undefined) throw new RangeError(`there is no node ${id}`);
-      return { ...state, testNode };
+      if (state === undefined) throw new RangeError(`there is no node ${id}`);
+      return { ...state, testNode: node(id) };
     },
     advance: (ms) => world.advance(ms),
     dropMessages(predicate) {
@@ -95,13 +92,7 @@ export async function createCluster<Log>(
     heal() {
       isDropped = () => false;
     },
-    async restart(id) {
-      testNodes.get(id)?.node.stop();
-      restartCount += 1;
-      const restarted = new TestNode(world, id, setup, nodeCount + restartCount);
-      testNodes.set(id, restarted);
-      await restarted.request("c0", { type: "init", node_id: id, node_ids: [...testNodes.keys()] });
-    },
+    restart: (id) => node(id).restart(),
     async recordGossip(ms) {
       const start = world.sent.length;
       await world.advance(ms);

@@ -21,7 +21,7 @@ import { BatchBudget } from "../batch-budget.ts";
 import type { Json } from "../message.ts";
 import type { Clock } from "./clock.ts";
 import { type Entry, iterateEntriesAfter } from "./entries.ts";
-import { isBehind, type VersionVector } from "./version-vector.ts";
+import { isBehind, joinVersions, type VersionVector } from "./version-vector.ts";
 
 const MAX_ENTRIES_PER_DELTA = 5_000;
 
@@ -65,6 +65,13 @@ export interface Delta<T> {
   readonly upTo: number;
   /** Sorted by timestamp, which is a causal order. */
   readonly entries: readonly Entry<T>[];
+}
+
+/** Returns the vector that a replica has reached, at least, once it has merged a delta. */
+export function computeDeltaEnd({ since, known, upTo }: Delta<unknown>): VersionVector {
+  const end: Record<string, number> = {};
+  for (const [writer, timestamp] of Object.entries(known)) end[writer] = Math.min(timestamp, upTo);
+  return joinVersions(since, end);
 }
 
 /** One node's copy of the log. */

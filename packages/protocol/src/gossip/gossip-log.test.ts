@@ -113,6 +113,28 @@ test.each(["n0", "n1"])(
   },
 );
 
+test.each([
+  { cluster: "quiet", newValueCount: 0 },
+  { cluster: "busy", newValueCount: 10 },
+])("in a $cluster cluster, a backlog takes a round trip per message, and is sent once", async (row) => {
+  const { node, advance, restart } = await createLogCluster(3, { ...OPTIONS, batchDelayMs: 150 }, 100);
+  for (let value = 0; value < 17_000; value += 1) node("n0").log.append(value);
+  await advance(4_500);
+  const sentBefore = node("n0").testNode.sent.length;
+  await restart("n2");
+  node("n2").log.start();
+  for (let step = 0; step < 10; step += 1) {
+    if (step === 8) expect(node("n2").values.length).toBeGreaterThanOrEqual(17_000);
+    await advance(100);
+    if (step < row.newValueCount) node("n0").log.append(-1);
+  }
+  await advance(3_000);
+
+  const messages = node("n0").testNode.sent.slice(sentBefore);
+  const entries = messages.flatMap(({ dest, body }) => (dest === "n2" && body.entries) || []);
+  expect(entries).toHaveLength(17_000 + row.newValueCount);
+});
+
 test("a node sends nothing right after init, when Maelstrom may still be launching the others", async () => {
   const { recordGossip } = await createLogCluster(3, OPTIONS);
   expect(await recordGossip(200)).toEqual([]);

@@ -16,14 +16,14 @@
  * - `clock.ts`           timestamps that respect causality
  * - `version-vector.ts`  a summary of what a replica holds
  * - `anti-entropy.ts`    computing and merging the difference between two replicas
- * - `link.ts`            leaving out of a message what the peer already knows
- * - `peer.ts`            acknowledgements, resending and round-trip times
+ * - `link.ts`            sending each entry once, and going back after a loss
+ * - `peer.ts`            acknowledgements, timeouts and round-trip times
  * - `hub-failover.ts`    replacing a hub that is unreachable
  */
 import { message } from "../definition.ts";
 import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
-import { type Delta, Replica, type StateMachine } from "./anti-entropy.ts";
+import { computeDeltaEnd, type Delta, Replica, type StateMachine } from "./anti-entropy.ts";
 import { Clock } from "./clock.ts";
 import { HubFailover } from "./hub-failover.ts";
 import { Link, type Packet } from "./link.ts";
@@ -150,12 +150,8 @@ export class GossipLog<T extends Json> {
     const { version } = this.replica;
     const now = this.node.runtime.now();
     for (const peer of this.peers) {
-      if (this.#isPushDue(peer, version, now)) {
-        this.#sendDelta(peer, { wantsAck: true }, now);
-        if (peer.id === this.#failover.hubId) void this.#watchHub(peer, version, now);
-      } else if (peer.isOwedAck) {
-        this.#sendDelta(peer, { wantsAck: false }, now);
-      }
+      if (this.#isPushDue(peer, version, now)) this.#push(peer, now);
+      else if (peer.isOwedAck) this.#sendDelta(peer, { wantsAck: false }, now);
     }
   }
 
@@ -177,9 +173,14 @@ export class GossipLog<T extends Json> {
     return this.#failover.isHub || this.#options.fullMesh === true;
   }
 
+  #push(peer: Peer, now: number): void {
+    this.#sendDelta(peer, { wantsAck: true }, now);
+    if (peer.id === this.#failover.hubId) void this.#watchHub(peer, now);
+  }
+
   #sendDelta(peer: Peer, { wantsAck }: { readonly wantsAck: boolean }, now: number): void {
     const { version } = this.replica;
-    if (peer.isLossSuspected(version, now)) peer.link.reset();
+    if (peer.isLossSuspected(version, now)) peer.link.rewind();
     const packet = peer.link.createPacket(this.replica, peer.presumedVersion);
     this.node.send(peer.id, this.#gossip, { ...packet, ...peer.takeTimestamps(now), wantsAnswer: wantsAck });
     peer.recordSent(version, wantsAck, now);
@@ -192,22 +193,31 @@ export class GossipLog<T extends Json> {
     if (sender === undefined) return;
     this.start();
     const now = this.node.runtime.now();
-    this.#failover.recordReceived(senderId);
+    const isNewHub = this.#failover.recordReceived(senderId);
+    if (sender.hasMissedLatest(gossip.ack, now)) sender.link.rewind();
+
     const delta = sender.link.receive(gossip);
+    const mayHaveRestarted = delta !== undefined && isBehind(delta.known, sender.reportedVersion);
     if (delta !== undefined) this.#receiveDelta(sender, { ...gossip, ...delta }, now);
-    if (sender.link.isRepairDue) this.#sendDelta(sender, { wantsAck: false }, now);
+    if (isNewHub) this.#greetHub(sender, now);
+
+    // An ack normally travels with the next flush, but not if entries are held up, or the peer may time out.
+    const awaitsAck = gossip.wantsAnswer && sender.isOwedAck;
+    if (sender.link.isReplyDue || (awaitsAck && mayHaveRestarted)) {
+      const lacksEntries = isBehind(sender.presumedVersion, this.replica.version);
+      this.#sendDelta(sender, { wantsAck: lacksEntries }, now);
+    } else if (awaitsAck && this.#mayTimeOutOnUs(sender)) {
+      this.#sendDelta(sender, { wantsAck: false }, now);
+    }
   }
 
-  #receiveDelta(sender: Peer, gossip: Header & Delta<T>, now: number): void {
-    const mayHaveRestarted = isBehind(gossip.known, sender.reportedVersion);
+  #receiveDelta(sender: Peer, gossip: Gossip<T> & Delta<T>, now: number): void {
     sender.recordReceived(gossip, now);
-
     const hasNews = this.merge(gossip);
     if (hasNews && (this.#failover.isHub || this.#isHubInDoubt(now))) this.scheduleFlush();
 
-    // An ack normally travels with the next flush. A node that has restarted is waiting for its entries.
-    const isAckUrgent = mayHaveRestarted || this.#mayTimeOutOnUs(sender);
-    if (gossip.wantsAnswer && isAckUrgent) this.#sendDelta(sender, { wantsAck: false }, now);
+    const isRejected = !hasNews && isBehind(this.replica.version, computeDeltaEnd(gossip));
+    if (isRejected) sender.link.recordRejected(gossip);
   }
 
   /** Applies a peer's entries, and returns whether the delta had anything new. */
@@ -230,16 +240,24 @@ export class GossipLog<T extends Json> {
 
   /**
    * Whether news from another peer is a reason to try our hub at once. That peer may have given up on it, and
-   * in a quiet cluster we would only find out a round later. Without a batch delay, all news waits for rounds.
+   * in a quiet cluster we would only find out a round later.
    */
   #isHubInDoubt(now: number): boolean {
-    if (this.#options.batchDelayMs === undefined || this.pushesToAll()) return false;
+    if (this.pushesToAll()) return false;
     return this.peers.some((peer) => peer.id === this.#failover.hubId && peer.isIdle(now));
   }
 
+  /** Hands our entries to a new hub without waiting for a round. It may already be cut off, so we watch it. */
+  #greetHub(hub: Peer, now: number): void {
+    if (this.#isPushDue(hub, this.replica.version, now)) this.#push(hub, now);
+    else void this.#watchHub(hub, now);
+  }
+
   /** Becomes a hub, and pushes to every peer, unless the hub acknowledges a push in time. */
-  async #watchHub(hub: Peer, sentVersion: VersionVector, sentAt: number): Promise<void> {
-    const hasTakenOver = await this.#failover.takeOverUnlessAcked(hub, sentVersion, sentAt);
+  async #watchHub(hub: Peer, sentAt: number): Promise<void> {
+    const hasTakenOver = await this.#failover.takeOverUnlessAcked(hub, this.replica.version, sentAt, () =>
+      this.#repeatPush(hub),
+    );
     if (!hasTakenOver) return;
     for (const peer of this.peers) {
       // A follower rarely hears from the other followers, so their vectors here are stale. Presume that they
@@ -251,5 +269,11 @@ export class GossipLog<T extends Json> {
       peer.presumeUnreachable();
     }
     this.node.after(0, () => this.#flush());
+  }
+
+  /** One lost message must not cause a failover, and the next round may come too late to prevent that. */
+  #repeatPush(hub: Peer): void {
+    const now = this.node.runtime.now();
+    if (!hub.isPushInFlight(this.replica.version, now)) this.#sendDelta(hub, { wantsAck: true }, now);
   }
 }

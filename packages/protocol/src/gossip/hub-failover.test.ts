@@ -15,8 +15,9 @@ async function sendToHub(rttSamplesMs: readonly number[] = [20]) {
   hub.recordReceived({ known: { n0: 0 }, wantsAnswer: false, sentAt: 0 }, world.now);
   for (const sample of rttSamplesMs) hub.rtt.addSample(sample);
   hub.recordSent({ n2: 5 }, true, world.now);
-  void failover.takeOverUnlessAcked(hub, { n2: 5 }, world.now);
-  return { failover, hub, world };
+  const repeatedAt: number[] = [];
+  void failover.takeOverUnlessAcked(hub, { n2: 5 }, world.now, () => repeatedAt.push(world.now));
+  return { failover, hub, world, repeatedAt };
 }
 
 test("a node keeps a hub that acknowledges in time", async () => {
@@ -37,6 +38,26 @@ test.each([
   expect(failover.isHub).toBe(false);
   await world.advance(1);
   expect(failover.isHub).toBe(true);
+});
+
+test("a node repeats its push once before it gives up its hub", async () => {
+  const { world, repeatedAt } = await sendToHub();
+  await world.advance(5_000);
+  expect(repeatedAt).toEqual([550]);
+});
+
+test("one lost push causes no failover, even if the next round is far away", async () => {
+  const { node, advance, isolate, heal, recordGossip } = await createLogCluster(3, {
+    intervalMs: 5_000,
+    batchDelayMs: 100,
+  });
+  await advance(6_000);
+  isolate("n2");
+  node("n2").log.append(7);
+  await advance(50);
+  heal();
+  expect(await recordGossip(2_000)).toEqual(["n2>n0", "n0>n1", "n0>n2"]);
+  expect(node("n1").values).toEqual([7]);
 });
 
 test("a measurement that shows a slower link extends a wait that has begun", async () => {

@@ -60,11 +60,12 @@ export class HubFailover {
     return nodeIds.indexOf(id) < nodeIds.indexOf(peerId);
   }
 
-  /** Applies rule 2 to the sender of a message. */
-  recordReceived(senderId: string): void {
+  /** Applies rule 2 to the sender of a message, and returns whether that changed the hub. */
+  recordReceived(senderId: string): boolean {
     const { nodeIds } = this.#node;
     const outranksHub = nodeIds.indexOf(senderId) < nodeIds.indexOf(this.#hubId);
     if (outranksHub) this.#follow(senderId);
+    return outranksHub;
   }
 
   /** Whether to push to a peer even if it seems to have everything, to find out whether that is still so. */
@@ -76,10 +77,15 @@ export class HubFailover {
   }
 
   /**
-   * Applies rule 1 to a push just sent: takes over unless `hub` acknowledges `sentVersion` in time. Resolves
-   * to whether it has taken over.
+   * Applies rule 1: takes over unless `hub` acknowledges `sentVersion` in time. Calls `repeatPush` halfway
+   * through the wait. Resolves to whether it has taken over.
    */
-  async takeOverUnlessAcked(hub: Peer, sentVersion: VersionVector, sentAt: number): Promise<boolean> {
+  async takeOverUnlessAcked(
+    hub: Peer,
+    sentVersion: VersionVector,
+    sentAt: number,
+    repeatPush: () => void,
+  ): Promise<boolean> {
     const changeCount = this.#changeCount;
     let waitedMs = 0;
     while (waitedMs < this.#getTimeoutMs(hub)) {
@@ -92,10 +98,13 @@ export class HubFailover {
 
       // Any message is not enough. In a one-way partition, we hear the hub but it does not hear us.
       const isAcked = hub.lastReceivedAt >= sentAt && !isBehind(hub.reportedVersion, sentVersion);
-      if (isAcked || changeCount !== this.#changeCount) return false;
+      // An ack without a measurement would leave the next wait as long as the first.
+      if ((isAcked && hub.rtt.hasSample) || changeCount !== this.#changeCount) return false;
       // The hub's first message restarts the wait. Otherwise a new cluster on a slow network would begin with
       // every node taking over, at a cost of n² messages, before any round trip has been measured.
-      waitedMs = hub.hasBeenHeard === hadBeenHeard ? stepEndMs : 0;
+      const silenceMs = this.#node.runtime.now() - hub.lastReceivedAt;
+      waitedMs = hub.hasBeenHeard === hadBeenHeard ? stepEndMs : Math.min(silenceMs, stepEndMs);
+      if (waitedMs < this.#getTimeoutMs(hub)) repeatPush();
     }
     this.#follow(this.#node.id);
     return true;

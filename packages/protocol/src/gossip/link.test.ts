@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { expect, test, vi } from "vitest";
 import { seededRandom } from "../testing/seeded-random.ts";
-import { type Delta, Replica } from "./anti-entropy.ts";
+import { computeDeltaEnd, type Delta, Replica } from "./anti-entropy.ts";
 import { Clock } from "./clock.ts";
 import { Link, type Packet } from "./link.ts";
-import { createWriterId, type VersionVector } from "./version-vector.ts";
+import { createWriterId, isBehind, type VersionVector } from "./version-vector.ts";
 
 /** One incarnation of one of two nodes. */
 class Endpoint {
@@ -29,6 +29,7 @@ class Endpoint {
     if (delta === undefined) return undefined;
     this.#peerVersion = delta.known;
     this.replica.merge(delta);
+    if (isBehind(this.replica.version, computeDeltaEnd(delta))) this.link.recordRejected(packet);
     return delta;
   }
 }
@@ -52,17 +53,41 @@ test("a duplicate asks for no repair, but a gap does, and the repair ends the ex
   const packet = a.send();
   b.receive(packet);
   b.receive(packet);
-  expect(b.link.isRepairDue).toBe(false);
+  expect(b.link.isReplyDue).toBe(false);
 
   a.replica.append(7);
   a.send();
   expect(b.receive(a.send())).toBeUndefined();
-  expect(b.link.isRepairDue).toBe(true);
+  expect(b.link.isReplyDue).toBe(true);
   a.receive(b.send());
-  expect(a.link.isRepairDue).toBe(true);
+  expect(a.link.isReplyDue).toBe(true);
   b.receive(a.send());
   expect(b.values).toEqual([7]);
-  expect([a.link.isRepairDue, b.link.isRepairDue]).toEqual([false, false]);
+  expect([a.link.isReplyDue, b.link.isReplyDue]).toEqual([false, false]);
+});
+
+test("several requests for a resync after one loss are served once", () => {
+  const { a, b } = connect();
+  a.replica.append(7);
+  a.send();
+  const requests = [a.send(), a.send()].map((packet) => {
+    b.receive(packet);
+    return b.send();
+  });
+  const repeatedCounts = requests.map((request) => {
+    a.receive(request);
+    return a.send().entries?.length ?? 0;
+  });
+  expect(repeatedCounts).toEqual([1, 0]);
+});
+
+test("a request for a resync does not repeat the entries of the node that asks", () => {
+  const { a, b } = connect();
+  b.replica.append(7);
+  b.send();
+  a.send();
+  b.receive(a.send());
+  expect(b.send()).not.toHaveProperty("entries");
 });
 
 test("a backlog takes one round trip for each truncated delta", () => {

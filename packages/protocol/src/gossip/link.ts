@@ -1,15 +1,16 @@
 /**
- * Numbers the messages to and from one peer, so that a delta need not say where it starts.
+ * Numbers the messages to and from one peer, so that each continues where the previous one ended.
  *
- * A *full* packet has `since`, a whole version vector, and repeats all entries that the peer has not
- * acknowledged. It can be read by itself. An *incremental* packet has only the news. It starts where two
- * earlier packets ended, which both nodes remember: the sender's previous one, and the one that it acknowledges.
+ * A *full* packet says where it starts, with a whole version vector in `since`, and can be read by itself. An
+ * *incremental* packet starts where two earlier packets ended, which both nodes remember: the sender's previous
+ * one, and the one that it acknowledges. A receiver that cannot use a packet asks for a *resync*, and the sender
+ * *rewinds* to the receiver's vector:
  *
- *     n0 sends   { seq: 7, ack: 3, entries: [a] }
- *     n0 sends   { seq: 8, ack: 3, entries: [b] }                   lost
- *     n0 sends   { seq: 9, ack: 3, entries: [c] }                   n1 cannot read it without 8
- *     n1 sends   { seq: 4, ack: 7, since: {…}, resync: true }
- *     n0 sends   { seq: 10, ack: 4, since: {…}, entries: [b, c] }   the next one is incremental again
+ *     n0 sends   { seq: 6, ack: 3, entries: [a] }
+ *     n0 sends   { seq: 7, ack: 3, entries: [b] }                  lost
+ *     n0 sends   { seq: 8, ack: 3, entries: [c] }                  n1 cannot read it without 7
+ *     n1 sends   { seq: 4, ack: 6, since: {…}, resync: 8 }
+ *     n0 sends   { seq: 9, ack: 4, since: {…}, entries: [b, c] }   the next one is incremental again
  *
  * This is go-back-N with negative acknowledgements, but no packet is kept for resending: anti-entropy computes
  * what is missing. As in TCP, each incarnation starts at a random sequence number, so that its packets are not
@@ -17,9 +18,11 @@
  *
  * Invariant: `receive` returns exactly the delta that the sender computed, or nothing. To the rest of the log,
  * every message thus has both version vectors, and a packet that cannot be read is a lost one.
+ *
+ * Invariant: an entry is sent again only after a rewind, so never while a usable copy is on its way.
  */
 import type { Json } from "../message.ts";
-import type { Delta, Replica } from "./anti-entropy.ts";
+import { computeDeltaEnd, type Delta, type Replica } from "./anti-entropy.ts";
 import { decodeDelta, type EncodedDelta, encodeDelta } from "./delta-encoding.ts";
 import { isBehind, joinVersions, meetVersions, type VersionVector } from "./version-vector.ts";
 
@@ -35,59 +38,72 @@ export interface Packet<T> extends EncodedDelta<T> {
   readonly ack?: number;
   /** Present only in a full packet. */
   readonly since?: VersionVector;
-  /** Asks for a full packet, because the sender could not read a packet, or could not merge all of it. */
-  readonly resync?: true;
+  /** The `seq` of the latest packet that reached the sender, if it could not read or merge that packet. */
+  readonly resync?: number;
 }
 
 export class Link {
+  // Our direction
   #nextSeq: number;
   /** Our version vector in each packet that the peer may still refer to, oldest first. */
   readonly #sentVersions = new Map<number, VersionVector>();
-  /** Our version vector in our latest packet, unless the next one must be full. */
-  #continuesFrom: VersionVector | undefined;
-  #wasLastSentFull = true;
+  /** How far our packets take the peer, once they have all arrived. A rewind makes it undefined. */
+  #sentEnd: VersionVector | undefined;
+  /** The latest packet that followed a rewind. It makes up for all earlier ones. */
+  #rewindSeq: number;
+  #wasLastSentTruncated = false;
+
+  // Their direction
   /** The latest packet that we have read, and the peer's version vector in it. */
   #receivedSeq: number | undefined;
   #receivedVersion: VersionVector = {};
-  /** Whether a packet has arrived since then that we could not read. */
-  #hasGap = false;
-  #isRepairDue = false;
+  /** The latest packet that has arrived, if we could not read or merge it. */
+  #unusableSeq: number | undefined;
+
+  #isReplyDue = false;
 
   /** @param random a number in [0, 1) that differs between incarnations */
   constructor(random: number) {
     this.#nextSeq = Math.floor(random * INITIAL_SEQUENCE_NUMBERS);
+    this.#rewindSeq = this.#nextSeq;
   }
 
   /**
-   * Whether an incremental packet was in vain, in either direction, and we have sent nothing since. The
-   * repair is a full packet, which every node can read, so repairs cannot keep causing each other.
+   * Whether entries are held up, in either direction, until our next packet: one that asks for a resync or for
+   * the rest of a truncated delta, or that serves such a request. A rewound packet starts at the vector that
+   * its receiver has just reported, so it is usable, and the exchange ends.
    */
-  get isRepairDue(): boolean {
-    return this.#isRepairDue;
+  get isReplyDue(): boolean {
+    return this.#isReplyDue;
   }
 
-  /** Makes the next packet a full one. */
-  reset(): void {
-    this.#continuesFrom = undefined;
+  /** The `seq` of our latest packet. */
+  get latestSeq(): number {
+    return this.#nextSeq - 1;
   }
 
-  /** Returns the next packet for the peer. A full one has the entries beyond `presumedVersion`. */
+  /** Gives up on the packets sent so far. The next one repeats all that the peer has not acknowledged. */
+  rewind(): void {
+    this.#sentEnd = undefined;
+  }
+
+  /** Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. */
   createPacket<T extends Json>(replica: Replica<T>, presumedVersion: VersionVector): Packet<T> {
     const { version } = replica;
-    const needsResync = this.#hasGap || isBehind(version, this.#receivedVersion);
-    const previous = needsResync ? undefined : this.#continuesFrom;
-    const isFull = previous === undefined;
+    const sentEnd = this.#sentEnd ?? {};
+    const isFull = !this.#isInStep(version);
     const since = isFull
-      ? meetVersions(presumedVersion, version)
-      : joinVersions(previous, this.#receivedVersion);
+      ? joinVersions(sentEnd, meetVersions(presumedVersion, version))
+      : joinVersions(sentEnd, this.#receivedVersion);
+    const delta = replica.computeDelta(since);
     const packet: Packet<T> = {
       seq: this.#nextSeq,
       ...(this.#receivedSeq !== undefined && { ack: this.#receivedSeq }),
       ...(isFull && { since }),
-      ...(needsResync && { resync: true }),
-      ...encodeDelta(replica.computeDelta(since)),
+      ...(this.#unusableSeq !== undefined && { resync: this.#unusableSeq }),
+      ...encodeDelta(delta),
     };
-    this.#recordSent(packet, version);
+    this.#recordSent(packet, delta);
     return packet;
   }
 
@@ -96,13 +112,20 @@ export class Link {
     const since = packet.since ?? this.#inferSince(packet);
     const delta = since === undefined ? undefined : decodeDelta(packet, since);
     if (this.#isOutdated(packet.seq)) return delta;
-    if (delta === undefined) {
-      this.#hasGap = true;
-      this.#isRepairDue = true;
-    } else {
-      this.#recordRead(packet, delta.known);
-    }
+    if (delta === undefined) this.#requestResync(packet.seq);
+    else this.#recordRead(packet, delta.known);
     return delta;
+  }
+
+  /** Records that the replica has rejected the delta of a packet that `receive` could read. */
+  recordRejected({ seq }: Packet<unknown>): void {
+    if (seq === this.#receivedSeq) this.#requestResync(seq);
+  }
+
+  /** Whether the latest packet in each direction was usable and whole, so the next one may be incremental. */
+  #isInStep(version: VersionVector): boolean {
+    if (this.#sentEnd === undefined || this.#wasLastSentTruncated) return false;
+    return this.#unusableSeq === undefined && !isBehind(version, this.#receivedVersion);
   }
 
   #inferSince({ seq, ack }: Packet<unknown>): VersionVector | undefined {
@@ -118,23 +141,34 @@ export class Link {
     return seq <= this.#receivedSeq && seq > this.#receivedSeq - WINDOW_IN_PACKETS;
   }
 
-  #recordSent({ seq, since, upTo }: Packet<unknown>, version: VersionVector): void {
-    this.#nextSeq = seq + 1;
-    this.#sentVersions.set(seq, version);
-    this.#sentVersions.delete(seq - WINDOW_IN_PACKETS);
-    const isTruncated = upTo !== undefined;
-    this.#continuesFrom = isTruncated ? undefined : version;
-    this.#wasLastSentFull = since !== undefined;
-    this.#isRepairDue = false;
+  #requestResync(seq: number): void {
+    this.#unusableSeq = seq;
+    this.#isReplyDue = true;
   }
 
-  #recordRead({ seq, ack, resync }: Packet<unknown>, version: VersionVector): void {
+  #recordSent({ seq, upTo }: Packet<unknown>, delta: Delta<unknown>): void {
+    this.#nextSeq = seq + 1;
+    if (this.#sentEnd === undefined) this.#rewindSeq = seq;
+    this.#sentVersions.set(seq, delta.known);
+    this.#sentVersions.delete(seq - WINDOW_IN_PACKETS);
+    this.#wasLastSentTruncated = upTo !== undefined;
+    this.#sentEnd = this.#wasLastSentTruncated ? computeDeltaEnd(delta) : delta.known;
+    this.#isReplyDue = false;
+  }
+
+  #recordRead({ seq, ack, resync, upTo }: Packet<unknown>, version: VersionVector): void {
     const hasRestarted = isBehind(version, this.#receivedVersion);
-    if (resync || hasRestarted) this.reset();
-    if (resync && !this.#wasLastSentFull) this.#isRepairDue = true;
+    // One loss makes several packets unusable. The first request has rewound, so the others are ignored.
+    const needsResync = resync !== undefined && resync >= this.#rewindSeq && resync <= this.latestSeq;
+    if (hasRestarted || needsResync) this.rewind();
+
+    const isTruncated = upTo !== undefined;
+    const awaitsRest = this.#wasLastSentTruncated && ack === this.latestSeq;
+    if (needsResync || isTruncated || awaitsRest) this.#isReplyDue = true;
+
     this.#receivedSeq = seq;
     this.#receivedVersion = version;
-    this.#hasGap = false;
+    this.#unusableSeq = undefined;
     if (ack !== undefined && this.#sentVersions.has(ack)) this.#forgetSentBefore(ack);
   }
 

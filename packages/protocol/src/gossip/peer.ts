@@ -56,6 +56,7 @@ export class Peer {
   #reportedVersion: VersionVector = {};
   #presumedVersion: VersionVector = {};
   #lastReceivedAt: number;
+  #lastSentAt = Number.NEGATIVE_INFINITY;
   /** The `sentAt` of the peer's latest message, until we have echoed it. */
   #timestampToEcho: number | undefined;
   /** Their direction: the peer has pushed, and we have not sent it anything since. */
@@ -80,10 +81,10 @@ export class Peer {
 
   /**
    * The version vector that full packets for this peer are computed against: the reported one, or a guess from
-   * `presumeVersion`. A wrong guess costs one round trip, because the peer rejects a delta that leaves a gap.
+   * `presumeVersion`. A wrong guess costs one round trip: the peer rejects the delta, and asks for a resync.
    *
-   * Sending does not advance it. A full packet therefore repeats the entries that are still unacknowledged,
-   * and makes up for any number of lost ones.
+   * Sending does not advance it. After a rewind, one packet therefore repeats the entries that are still
+   * unacknowledged, and makes up for any number of lost packets.
    */
   get presumedVersion(): VersionVector {
     return this.#presumedVersion;
@@ -118,6 +119,7 @@ export class Peer {
   }
 
   recordSent(version: VersionVector, wantsAck: boolean, now: number): void {
+    this.#lastSentAt = now;
     this.#isOwedAck = false;
     if (!wantsAck) return;
     this.#pushedVersion = version;
@@ -160,6 +162,12 @@ export class Peer {
     if (isBehind(this.#pushedVersion, version)) return false;
     const hasTimedOut = now - this.#lastPushAt >= this.rtt.timeoutMs;
     return hasTimedOut && isBehind(this.#reportedVersion, this.#pushedVersion);
+  }
+
+  /** Whether a message that arrives now with this `ack` shows that our latest one is lost. */
+  hasMissedLatest(ack: number | undefined, now: number): boolean {
+    const wasDue = now - this.#lastSentAt >= this.rtt.timeoutMs;
+    return wasDue && ack !== this.link.latestSeq;
   }
 
   /** Whether the peer has been silent for a while, and no push is under way that would show why. */

@@ -1,0 +1,111 @@
+/**
+ * Tests a property of a cluster after a random history of partitions, restarts and writes.
+ *
+ * A bound on time is easy to meet from a clean start. It breaks in the states that earlier faults leave behind,
+ * such as a node that follows a former hub, or that has a wrong idea of what a peer holds.
+ *
+ * `FAULT_RUNS=10000` replaces the few histories that every test run takes, and `FC_SEED` draws others.
+ */
+import fc from "fast-check";
+
+const DEFAULT_RUNS = 100;
+const MAX_STEPS = 10;
+const MAX_PAUSE_MS = 4_000;
+
+/** What this file needs of a cluster of `protocol/testing`, which is built on this package. */
+interface Cluster {
+  node(id: string): { restart(): Promise<unknown> };
+  advance(ms: number): Promise<void>;
+}
+
+interface ClusterOptions {
+  readonly nodes: readonly string[];
+  readonly seed: number;
+  readonly loses: (message: { readonly src: string; readonly dest: string }) => boolean;
+}
+
+export interface Subject<C extends Cluster> {
+  readonly nodeCounts: readonly number[];
+  start(options: ClusterOptions): Promise<C>;
+  /** Makes a client's write. `value` is unique, and counts from 1. */
+  write(cluster: C, nodeId: string, value: number): Promise<unknown>;
+}
+
+/** A cluster at the end of its history. The last partition, if any, is still there. */
+export interface Aftermath<C extends Cluster> {
+  readonly cluster: C;
+  /** A random node. */
+  readonly nodeId: string;
+  /** The nodes that it can reach, including itself. */
+  readonly side: readonly string[];
+  /** The values of the history's writes. A crash may have lost some. */
+  readonly values: readonly number[];
+  heal(): void;
+}
+
+type Event =
+  | { readonly kind: "cut"; readonly nodeIds: readonly string[] }
+  | { readonly kind: "restart" | "write"; readonly nodeId: string };
+
+interface History {
+  readonly nodeIds: readonly string[];
+  readonly seed: number;
+  /** A cut replaces the one before it, so an empty one heals the network. */
+  readonly steps: readonly { readonly event: Event; readonly pauseMs: number }[];
+  readonly nodeId: string;
+}
+
+export async function checkAfterRandomFaults<C extends Cluster>(
+  subject: Subject<C>,
+  check: (aftermath: Aftermath<C>) => Promise<void>,
+): Promise<void> {
+  const histories = fc.constantFrom(...subject.nodeCounts).chain(drawHistory);
+  const property = fc.asyncProperty(histories, async (history) => check(await play(subject, history)));
+  await fc.assert(property, { numRuns: Number(process.env.FAULT_RUNS ?? DEFAULT_RUNS) });
+}
+
+function drawHistory(nodeCount: number): fc.Arbitrary<History> {
+  const nodeIds = Array.from({ length: nodeCount }, (_, index) => `n${index}`);
+  const nodeId = fc.constantFrom(...nodeIds);
+  const event = fc.oneof(
+    fc.record({ kind: fc.constant("cut"), nodeIds: fc.subarray(nodeIds) }),
+    fc.record({ kind: fc.constantFrom("restart", "write", "write"), nodeId }),
+  );
+  // Short pauses let an event meet the messages of the one before, and long ones its timeouts.
+  const pauseMs = fc.oneof(fc.nat(MAX_PAUSE_MS / 10), fc.nat(MAX_PAUSE_MS));
+  const steps = fc.array(fc.record({ event, pauseMs }), { maxLength: MAX_STEPS });
+  return fc.record({ nodeIds: fc.constant(nodeIds), seed: fc.nat(1_000), steps, nodeId });
+}
+
+async function play<C extends Cluster>(subject: Subject<C>, history: History): Promise<Aftermath<C>> {
+  const { nodeIds, seed, steps, nodeId } = history;
+  let cutOff: readonly string[] = [];
+
+  function isCut(a: string, b: string): boolean {
+    const isBetweenNodes = nodeIds.includes(a) && nodeIds.includes(b);
+    return isBetweenNodes && cutOff.includes(a) !== cutOff.includes(b);
+  }
+
+  const cluster = await subject.start({ nodes: nodeIds, seed, loses: ({ src, dest }) => isCut(src, dest) });
+  const values: number[] = [];
+  for (const { event, pauseMs } of steps) {
+    if (event.kind === "cut") {
+      cutOff = event.nodeIds;
+    } else if (event.kind === "restart") {
+      await cluster.node(event.nodeId).restart();
+    } else {
+      values.push(values.length + 1);
+      await subject.write(cluster, event.nodeId, values.length);
+    }
+    await cluster.advance(pauseMs);
+  }
+  return {
+    cluster,
+    nodeId,
+    side: nodeIds.filter((id) => !isCut(id, nodeId)),
+    values,
+    heal() {
+      cutOff = [];
+    },
+  };
+}
