@@ -1,5 +1,5 @@
 /** Pins down how last-write-wins depends on the wall clock, as the README describes it. */
-import { cluster, TestNode } from "@gossip-glomers/protocol/testing";
+import { cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { server } from "./index.ts";
 
@@ -10,32 +10,20 @@ const SYNC_MS = 2_000;
 
 /** Starts three nodes whose clients all use one register. */
 async function startCluster() {
-  const { nodes, world } = await cluster(server, { nodes: NODE_IDS, latencyMs: 10 });
-  const nodesById = new Map(nodes.map((node) => [node.id, node]));
-
-  function getNode(id: string): TestNode {
-    const node = nodesById.get(id);
-    if (node === undefined) throw new RangeError(`there is no node ${id}`);
-    return node;
-  }
+  const { node, world } = await cluster(server, { nodes: NODE_IDS, latencyMs: 10 });
 
   return {
     sync: () => world.advance(SYNC_MS),
-    write: (id: string, value: string) => getNode(id).request("c1", { type: "txn", txn: [["w", 1, value]] }),
+    write: (id: string, value: string) => node(id).request("c1", { type: "txn", txn: [["w", 1, value]] }),
     setClockOffset(id: string, offsetMs: number): void {
-      getNode(id).runtime.wallClockOffsetMs = offsetMs;
+      node(id).runtime.wallClockOffsetMs = offsetMs;
     },
-    async restart(id: string): Promise<void> {
-      getNode(id).node.stop();
-      const restarted = new TestNode(world, id, server, 99);
-      nodesById.set(id, restarted);
-      await restarted.request("c0", { type: "init", node_id: id, node_ids: NODE_IDS });
-    },
+    restart: (id: string) => node(id).restart(),
     /** Reads the register on every node. */
     async readAll(): Promise<unknown[]> {
       const values: unknown[] = [];
       for (const id of NODE_IDS) {
-        const { txn } = await getNode(id).request("c1", { type: "txn", txn: [["r", 1, null]] });
+        const { txn } = await node(id).request("c1", { type: "txn", txn: [["r", 1, null]] });
         values.push(Array.isArray(txn) ? txn[0][2] : txn);
       }
       return values;

@@ -1,32 +1,192 @@
+/** What each solution guarantees, and what it leaves to the next. */
 import { attachServices } from "@gossip-glomers/kv-client/testing";
+import { kafka } from "@gossip-glomers/protocol";
 import { cluster, type SentMessage } from "@gossip-glomers/protocol/testing";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { createServer } from "../index.ts";
 
-test.each([
-  { part: "5a", secondOffset: 0 },
-  { part: "5b", secondOffset: 1 },
-  { part: "5c", secondOffset: 1 },
-] as const)("$part: after a send on n0, a send on n1 gets offset $secondOffset", async (row) => {
-  const { node, world } = await cluster(createServer({ part: row.part }));
+const SOLUTIONS = {
+  "5a": createServer({ part: "5a" }),
+  "5b": createServer({ part: "5b" }),
+  "5c": createServer({ part: "5c" }),
+  "lin-kv": createServer({ strategy: "lin-kv" }),
+  gossip: createServer({ strategy: "gossip" }),
+  "gossip with acks": createServer({ strategy: "gossip", acks: 1 }),
+};
+
+/** Long enough for gossip to reach all nodes, even after a partition or a restart. */
+const SYNC_MS = 10_000;
+
+/** Starts three nodes and lin-kv. A test sets `network.loses` to drop messages from then on. */
+async function startCluster(solution: keyof typeof SOLUTIONS) {
+  const network = { loses: (_message: SentMessage): boolean => false };
+  const { node, world, advance } = await cluster(SOLUTIONS[solution], {
+    latencyMs: 10,
+    loses: (message) => network.loses(message),
+  });
   attachServices(world);
-  await node("n0").request("c1", { type: "send", key: "k", msg: 5 });
-  const reply = await node("n1").request("c2", { type: "send", key: "k", msg: 6 });
-  expect(reply.offset).toBe(row.secondOffset);
+  return {
+    network,
+    node,
+    sync: () => advance(SYNC_MS),
+    /** Resolves to the message's offset. */
+    async send(id: string, msg: string, key = "k"): Promise<number> {
+      const { offset } = await node(id).request("c1", kafka.send, { key, msg });
+      return offset;
+    },
+    /** Resolves to the entries of key `k`. */
+    async poll(id: string, fromOffset = 0) {
+      const { msgs } = await node(id).request("c1", kafka.poll, { offsets: { k: fromOffset } });
+      return msgs.k ?? [];
+    },
+    commit: (id: string, offsets: Record<string, number>) =>
+      node(id).request("c1", kafka.commit_offsets, { offsets }),
+    async listCommitted(id: string, ...keys: string[]) {
+      const { offsets } = await node(id).request("c1", kafka.list_committed_offsets, { keys });
+      return offsets;
+    },
+    countMessages: () => world.sent.filter(({ dest }) => dest !== "c1").length,
+  };
+}
+
+/** Cuts a node off from the other nodes, but not from its clients or lin-kv. */
+function isolate(id: string): (message: SentMessage) => boolean {
+  return ({ src, dest }) => [src, dest].includes(id) && src.startsWith("n") && dest.startsWith("n");
+}
+
+describe.each(["5a", "5b", "5c", "lin-kv", "gossip"] as const)("%s keeps logs", (solution) => {
+  test("a poll returns the messages of its key, in order, from the offset that it names", async () => {
+    const { send, poll, sync } = await startCluster(solution);
+    await send("n1", "a");
+    const second = await send("n1", "b");
+    await send("n1", "other", "another key");
+    const third = await send("n1", "c");
+    await sync();
+    expect(third).toBeGreaterThan(second);
+    expect(await poll("n1", second)).toEqual([
+      [second, "b"],
+      [third, "c"],
+    ]);
+    expect(await poll("n1", third + 1)).toEqual([]);
+  });
+
+  test("a committed offset never decreases", async () => {
+    const { commit, listCommitted } = await startCluster(solution);
+    for (const k of [4, 5, 3]) await commit("n1", { k });
+    expect(await listCommitted("n1", "k")).toEqual({ k: 5 });
+  });
+
+  test("a listing has only the keys that it names, and that have a commit", async () => {
+    const { commit, listCommitted } = await startCluster(solution);
+    await commit("n1", { k: 0, other: 7 });
+    expect(await listCommitted("n1", "k", "unknown")).toEqual({ k: 0 });
+  });
 });
 
-test.each(["5a", "5b", "5c"] as const)("%s: a committed offset never decreases", async (part) => {
-  const { node, world } = await cluster(createServer({ part }));
-  attachServices(world);
-  for (const k of [5, 3]) await node("n1").request("c1", { type: "commit_offsets", offsets: { k } });
-  const listing = await node("n1").request("c1", { type: "list_committed_offsets", keys: ["k", "unknown"] });
-  expect(listing.offsets).toEqual({ k: 5 });
+test("5a: two nodes give the same offset to different messages", async () => {
+  const { send } = await startCluster("5a");
+  expect([await send("n0", "a"), await send("n1", "b")]).toEqual([0, 0]);
+});
+
+describe.each(["5b", "5c", "lin-kv", "gossip"] as const)("%s shares the logs", (solution) => {
+  test("concurrent sends get different offsets, and every node polls them all", async () => {
+    const { send, poll, sync } = await startCluster(solution);
+    const [a, b, c] = await Promise.all([send("n0", "a"), send("n1", "b"), send("n2", "c")]);
+    await sync();
+    expect(new Set([a, b, c]).size).toBe(3);
+    for (const id of ["n0", "n1", "n2"]) {
+      expect(Object.fromEntries(await poll(id))).toEqual({ [a]: "a", [b]: "b", [c]: "c" });
+    }
+  });
+
+  test("a commit on one node is listed on another", async () => {
+    const { commit, listCommitted, sync } = await startCluster(solution);
+    await commit("n1", { k: 5 });
+    await sync();
+    expect(await listCommitted("n2", "k")).toEqual({ k: 5 });
+  });
 });
 
 test("5b: a commit that has changed one key and fails on the next reports an indefinite error", async () => {
-  const loses = ({ body }: SentMessage) => body.key === "committed/b";
-  const { node, world } = await cluster(createServer({ part: "5b" }), { loses });
-  attachServices(world);
-  const reply = await node("n0").request("c1", { type: "commit_offsets", offsets: { a: 5, b: 5 } });
-  expect(reply).toMatchObject({ type: "error", code: 0 });
+  const { network, commit } = await startCluster("5b");
+  network.loses = ({ body }) => body.key === "committed/b";
+  await expect(commit("n0", { a: 5, b: 5 })).rejects.toMatchObject({ code: 0 });
+});
+
+test.each([
+  { solution: "5b", id: "n1", messages: 4 },
+  { solution: "5c", id: "n1", messages: 2 },
+  { solution: "5c", id: "n0", messages: 0 },
+] as const)("$solution: a send on $id takes $messages messages", async ({ solution, id, messages }) => {
+  const { send, countMessages } = await startCluster(solution);
+  await send(id, "a");
+  expect(countMessages()).toBe(messages);
+});
+
+describe("in a partition", () => {
+  test("5c: a node that is cut off from the leader serves nobody", async () => {
+    const { network, send } = await startCluster("5c");
+    network.loses = isolate("n0");
+    await expect(send("n1", "a")).rejects.toMatchObject({ code: 0 });
+  });
+
+  test("lin-kv: both sides send and poll through the store", async () => {
+    const { network, send, poll } = await startCluster("lin-kv");
+    network.loses = isolate("n0");
+    const offset = await send("n0", "a");
+    expect(await poll("n1")).toEqual([[offset, "a"]]);
+  });
+
+  test("gossip: both sides send, and a poll waits for the watermark, so it skips no message", async () => {
+    const { network, send, poll, sync } = await startCluster("gossip");
+    network.loses = isolate("n0");
+    const hidden = await send("n0", "a");
+    const later = await send("n1", "b");
+    await sync();
+    expect(hidden).toBeLessThan(later);
+    expect(await poll("n1")).toEqual([]);
+
+    network.loses = () => false;
+    await sync();
+    expect(await poll("n1")).toEqual([
+      [hidden, "a"],
+      [later, "b"],
+    ]);
+  });
+});
+
+describe("if a node crashes", () => {
+  test("5c: the leader loses everything", async () => {
+    const { node, send, poll, sync } = await startCluster("5c");
+    await send("n0", "a");
+    await sync();
+    await node("n0").restart();
+    expect(await poll("n1")).toEqual([]);
+  });
+
+  test("gossip: it recovers a send that has had time to spread, and does not reuse its offset", async () => {
+    const { node, send, poll, sync } = await startCluster("gossip");
+    const before = await send("n0", "a");
+    await sync();
+    await node("n0").restart();
+    const after = await send("n0", "b");
+    await sync();
+    expect(await poll("n0")).toEqual([
+      [before, "a"],
+      [after, "b"],
+    ]);
+  });
+
+  test.each([
+    { solution: "5b", outcome: "survives" },
+    { solution: "lin-kv", outcome: "survives" },
+    { solution: "gossip", outcome: "is lost" },
+    { solution: "gossip with acks", outcome: "survives" },
+  ] as const)("$solution: the send that it has just acknowledged $outcome", async ({ solution, outcome }) => {
+    const { node, send, poll, sync } = await startCluster(solution);
+    const offset = await send("n1", "a");
+    await node("n1").restart();
+    await sync();
+    expect(await poll("n2")).toEqual(outcome === "survives" ? [[offset, "a"]] : []);
+  });
 });
