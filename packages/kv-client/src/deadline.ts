@@ -9,10 +9,17 @@ const DEFAULT_DURATION_MS = 4_500;
 
 /**
  * A deadline shared by all calls that serve one client request. Each call may take four seconds by default,
- * so two in a row could outlast the client's timeout. Create the deadline at the start of the handler:
+ * so two in a row could outlast the client's timeout. Create the deadline at the start of the handler.
  *
- *     const deadline = new Deadline(node.runtime);
- *     await kv.read(key, deadline.asOption());
+ * @example
+ * ```ts
+ * const store = seqKv<number>(node);
+ * node.on(gCounter.read, async () => {
+ *   const deadline = new Deadline(node.runtime);
+ *   await store.sync(deadline.asOption());
+ *   return { value: await store.readOr("total", 0, deadline.asOption()) };
+ * });
+ * ```
  */
 export class Deadline {
   readonly #runtime: Pick<Runtime, "now">;

@@ -17,6 +17,16 @@ export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
    *
    * @throws {RpcError} `key-does-not-exist` (20), `precondition-failed` (22), or an indefinite error if the
    * outcome is unknown. The option `distinct` makes the latter rare.
+   *
+   * @example
+   * ```ts
+   * try {
+   *   await linKv<string>(node).cas("lock", "free", node.id);
+   * } catch (error) {
+   *   if (!isRpcError(error) || error.codeName !== "precondition-failed") throw error;
+   *   node.log.info("another node has the lock");
+   * }
+   * ```
    */
   cas(key: Json, from: Value, to: Value, options?: CasOptions): Promise<void>;
   /**
@@ -30,11 +40,25 @@ export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
    *
    * @throws {RpcError} `abort` (14) if time ran out and nothing was changed, or an indefinite error if the
    * outcome is unknown
+   *
+   * @example
+   * ```ts
+   * const total = await linKv<number>(node).update("total", (current = 0) => current + 5);
+   * ```
    */
   update(key: Json, change: Change<Value>, options?: CasOptions): Promise<Value>;
 }
 
-/** Creates a client of `lin-kv`. */
+/**
+ * Creates a client of `lin-kv`.
+ *
+ * @example
+ * ```ts
+ * const store = linKv<string>(node);
+ * const isLeader = await store.createIfAbsent("leader", node.id);
+ * const leader = await store.read("leader");
+ * ```
+ */
 export function linKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LinKv<Value> {
   const noBarrier: ReadBarrier = async () => {};
   return createAtomicClient(new Store<Value>(node, "lin-kv", options), noBarrier);

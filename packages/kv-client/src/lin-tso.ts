@@ -15,7 +15,15 @@ export interface LinTso {
   timestamp(options?: CallOptions): Promise<number>;
 }
 
-/** Creates a client of `lin-tso`. */
+/**
+ * Creates a client of `lin-tso`.
+ *
+ * @example
+ * ```ts
+ * const oracle = linTso(node);
+ * node.serve(uniqueIds, { generate: async () => ({ id: await oracle.timestamp() }) });
+ * ```
+ */
 export function linTso(node: Node, options: ClientOptions = {}): LinTso {
   validateOptions("lin-tso", options);
   const rtt = createRttEstimator(options);

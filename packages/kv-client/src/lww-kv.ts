@@ -68,7 +68,17 @@ type IfCast<Fallback, Value, Target> = unknown extends Target
 /** A caller may tell the fallback from a stored value by a field that only the fallback has. */
 type KeysOf<T> = T extends unknown ? keyof T : never;
 
-/** Creates a client of `lww-kv`. */
+/**
+ * Creates a client of `lww-kv`.
+ *
+ * @example
+ * ```ts
+ * const store = lwwKv<string>(node);
+ * await store.write("colour", "red");
+ * // Another replica may serve the read, so even this node's write can be missing.
+ * const colour = await store.readOr("colour", "unknown");
+ * ```
+ */
 export function lwwKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LwwKv<Value> {
   const store = new Store<Value>(node, "lww-kv", options);
   return {

@@ -35,7 +35,17 @@ export interface SeqKv<Value extends Json = Json> extends LinKv<Value> {
   sync(options?: CallOptions): Promise<void>;
 }
 
-/** Creates a client of `seq-kv`. */
+/**
+ * Creates a client of `seq-kv`.
+ *
+ * @example
+ * ```ts
+ * const store = seqKv<number>(node);
+ * // Without `sync`, the read may miss other nodes' writes forever.
+ * await store.sync();
+ * const total = await store.readOr("total", 0);
+ * ```
+ */
 export function seqKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): SeqKv<Value> {
   const store = new Store<Value>(node, "seq-kv", options);
   const syncKey = (): string => `sync/${node.id}`;

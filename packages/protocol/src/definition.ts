@@ -96,13 +96,19 @@ export interface MessageOptions {
 /**
  * Defines a custom message, with Standard Schemas that give its payloads their types and validate them.
  *
- *     const vote = message("vote", {
- *       request: z.object({ term: z.number() }),
- *       reply: z.object({ granted: z.boolean() }),
- *     });
- *
  * The schemas must be synchronous. Without `reply`, the reply has no fields.
  * @throws {TypeError} if `request` or `reply` is not a Standard Schema.
+ *
+ * @example
+ * ```ts
+ * // With a schema library, such as Zod:
+ * const vote = message("vote", {
+ *   request: z.object({ term: z.number() }),
+ *   reply: z.object({ granted: z.boolean() }),
+ * });
+ * // With types alone, which are not checked at run time:
+ * const gossip = message<{ values: number[] }>("gossip");
+ * ```
  */
 export function message<
   RequestInput extends object,
@@ -119,9 +125,13 @@ export function message<
 /**
  * Defines a custom message, such as gossip between peers.
  *
- *     const gossip = message<{ readonly seen: readonly number[] }>("gossip");
- *
  * Payloads are not validated unless you pass checks, since sender and receiver are the same program.
+ *
+ * @example
+ * ```ts
+ * const gossip = message<{ values: number[] }>("gossip");
+ * const vote = message<{ term: number }, { granted: boolean }>("vote");
+ * ```
  */
 export function message<Request extends object, Reply extends object = Record<string, never>>(
   type: string,

@@ -22,8 +22,12 @@ export interface ServicesOptions {
 /**
  * Attaches lin-kv, seq-kv, lww-kv and lin-tso to a world. Its latency and message loss apply to them too.
  *
- *     const { world, nodes } = await cluster(server);
- *     attachServices(world, { seed: 7 });
+ * @example
+ * ```ts
+ * const { world, node } = await cluster(server);
+ * attachServices(world, { seed: 7 });
+ * await node("n0").request("c1", gCounter.add, { delta: 2 });
+ * ```
  */
 export function attachServices(world: World, options: ServicesOptions = {}): void {
   const { seed = 0, lostStates = "wrapping" } = options;

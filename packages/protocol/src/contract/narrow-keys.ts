@@ -27,9 +27,16 @@ type MicroOpWithKey<MicroOp, Key> = MicroOp extends readonly [infer F, Json, inf
  * Narrows the keys of `linKvWorkload`, `txnListAppend` or `txnRwRegister`. A request with any other key gets
  * error 12.
  *
- *     const workload = narrowKeys(linKvWorkload, (key) => typeof key === "number");
- *
  * @throws {TypeError} if `isKey` is not a function.
+ *
+ * @example
+ * ```ts
+ * const workload = narrowKeys(linKvWorkload, (key) => typeof key === "number");
+ * const values = new Map<number, Json>();
+ * node.on(workload.write, ({ key, value }) => {
+ *   values.set(key, value);
+ * });
+ * ```
  */
 export function narrowKeys<C extends KeyedContract, Key extends Json>(
   contract: C,

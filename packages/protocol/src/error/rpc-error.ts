@@ -33,7 +33,17 @@ export interface NoReply {
 // `instanceof` fails across copies, but a symbol from the global registry does not.
 const BRAND: symbol = Symbol.for("@gossip-glomers/protocol/RpcError");
 
-/** An error with one of Maelstrom's codes, or with a custom code of 1000 or more. */
+/**
+ * An error with one of Maelstrom's codes, or with a custom code of 1000 or more.
+ *
+ * @example
+ * ```ts
+ * // An error that a handler throws becomes its reply.
+ * node.on(gCounter.add, ({ delta }) => {
+ *   if (delta < 0) throw RpcError.malformedRequest("this counter only grows");
+ * });
+ * ```
+ */
 export class RpcError extends Error {
   override readonly name: string = "RpcError";
   readonly code: number;
@@ -160,7 +170,20 @@ export class RpcError extends Error {
   }
 }
 
-/** Whether a value is an `RpcError` from any copy of this package. Never throws. */
+/**
+ * Whether a value is an `RpcError` from any copy of this package. Never throws.
+ *
+ * @example
+ * ```ts
+ * try {
+ *   await node.rpc("n1", gCounter.add, { delta: 1 });
+ * } catch (error) {
+ *   // After an indefinite error, such as a timeout, the add may have happened.
+ *   if (!isRpcError(error) || !error.definite) throw error;
+ *   await node.rpc("n2", gCounter.add, { delta: 1 });
+ * }
+ * ```
+ */
 export function isRpcError(value: unknown): value is RpcError {
   try {
     return typeof value === "object" && value !== null && BRAND in value;

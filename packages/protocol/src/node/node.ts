@@ -39,6 +39,16 @@ export interface NodeOptions {
   readonly logLevel?: LogLevel;
 }
 
+/**
+ * One member of the cluster. A program gets it from `runNode`, and registers its handlers on it.
+ *
+ * @example
+ * ```ts
+ * function server(node: Node): void {
+ *   node.serve(echo, { echo: (request) => ({ echo: request.echo }) });
+ * }
+ * ```
+ */
 export class Node {
   readonly runtime: Runtime;
   readonly log: Logger;
@@ -114,6 +124,14 @@ export class Node {
    * Hooks run one at a time, in order of registration, and may be asynchronous. If one throws, the node
    * replies with the error and waits for another `init`.
    * @throws {Error} if `init` has already arrived.
+   *
+   * @example
+   * ```ts
+   * let isLeader = false;
+   * node.onInit(() => {
+   *   isLeader = node.id === node.nodeIds[0];
+   * });
+   * ```
    */
   onInit(hook: InitHook): void {
     this.#initialisation.addHook(hook);
@@ -122,6 +140,17 @@ export class Node {
   /**
    * Registers a handler for every request type of a contract.
    * @throws {Error} if a handler is missing, or a type already has one.
+   *
+   * @example
+   * ```ts
+   * let total = 0;
+   * node.serve(gCounter, {
+   *   add({ delta }) {
+   *     total += delta;
+   *   },
+   *   read: () => ({ value: total }),
+   * });
+   * ```
    */
   serve<C extends Contract, Actual = unknown>(contract: C, handlers: CheckedHandlers<C, Actual>): void;
   serve(contract: Contract, handlers: { readonly [type: string]: AnyHandler | undefined }): void {
@@ -135,6 +164,15 @@ export class Node {
   /**
    * Registers the handler for one request type.
    * @throws {Error} if the type already has a handler.
+   *
+   * @example
+   * ```ts
+   * const vote = message<{ term: number }, { granted: boolean }>("vote");
+   * node.on(vote, ({ term }, { src }) => {
+   *   node.log.info(`${src} asks for a vote in term ${term}`);
+   *   return { granted: true };
+   * });
+   * ```
    */
   on<D extends Definition<object, object>, Actual = unknown>(
     definition: D,
@@ -157,6 +195,12 @@ export class Node {
   /**
    * Sends a one-way message. It may be lost.
    * @throws {TypeError} if `dest` is not a string, or the payload is not an object or has `type` or `msg_id`.
+   *
+   * @example
+   * ```ts
+   * const gossip = message<{ values: number[] }>("gossip");
+   * for (const peer of node.peers) node.send(peer, gossip, { values: [7] });
+   * ```
    */
   send<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     dest: string,
@@ -173,6 +217,12 @@ export class Node {
    * Rejects with an `RpcError`: the receiver's error reply, code 0 if there is no reply (`noReply` says why),
    * or code 13 if the reply violates its schema. Unless the error is `definite`, the request may have taken
    * effect. If the signal is aborted, rejects with its reason.
+   *
+   * @example
+   * ```ts
+   * const getTotal = message<{ key: string }, { total: number }>("get_total");
+   * const { total } = await node.rpc("n1", getTotal, { key: "a" }, { timeoutMs: 500 });
+   * ```
    */
   rpc<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     dest: string,
@@ -197,6 +247,14 @@ export class Node {
    *
    * Rejects with an `RpcError` of code 0 as soon as too few nodes remain, after errors, timeouts or replies
    * that were not accepted. If the signal is aborted, rejects with its reason.
+   *
+   * @example
+   * ```ts
+   * const vote = message<{ term: number }, { granted: boolean }>("vote");
+   * // With the node's own vote, this many make a majority.
+   * const count = Math.floor(node.nodeIds.length / 2);
+   * await node.quorum(node.peers, vote, { term: 1 }, { count, accept: (reply) => reply.granted });
+   * ```
    */
   quorum<Request extends object, Reply extends object, Accepted extends Reply = Reply, Actual = unknown>(
     dests: readonly string[],
@@ -215,17 +273,45 @@ export class Node {
     );
   }
 
-  /** Runs `task` once, after `ms` milliseconds. Its errors are logged. */
+  /**
+   * Runs `task` once, after `ms` milliseconds. Its errors are logged.
+   *
+   * @example
+   * ```ts
+   * const timer = node.after(1_000, () => node.log.warn("the leader is silent"));
+   * node.on(message("heartbeat"), () => timer.cancel());
+   * ```
+   */
   after(ms: number, task: Task): Timer {
     return this.#timers.after(ms, task);
   }
 
-  /** Runs `task` repeatedly, `ms` milliseconds after its previous run ended. Its errors are logged. */
+  /**
+   * Runs `task` repeatedly, `ms` milliseconds after its previous run ended. Its errors are logged.
+   *
+   * @example
+   * ```ts
+   * const heartbeat = message("heartbeat");
+   * node.onInit(() => {
+   *   node.every(200, () => {
+   *     for (const peer of node.peers) node.send(peer, heartbeat, {});
+   *   });
+   * });
+   * ```
+   */
   every(ms: number, task: Task, options?: EveryOptions): Timer {
     return this.#timers.every(ms, task, options);
   }
 
-  /** Resolves after `ms` milliseconds. Like any timer, it never fires once the node has stopped. */
+  /**
+   * Resolves after `ms` milliseconds. Like any timer, it never fires once the node has stopped.
+   *
+   * @example
+   * ```ts
+   * // A random backoff, so that nodes do not retry in lockstep.
+   * await node.sleep(100 * node.runtime.random());
+   * ```
+   */
   sleep(ms: number, options?: SleepOptions): Promise<void> {
     return this.#timers.sleep(ms, options);
   }

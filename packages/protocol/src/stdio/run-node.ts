@@ -30,12 +30,6 @@ const DEFAULT_HELP_COLUMNS = 100;
  * Runs a node on this process's stdin and stdout until stdin ends. Options come from the command line and the
  * environment.
  *
- *     runNode((node) => node.serve(echo, { echo: ({ echo }) => ({ echo }) }), {
- *       name: "my-echo",
- *       version: "1.0.0",
- *       description: "Replies with the same value.",
- *     });
- *
  * Exit codes:
  * - 0 after stdin has ended and running handlers have finished, and after `--help` or `--version`;
  * - 1 if stdin, stdout or `setup` fails;
@@ -44,6 +38,15 @@ const DEFAULT_HELP_COLUMNS = 100;
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
+ *
+ * @example
+ * ```ts
+ * runNode((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }), {
+ *   name: "my-echo",
+ *   version: "1.0.0",
+ *   description: "Replies with the same value.",
+ * });
+ * ```
  */
 export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,

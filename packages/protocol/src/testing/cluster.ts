@@ -24,12 +24,15 @@ export interface Cluster {
 /**
  * Creates a cluster and initialises all of its nodes.
  *
- *     const { node, advance } = await cluster(serveBroadcast, { nodes: 5, latencyMs: 100 });
- *     await node("n0").request("c1", broadcast.broadcast, { message: 7 });
- *     await advance(400);
- *     expect(await node("n4").request("c2", broadcast.read, {})).toEqual({ messages: [7] });
- *
  * @throws {Error} if a node does not reply with `init_ok`.
+ *
+ * @example
+ * ```ts
+ * const { node, advance } = await cluster(server, { nodes: 5, latencyMs: 100 });
+ * await node("n0").request("c1", broadcast.broadcast, { message: 7 });
+ * await advance(1_000);
+ * expect(await node("n4").request("c2", broadcast.read, {})).toEqual({ messages: [7] });
+ * ```
  */
 export async function cluster(setup: NodeSetup, options: ClusterOptions = {}): Promise<Cluster> {
   const { nodes: countOrIds = 3, seed = 0 } = options;

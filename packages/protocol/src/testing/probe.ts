@@ -17,10 +17,13 @@ export interface ProbeOptions extends WorldOptions {
 /**
  * Creates a node and initialises it. Its `sent` does not include the `init_ok`.
  *
- *     const node = await probe(serveEcho);
- *     expect(await node.request("c1", echo.echo, { echo: "hi" })).toEqual({ echo: "hi" });
- *
  * @throws {Error} if the node does not reply with `init_ok`.
+ *
+ * @example
+ * ```ts
+ * const node = await probe(server);
+ * expect(await node.request("c1", echo.echo, { echo: "hi" })).toEqual({ echo: "hi" });
+ * ```
  */
 export async function probe(setup: NodeSetup, options: ProbeOptions = {}): Promise<TestNode> {
   const node = freshProbe(setup, options);

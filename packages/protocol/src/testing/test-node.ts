@@ -61,6 +61,18 @@ export class TestNode {
    * has replied to `init`. `sent` and `logged` begin anew, and so do its random numbers, with another seed.
    * The skew of its wall clock stays.
    * @throws {Error} if the node has had no `init` yet, or does not reply with `init_ok` now.
+   *
+   * @example
+   * ```ts
+   * const { node, advance } = await cluster(server);
+   * await node("n0").request("c1", broadcast.broadcast, { message: 7 });
+   * await advance(1_000);
+   * node("n0").crash();
+   * await advance(3_000);
+   * await node("n0").restart();
+   * await advance(3_000);
+   * expect(await node("n0").request("c1", broadcast.read, {})).toEqual({ messages: [7] });
+   * ```
    */
   async restart(): Promise<void> {
     const { nodeIds } = this.node;
@@ -104,6 +116,13 @@ export class TestNode {
    * Sends a request from `src`, advances time until the node replies, and resolves to the reply's payload.
    * @throws {RpcError} if the node replies with an error, as `node.rpc` does.
    * @throws {Error} if there is no reply within 5 s of virtual time, the timeout of Maelstrom's clients.
+   *
+   * @example
+   * ```ts
+   * const node = await probe(server);
+   * await node.request("c1", gCounter.add, { delta: 2 });
+   * expect(await node.request("c1", gCounter.read, {})).toEqual({ value: 2 });
+   * ```
    */
   request<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     src: string,
