@@ -128,3 +128,11 @@ test("withField equals a spread, and does not change its input", () => {
     expect(JSON.stringify(record)).toBe(before);
   }
 });
+
+test("a string of 5 million escapes beside a large number takes no stack", () => {
+  const escapes = '\n"1'.repeat(2_500_000);
+  expect(readExactJson(`[${JSON.stringify(escapes)}, 9007199254740993]`)).toEqual([
+    escapes,
+    9007199254740993n,
+  ]);
+});

@@ -58,15 +58,21 @@ export function readExactJson(text: string): ExactJson {
   if (!mayBeRounded(text)) return rounded;
   // Replace each number with its index in a table of exact numbers, and parse again with a reviver.
   const numbers: (number | bigint | Float)[] = [];
-  const indexedText = text.replace(STRING_OR_NUMBER, (token) => {
-    if (token.startsWith('"')) return token;
+  let isInString = false;
+  const indexedText = text.replace(TOKEN, (token) => {
+    if (token === '"') isInString = !isInString;
+    if (isInString || token === '"') return token;
     numbers.push(parseExactNumber(token));
     return String(numbers.length - 1);
   });
   return JSON.parse(indexedText, (_, value) => (typeof value === "number" ? numbers[value] : value));
 }
 
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+/**
+ * An escape, a quotation mark or a number. A pattern for a whole string would repeat a group, and the engine's
+ * stack would grow with each escape.
+ */
+const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
 
 /**
  * Matches every number that `JSON.parse` may change, and some that it would not: −0, 16 digits, an exponent,

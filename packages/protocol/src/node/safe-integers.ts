@@ -8,8 +8,11 @@ import { escapePointerToken } from "../json-pointer.ts";
 /** @param readJson - returns the text from which the body was parsed */
 export type NumberCheck = (body: unknown, readJson?: () => string) => Violation | null;
 
-/** Strings are matched too, so that the digits in them are skipped. */
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d[\d.eE+-]*/g;
+/**
+ * An escape, a quotation mark or a number. A pattern for a whole string would repeat a group, and the engine's
+ * stack would grow with each escape.
+ */
+const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
 
 /** Finds a number that is too large for exact arithmetic. */
 export function findUnsafeInteger(body: unknown): Violation | null {
@@ -38,7 +41,10 @@ function mayBeRoundedInteger(value: number): boolean {
 /** Scans the text, because `JSON.parse` shows a reviver the source of a number only from Node 21 on. */
 function collectRoundedNumbers(json: string): ReadonlySet<number> {
   const rounded = new Set<number>();
-  for (const [literal] of json.matchAll(STRING_OR_NUMBER)) {
+  let isInString = false;
+  for (const [literal] of json.matchAll(TOKEN)) {
+    if (literal === '"') isInString = !isInString;
+    if (isInString) continue;
     const value = Number(literal);
     if (!isUnsafe(value)) continue;
     if (readSignificantDigits(literal) !== readSignificantDigits(String(value))) rounded.add(value);

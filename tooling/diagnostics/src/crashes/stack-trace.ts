@@ -255,7 +255,7 @@ function findHeader(lines: readonly string[], lastFrame: number): number {
 }
 
 /** An error without a stack trace that we can read: `KeyError: 3`, Ruby's `… (NameError)`, a lost coroutine. */
-const ERROR_LINE = /^(Uncaught )?[\w.:]*(Error|Exception)\b|\((\w|::)*Error\)$|was never awaited$/;
+const ERROR_LINE = /^(Uncaught )?[\w.:]*(Error|Exception)\b|\([\w:]*Error\)$|was never awaited$/;
 
 function parseErrorLine(lines: readonly string[]): ParsedError | null {
   const index = lines.findLastIndex((line) => ERROR_LINE.test(line));

@@ -88,16 +88,25 @@ export function containsError(body: ExactJson | undefined): boolean {
 }
 
 /** No leading zeros, and at most 15 digits, so that a `number` holds it exactly. */
-const INTEGER = "(?:0|-?[1-9]\\d{0,14})";
+const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
 
-/** Integers with one separator between each two, and perhaps a comma or semicolon after the last. */
-const PACKED_INTEGERS = new RegExp(`^${INTEGER}([,;:| ]${INTEGER})*[,;]?$`);
+/**
+ * Whether a text is integers with one separator between each two, and perhaps a comma or semicolon after the last.
+ * A single pattern would repeat a group, and overflow the stack on a long list.
+ */
+function isPackedIntegers(text: string): boolean {
+  if (!/^[-\d]/.test(text)) return false;
+  return text
+    .replace(/[,;]$/, "")
+    .split(/[,;:| ]/)
+    .every((part) => INTEGER.test(part));
+}
 
 /**
  * Turns the string `"3,0,12"` into a list, and `"3"` into a number. Any other value is returned unchanged.
  */
 export function parsePackedNumbers(value: ExactJson): ExactJson {
-  if (typeof value !== "string" || !PACKED_INTEGERS.test(value)) return value;
+  if (typeof value !== "string" || !isPackedIntegers(value)) return value;
   const numbers = value.match(/-?\d+/g)?.map(Number) ?? [];
   return numbers.length === 1 ? (numbers[0] ?? value) : numbers;
 }
@@ -107,7 +116,7 @@ const PLAIN_NAME = /^([a-z_-]*|[nc]\d+)$/;
 
 /** Whether a part of a body has a string that may be encoded data: any but a type, a name or numbers. */
 export function hasOpaqueText(part: ExactJson | undefined): boolean {
-  if (typeof part === "string") return !PLAIN_NAME.test(part) && !PACKED_INTEGERS.test(part);
+  if (typeof part === "string") return !PLAIN_NAME.test(part) && !isPackedIntegers(part);
   if (isExactList(part)) return part.some(hasOpaqueText);
   if (!isExactRecord(part)) return false;
   return Object.entries(part).some(([name, field]) => name !== "type" && hasOpaqueText(field));

@@ -23,8 +23,8 @@ export interface DuplicatedCarrier {
 /** A node that passes a request on, or replicates after it has replied, does so within this time. */
 const REACTION_NS: Nanoseconds = 1e6;
 
-/** The strings and numbers in a printed value. */
-const PRINTED_SCALAR = /"(?:[^"\\]|\\.)*"|-?\b\d+(?:\.\d+)?/g;
+/** The strings and numbers in a printed value. A choice for each character would overflow the stack on a long string. */
+const PRINTED_SCALAR = /".*?(?<!\\)(?:\\\\)*"|-?\b\d+(?:\.\d+)?/g;
 
 /** The index of the call's completion, or of its invocation if the history ends first. */
 export function endIndex({ invocation, completion }: DescribedCall): number {
