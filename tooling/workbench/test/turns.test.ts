@@ -64,3 +64,19 @@ describe("a run of a release whose clients took even turns", () => {
     expect((await glomers(path, "shrink", "run")).code).toBe(exitCode.invalid);
   });
 });
+
+test("a sweep with --even-turns makes the run that its seed had in an older release", async () => {
+  const race = fixture("../released/0f13afb/swept-run/race.mjs");
+  const { path } = createDirectory();
+  const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
+  expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
+  const readHistory = (run: string) => [...readTrace(run).events].filter(({ kind }) => kind === "op");
+  expect(readHistory(join(path, "store/latest"))).toEqual(readHistory(join(race, "..")));
+});
+
+test("challenges passes --even-turns on to its runs", async () => {
+  const { path } = createDirectory();
+  const args = ["--module", fixture("one-slot-outbox.mjs"), "--official", "--seed", "1"];
+  expect((await glomers(path, "challenges", "3b", ...args)).code).toBe(exitCode.invalid);
+  expect((await glomers(path, "challenges", "3b", ...args, "--even-turns")).code).toBe(exitCode.valid);
+});

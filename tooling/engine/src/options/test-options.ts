@@ -162,8 +162,9 @@ export const runOptions = {
   evenTurns: flag({
     ...OWN_GROUP,
     flags: "--even-turns",
+    alsoIn: ["challenges", "sweep"],
     description:
-      "give each operation to the client that has been idle longest, to repeat a seed of an older release; by default the first client gets a double share, as in Maelstrom",
+      "give each operation to the client that has been idle longest, as older releases did; by default the first client gets a double share, as in Maelstrom. Other defaults have changed too, so to repeat a stored run, use the command on its page",
   }),
   timeLimitSeconds: option({
     flags: "--time-limit <s>",

@@ -9,7 +9,13 @@ export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatenci
 export type { Difference } from "./compare-results.ts";
 export { InapplicableOptionError } from "./inapplicable-options.ts";
 export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";
-export { type RecordedOptions, readRecordedOptions, toRecordedOptions } from "./recorded-options.ts";
+export {
+  hasFormerDefaults,
+  type RecordedOptions,
+  readRecordedOptions,
+  toRecordedOptions,
+  updateRepeatCommand,
+} from "./recorded-options.ts";
 export { isRunCode } from "./stored-code.ts";
 export { toExperimentsFile } from "./stored-experiments.ts";
 export { toFindingsFile } from "./stored-findings.ts";

@@ -38,7 +38,7 @@ export function toRecordedOptions(options: TestOptions, seed: number): RecordedO
 export function readRecordedOptions(directory: string, files: Files): RecordedOptions | null {
   const content = readJson(joinPath(directory, "run.json"), files);
   const recorded = parseRecordedOptions(content);
-  if (recorded === null || recorded.version !== undefined) return recorded;
+  if (recorded === null || !hasFormerDefaults(recorded)) return recorded;
   return {
     ...recorded,
     testArguments: [...recorded.testArguments, ...listFormerDefaults(recorded.testArguments, "0")],
@@ -55,9 +55,14 @@ function listFormerDefaults(args: readonly string[], latency: string): readonly 
   return [...(needsLatency ? ["--latency", latency] : []), runOptions.evenTurns.flags];
 }
 
+/** Whether the commands that were stored with a run, also in its page, would now make another run. */
+export function hasFormerDefaults(recorded: RecordedOptions | null): boolean {
+  return recorded !== null && recorded.version === undefined;
+}
+
 /** Returns the command that repeats a run in this release, given the one that was stored with it. */
 export function updateRepeatCommand(command: string, recorded: RecordedOptions | null): string {
-  if (recorded === null || recorded.version !== undefined) return command;
+  if (recorded === null || !hasFormerDefaults(recorded)) return command;
   const words = splitShellWords(command);
   const subcommand = words.indexOf("test", 1);
   if (subcommand < 0) return command;

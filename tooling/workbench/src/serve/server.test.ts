@@ -70,6 +70,18 @@ describe("glomers serve", () => {
     expect((await sendRequest("/run/echo/1/")).text).toContain("Every echo came back as it was sent.");
   });
 
+  it("renders an older release's page anew, because its command would now make another run", async () => {
+    const folder = join(root, "store/g-counter/old");
+    cpSync(fileURLToPath(new URL("../../test/released/0f13afb/swept-run", import.meta.url)), folder, {
+      recursive: true,
+    });
+    writeFileSync(join(folder, "page.html"), "outdated");
+    const { text } = await sendRequest("/run/g-counter/old/").finally(() =>
+      rmSync(folder, { recursive: true }),
+    );
+    expect(text).toContain("glomers test --even-turns -w g-counter");
+  });
+
   it("escapes HTML in the name of a run", async () => {
     const { text } = await sendRequest("/rows");
     expect(text).toContain("&lt;img src=x");

@@ -7,7 +7,7 @@
 import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { join } from "node:path";
-import { readJudgedRun } from "@gossip-glomers/engine/stored";
+import { hasFormerDefaults, readJudgedRun, readRecordedOptions } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
 import { PAGE_FILE, renderRunPage } from "../store/write-page.ts";
@@ -52,6 +52,7 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
 /** Returns the stored page, or renders one. A symbolic link is ignored, as it may lead out of the store. */
 function loadPage(directory: string): string {
   const path = join(directory, PAGE_FILE);
-  if (existsSync(path) && lstatSync(path).isFile()) return readFileSync(path, "utf8");
+  const isStored = existsSync(path) && lstatSync(path).isFile();
+  if (isStored && !hasFormerDefaults(readRecordedOptions(directory, disk))) return readFileSync(path, "utf8");
   return renderRunPage(directory, readJudgedRun(directory, disk));
 }

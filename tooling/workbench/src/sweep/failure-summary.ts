@@ -2,12 +2,15 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
-import { findRuns } from "@gossip-glomers/history/store";
+import { readRecordedOptions, updateRepeatCommand } from "@gossip-glomers/engine/stored";
+import { disk, findRuns } from "@gossip-glomers/history/store";
 import { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "@gossip-glomers/report/terminal";
 import { type FailureRecord, readFailureRecord } from "../shrink/failure-record.ts";
 
 interface StoredFailure extends FailureRecord {
   readonly folder: string;
+  /** The command that replays the run in this release. `again` is as stored, so that it matches `shrunkFrom`. */
+  readonly command: string;
 }
 
 /**
@@ -23,7 +26,8 @@ export function summarizeFailures(root: string, directory: string): readonly str
     if (record === null) continue;
     const title = formatTitle(record);
     const group = groups.get(title) ?? [];
-    group.push({ ...record, folder: relative(directory, folder) });
+    const command = updateRepeatCommand(record.again, readRecordedOptions(folder, disk));
+    group.push({ ...record, command, folder: relative(directory, folder) });
     groups.set(title, group);
   }
   return [...groups].map(([title, failures]) => formatGroup(title, failures));
@@ -53,12 +57,12 @@ function formatGroup(title: string, failures: readonly StoredFailure[]): string 
   const standalone = shrunk.filter(({ shrunkFrom }) => !originalCommands.has(shrunkFrom));
   const count = originals.length + unstoredSeeds.length + standalone.length;
 
-  const { headline, size, again, folder } = withShortestCommand(shrunk.length > 0 ? shrunk : originals);
+  const { headline, size, command, folder } = withShortestCommand(shrunk.length > 0 ? shrunk : originals);
   const paragraphs = [
     `### ${escapeMarkdown(title)}`,
     escapeMarkdown(headline),
     `${escapeMarkdown(size)}, in ${inlineCodeMarkdown(folder)}. Found ${count === 1 ? "once" : `${count} times`}.`,
-    fenceMarkdown(again, "sh"),
+    fenceMarkdown(command, "sh"),
   ];
   const list = originals.map((original) => `- Seed ${original.seed}: ${inlineCodeMarkdown(original.folder)}`);
   if (unstoredSeeds.length > 0)

@@ -28,3 +28,11 @@ it("check lists the code that a run has stored", () => {
   cpSync(join(import.meta.dirname, "run-with-code"), join(folder, "run"), { recursive: true });
   expect(glomers(folder, "check run").out).toMatch(/main\.go:25 +return n\.Reply/);
 });
+
+it("the command that failures prints for a sweep's run repeats it", () => {
+  const folder = createFolder();
+  cpSync(join(import.meta.dirname, "swept-run"), join(folder, "old/run"), { recursive: true });
+  cpSync(join(import.meta.dirname, "swept-run/race.mjs"), join(folder, "race.mjs"));
+  const [, command = ""] = /^glomers (test .*)$/m.exec(glomers(folder, "failures old").out) ?? [];
+  expect(glomers(folder, command).code).toBe(1);
+});
