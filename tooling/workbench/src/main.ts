@@ -19,9 +19,7 @@ import { releaseSignalsDuringStalls } from "./process/watchdog.ts";
 import type { ResultReporter } from "./result/reporter.ts";
 import { setEndlessLoopHandler } from "./workload/resolve-workload.ts";
 
-// The copy keeps the real `write`, even after `reserveStdout`.
-const stdout = Object.create(process.stdout, { write: { value: process.stdout.write.bind(process.stdout) } });
-const output = createProcessOutput(stdout, process.stderr);
+const output = createProcessOutput(process.stdout, process.stderr);
 const interruption = new Interruption(forceExit);
 const isRunner = process.argv[2] === RUNNER_FLAG && process.send !== undefined;
 const processArgs = process.argv.slice(isRunner ? 3 : 2);

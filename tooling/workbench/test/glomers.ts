@@ -195,6 +195,7 @@ async function runInProcess(
     clearScreen: () => {},
     print: (text) => out.push(`${text}\n`),
     printError: (text) => err.push(`${text}\n`),
+    printWorkflowCommand: (command) => err.push(`${command}\n`),
     ...terminal,
   };
   const context: Context = {

@@ -24,7 +24,7 @@ export function escapeControls(text: string): string {
   return text.replace(UNSAFE_CHARACTER, (character) => {
     // JSON.stringify escapes only the C0 controls, some of them in a short form such as `\r`.
     if (character < " ") return JSON.stringify(character).slice(1, -1);
-    return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
+    return toUnicodeEscape(character);
   });
 }
 
@@ -33,6 +33,28 @@ export function escapeControlsExceptColours(text: string): string {
   // The pattern has a group, so the codes are at the odd indexes.
   const parts = text.split(OWN_COLOUR_CODE);
   return parts.map((part, index) => (index % 2 === 1 ? part : escapeControls(part))).join("");
+}
+
+/**
+ * The character that makes a line a command for GitHub's runner: the second colon of `::name` after any spaces,
+ * or the bracket of `##[` anywhere.
+ */
+const COMMAND_TRIGGER = /:(?<=^[\s\u0085]*::)(?![:\s])|\[(?<=##\[)/gm;
+
+/**
+ * Escapes that character as JSON would, so that JSON keeps its value.
+ *
+ * @param before - the part of the first line that has been printed already
+ */
+export function escapeWorkflowCommands(text: string, before: string = ""): string {
+  const escaped = (before + text).replace(COMMAND_TRIGGER, (character, index: number) =>
+    index < before.length ? character : toUnicodeEscape(character),
+  );
+  return escaped.slice(before.length);
+}
+
+function toUnicodeEscape(character: string): string {
+  return `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`;
 }
 
 /** Shortens a line that a node printed, and escapes it. */

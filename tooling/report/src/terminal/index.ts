@@ -31,7 +31,7 @@ export {
 } from "./check-report.ts";
 export { renderCode, renderSetupCode } from "./code.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
-export { escapeControls, escapeControlsExceptColours, quoteLine } from "./escape.ts";
+export { escapeControls, escapeControlsExceptColours, escapeWorkflowCommands, quoteLine } from "./escape.ts";
 export { renderEvidence, renderLead } from "./findings.ts";
 export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts";
 export { type RowResult, renderResultsSummary } from "./row-result.ts";

@@ -8,6 +8,7 @@ import { escapeControls, escapeControlsExceptColours, wrapText } from "@gossip-g
 import { createSupportsHyperlinks } from "supports-hyperlinks";
 import { shouldUseColours } from "./colour-support.ts";
 import type { Output } from "./context.ts";
+import { guardStream } from "./guard-stream.ts";
 import { linkSourcePlaces } from "./source-links.ts";
 
 /** The line width in a pipe, and in a terminal that reports a width of 0. */
@@ -16,7 +17,13 @@ const DEFAULT_COLUMNS = 100;
 /** Also clears the scrollback, into which many terminals move the old screen. */
 const CLEAR_SCREEN = "\u001b[2J\u001b[3J\u001b[H";
 
-export function createProcessOutput(stdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): Output {
+/** Guards both streams against workflow commands, whoever writes to them. */
+export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: NodeJS.WriteStream): Output {
+  guardStream(sharedStdout);
+  const writeCommand = guardStream(stderr);
+  // The copy keeps this `write`, even after `--json` has redirected that of everyone else to stderr.
+  const write = sharedStdout.write.bind(sharedStdout);
+  const stdout: NodeJS.WriteStream = Object.create(sharedStdout, { write: { value: write } });
   const columns = (): number => stdout.columns || DEFAULT_COLUMNS;
   const colours = shouldUseColours({
     isTerminal: stdout.isTTY === true,
@@ -46,6 +53,10 @@ export function createProcessOutput(stdout: NodeJS.WriteStream, stderr: NodeJS.W
     printError(text) {
       clear();
       stderr.write(`${escapeControls(text)}\n`);
+    },
+    printWorkflowCommand(command) {
+      clear();
+      writeCommand(command);
     },
     clearScreen() {
       clear();

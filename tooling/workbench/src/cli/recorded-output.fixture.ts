@@ -20,6 +20,7 @@ export function createRecordedOutput(settings: { interactive?: boolean } = {}): 
     statuses,
     print: (text) => printed.push(text),
     printError: (text) => errors.push(text),
+    printWorkflowCommand: (command) => errors.push(command),
     clearScreen: () => {},
     status: (line) => statuses.push(line),
   };

@@ -96,7 +96,7 @@ export class ResultReporter {
       const toRepositoryPath = (file: string): string =>
         relative(env.GITHUB_WORKSPACE ?? directory, resolve(directory, file));
       // The runner reads workflow commands from both streams, and stdout may be parsed.
-      for (const line of renderAnnotations(result, toRepositoryPath)) output.printError(line);
+      for (const line of renderAnnotations(result, toRepositoryPath)) output.printWorkflowCommand(line);
     }
     if (isJson) output.print(renderResultJson(result));
   }

@@ -4,7 +4,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { shellQuote } from "@gossip-glomers/engine";
-import { createStyle, escapeControls, renderEvidence } from "@gossip-glomers/report/terminal";
+import {
+  createStyle,
+  escapeControls,
+  escapeWorkflowCommands,
+  renderEvidence,
+} from "@gossip-glomers/report/terminal";
 import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
 import { storeRun } from "../run/run-and-store.ts";
@@ -12,7 +17,8 @@ import type { CompletedRun } from "../run/run-test.ts";
 import { saveServerCode } from "../run/save-code.ts";
 
 export function createSimulationError(result: CompletedRun): Error {
-  const error = new Error(escapeControls([...explainFailure(result), storeAndDescribe(result)].join("\n\n")));
+  const text = [...explainFailure(result), storeAndDescribe(result)].join("\n\n");
+  const error = new Error(escapeWorkflowCommands(escapeControls(text)));
   error.name = "SimulationError";
   // Our own stack frames are of no use to the reader. The test runner shows the test's location.
   error.stack = `${error.name}: ${error.message}`;

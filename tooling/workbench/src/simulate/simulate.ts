@@ -13,7 +13,7 @@ import {
   type Workload,
   workloadNames,
 } from "@gossip-glomers/engine";
-import { escapeControls } from "@gossip-glomers/report/terminal";
+import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { failureCause } from "../run/cause.ts";
 import { createEventLogger } from "../run/event-logger.ts";
@@ -106,7 +106,7 @@ function resolveWorkload(workload: unknown): Workload {
 
 /** Receives the output of `--log-stderr` and similar options. Stdout belongs to the test runner. */
 const writeToStderr = (line: string): void => {
-  process.stderr.write(`${escapeControls(line)}\n`);
+  process.stderr.write(`${escapeWorkflowCommands(escapeControls(line))}\n`);
 };
 
 function listSeeds({ seeds = 20 }: Options): readonly number[] {
