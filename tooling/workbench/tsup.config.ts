@@ -40,6 +40,7 @@ export const commandLine: Options = {
     "recording-hooks": "src/program/recording-hooks.ts",
     "shrink-thread": "src/shrink/shrink-thread.ts",
     "watchdog-thread": "src/process/watchdog-thread.ts",
+    launcher: "src/program/launcher.ts",
     "typescript-hooks": "src/program/typescript-hooks.ts",
     "simulate/simulate": "src/simulate/simulate.ts",
     "workload/workload": "src/workload/workload.ts",

@@ -22,4 +22,5 @@ export {
   runAndJudge,
   streamRun,
 } from "./run/run-and-judge.ts";
+export type { SimulationBudget } from "./run/simulation-budget.ts";
 export type { RunConfig } from "./run/simulation-config.ts";

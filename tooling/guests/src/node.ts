@@ -1,5 +1,6 @@
 /** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
 export { readSource, toUserPath } from "./files.ts";
+export { buildNativeProgram } from "./go/build/native-build.ts";
 export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
 export {
@@ -9,6 +10,7 @@ export {
   listGoWatchPaths,
   mayBeJavaScript,
 } from "./guest-program.ts";
+export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
 export { GuestPool, GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";

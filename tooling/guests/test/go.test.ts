@@ -157,7 +157,11 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     expect(readReports(survived)).toEqual({ refusal });
 
     const reason = expect.stringContaining(`n0 ${action} at main.go:${findLine(name)},`);
-    expect(await run([name, "fatal"])).toMatchObject({ kind: "crashed", reason, needsRealTime: true });
+    expect(await run([name, "fatal"])).toMatchObject({
+      kind: "crashed",
+      reason,
+      realTimeNeed: { cause: "lack" },
+    });
   });
 
   test("ends the run at the author's line for an endless recursion", async () => {

@@ -37,6 +37,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     signal,
     writeLogFile: context.sendLogFile,
     maxMessages: job.maxMessages,
+    budget: job.budget,
     endsEarly: job.endsEarly,
     omitsSourceLines: job.omitsSourceLines,
     ...(job.baseline && { baseline: job.baseline }),

@@ -1,10 +1,16 @@
 /** The meaning of a pass of `glomers challenges`, and the latency of a program in virtual time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { planRuns, splitShellWords, withoutTargets } from "@gossip-glomers/engine";
+import {
+  type Challenge,
+  type PlannedRun,
+  planRuns,
+  splitShellWords,
+  withoutTargets,
+} from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
 import { createExecutor } from "../src/challenges/create-executor.ts";
-import { type Executor, executePlan } from "../src/challenges/execute-plan.ts";
+import { createRunner, type Executor, executePlan } from "../src/challenges/execute-plan.ts";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
 import type { ChallengeTask } from "../src/challenges/task.ts";
 import { Interruption } from "../src/cli/interruption.ts";
@@ -110,6 +116,7 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
     seed,
     testArguments: [],
     isOfficialOnly: false,
+    isVirtualOnly: true,
     company: "none",
     store: "store",
     storesPasses: false,
@@ -120,11 +127,15 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
   return { row, executor: createExecutor(task, subject, context, () => {}) };
 }
 
+function execute(row: Challenge, plan: readonly PlannedRun[], executor: Executor) {
+  return executePlan(plan, createRunner(row, plan, executor), executor.signal);
+}
+
 /** Makes only the hard runs of a row, in virtual time. They may be scheduled as for `--bin`. */
 async function runHardOnly(id: string, mode: string, { isRealTime = false, seed = 1, file = PROGRAM } = {}) {
   const { row, executor } = await createRow(id, mode, { seed, file });
   const plan = planRuns(row).filter(({ kind }) => kind === "hard");
-  const executed = await executePlan(row, plan, { ...executor, isRealTime });
+  const executed = await execute(row, plan, { ...executor, isRealTime });
   return executed.map(({ run, evidence }) => {
     const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";
     return { run, evidence, verdict };
@@ -141,7 +152,7 @@ it("an official run ends once it is over its budget of messages, and has a lower
   const official = planRuns(row).filter(({ kind }) => kind === "official");
   expect(official).toMatchObject([{ budget: { maxMessages: 120_000, minMessagesPerOp: 50 } }]);
   const plan = official.map((run) => ({ ...run, budget: { maxMessages: 500, minMessagesPerOp: 50 } }));
-  const [executed] = await executePlan(row, plan, executor);
+  const [executed] = await execute(row, plan, executor);
   expect(executed?.evidence).toMatchObject({ isOverBudget: true, metrics: [["msgs/op", 50]] });
   expect(executed?.run.outcome.events.at(-1)?.at).toBeLessThan(2e9);
 });
@@ -159,7 +170,7 @@ describe("a slow node that breaks beside another cluster", () => {
       });
     };
     const hasRoom = () => new Promise<boolean>((resolve) => setImmediate(resolve, true));
-    const executed = await executePlan(row, planRuns(row), {
+    const executed = await execute(row, planRuns(row), {
       ...executor,
       isRealTime: true,
       company,

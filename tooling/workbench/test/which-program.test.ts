@@ -126,7 +126,8 @@ describe("in a folder with code, challenges", () => {
     const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": program });
     const { code, out } = await glomers(path, "challenges", "1", "--json");
     const [test, ...others] = JSON.parse(out).tests;
-    expect(test).toMatchObject({ verdict: "failed", program: { kind: "bin", name: "node echo.mjs" } });
+    expect(test).toMatchObject({ verdict: "failed", movedRuns: [{ run: "smoke", cause: "lack" }] });
+    expect(test.again).toContain("--bin 'node echo.mjs'");
     expect(test.findings[0].headline).toContain("wrong");
     expect([code, others]).toEqual([1, []]);
   });

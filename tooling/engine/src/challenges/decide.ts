@@ -28,7 +28,7 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
 
 /** A cause outside the node that may have kept it from passing. */
 export interface Doubt {
-  readonly kind: "load" | "overlap" | "shared file";
+  readonly kind: "load" | "overlap" | "shared file" | "virtual time";
   readonly reason: string;
   /** Whether it can account for every shortfall. */
   readonly isSufficient: boolean;
@@ -99,7 +99,9 @@ function gradeFigures(challenge: Challenge, official: Evidence): Grade | null {
   return { ...grade, shortfalls: grade.shortfalls.map((text) => `${text} or more`) };
 }
 
-function findInterference({ hasOverlapped, sharedFile }: Evidence): Doubt | null {
+function findInterference({ virtualTimeLimit, hasOverlapped, sharedFile }: Evidence): Doubt | null {
+  if (virtualTimeLimit !== undefined)
+    return { kind: "virtual time", reason: virtualTimeLimit, isSufficient: true };
   if (hasOverlapped) return { kind: "overlap", reason: "other rows ran beside it", isSufficient: true };
   if (sharedFile === undefined) return null;
   const reason = `an earlier run may have left ${sharedFile}; keep a node's files in GLOMERS_DATA_DIR`;

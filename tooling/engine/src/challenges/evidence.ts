@@ -44,7 +44,7 @@ export interface Evidence extends Circumstances {
   readonly hasExcusedDelay?: boolean;
 }
 
-/** The surroundings of a run in real time, which only its executor knows. */
+/** The surroundings of a run, which only its executor knows. */
 interface Circumstances {
   readonly machineLoad?: MachineLoad | null;
   /** Whether the run's report says that load may have caused its failure. */
@@ -53,6 +53,8 @@ interface Circumstances {
   readonly hasOverlapped?: boolean;
   /** A file that an earlier run may have left, and that this one could not be kept from. */
   readonly sharedFile?: string;
+  /** The limit of virtual time that the run has met, if it could not move to real time. */
+  readonly virtualTimeLimit?: string;
 }
 
 export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } = {

@@ -8,11 +8,30 @@ export class InvalidValue extends Error {
   override readonly name: string = "InvalidValue";
 }
 
-/** The program uses what virtual time lacks, and may work as a process. It is thrown, or is an error's cause. */
-export class NeedsRealTime extends InvalidValue {}
+/** Why virtual time cannot judge a run: the program uses what it lacks, or sends more than its budget. */
+export interface RealTimeNeed {
+  readonly cause: "lack" | "budget";
+  /** One sentence, without advice. */
+  readonly reason: string;
+}
+
+/** The program may work as a process. This error is thrown, or is the cause of one. */
+export class NeedsRealTime extends InvalidValue {
+  readonly need: RealTimeNeed;
+
+  constructor(need: RealTimeNeed, advice: string) {
+    super(`${need.reason} ${advice}`);
+    this.need = need;
+  }
+}
+
+export function findRealTimeNeed(error: unknown): RealTimeNeed | undefined {
+  if (error instanceof NeedsRealTime) return error.need;
+  return error instanceof Error && error.cause instanceof NeedsRealTime ? error.cause.need : undefined;
+}
 
 export function needsRealTime(error: unknown): boolean {
-  return error instanceof NeedsRealTime || (error instanceof Error && error.cause instanceof NeedsRealTime);
+  return findRealTimeNeed(error) !== undefined;
 }
 
 /** Parses a finite decimal number that satisfies `isValid`. Unlike `parseInt`, it rejects "5x". */

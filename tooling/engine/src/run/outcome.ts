@@ -9,6 +9,7 @@ import type {
   TraceEvent,
   TraceHeader,
 } from "@gossip-glomers/history";
+import type { RealTimeNeed } from "../options/parsers.ts";
 import type { Status } from "./status.ts";
 
 export type RunOutcome = JudgedOutcome | CrashedOutcome;
@@ -35,8 +36,10 @@ interface CrashedOutcome extends RecordedRun {
   readonly isNodesFault?: boolean;
   /** Whether a node could not be set up. Such a run has ended by itself, so it is safe to repeat. */
   readonly hasSetupFailed?: boolean;
-  /** Whether a node used what virtual time lacks. */
-  readonly needsRealTime?: boolean;
+  /** Set if the run has met a limit of virtual time, and so says nothing about the nodes. */
+  readonly realTimeNeed?: RealTimeNeed | undefined;
+  /** Whether the nodes were in a storm when the run ended. */
+  readonly isStorm?: boolean;
 }
 
 /** A judged run, with everything that reports and tests need. */

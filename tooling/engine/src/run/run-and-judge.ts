@@ -13,7 +13,7 @@ import { runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { MessageCounter } from "../challenges/message-budget.ts";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import { buildTestCommand } from "../options/command-line.ts";
-import { needsRealTime } from "../options/parsers.ts";
+import { findRealTimeNeed, type RealTimeNeed } from "../options/parsers.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { WorkloadError } from "../workloads/define/workload-error.ts";
 import { addLoggedErrors, explainCrash, identifyCrash, mayBeSlowStart } from "./crash-reason.ts";
@@ -21,10 +21,11 @@ import { judgeRun } from "./judge-run.ts";
 import type { RunOutcome, RunResult } from "./outcome.ts";
 import { readRecordedChecks } from "./recorded-checks.ts";
 import { detectSharedState } from "./shared-state.ts";
+import { BudgetMeter } from "./simulation-budget.ts";
 import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation-config.ts";
 import { decideStatus, hasFailed } from "./status.ts";
 import { StormLimit } from "./storm-limit.ts";
-import { explainUnsupportedCall } from "./unsupported-calls.ts";
+import { findUnsupportedCall } from "./unsupported-calls.ts";
 
 interface Crash {
   readonly reason: string;
@@ -32,7 +33,8 @@ interface Crash {
   readonly signature?: string;
   readonly isNodesFault: boolean;
   readonly hasSetupFailed?: boolean;
-  readonly needsRealTime?: boolean;
+  readonly realTimeNeed?: RealTimeNeed | undefined;
+  readonly isStorm?: boolean;
 }
 
 /** What a simulation leaves behind. It can be judged in another thread. */
@@ -43,8 +45,6 @@ export interface Recording {
   /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
   readonly stopReason: string | null;
 }
-
-const NEEDS_REAL_TIME: Omit<Crash, "reason"> = { isNodesFault: false, needsRealTime: true };
 
 type JudgeConfig = Omit<RunConfig, "environment">;
 
@@ -76,7 +76,7 @@ export async function streamRun(
   config: RunConfig,
   listEvents: () => readonly TraceEvent[],
 ): Promise<Omit<Recording, "events">> {
-  const { nodes, latencyMs, subject } = config.options;
+  const { nodes, latencyMs, subject, timeLimitSeconds } = config.options;
   const stormLimit = new StormLimit({
     nodeCount: nodes.length,
     latencyMs,
@@ -84,15 +84,23 @@ export async function streamRun(
   });
   // The playground sets no limit, so it also runs in browsers without `AbortSignal.any`.
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
-  const { limitsStorms = false, maxMessages } = config;
+  const { limitsStorms = false, maxMessages, budget } = config;
   const counter = new MessageCounter();
-  const limited =
-    limitsStorms || maxMessages !== undefined ? { ...config, signal: AbortSignal.any(signals) } : config;
+  const meter = budget && new BudgetMeter(budget, { timeLimitSeconds, maxMessages });
+  let overBudget: Crash | null = null;
+  const hasLimit = limitsStorms || maxMessages !== undefined || budget !== undefined;
+  const limited = hasLimit ? { ...config, signal: AbortSignal.any(signals) } : config;
   const write = (event: TraceEvent): void => {
     if (limitsStorms) stormLimit.write(event);
     if (maxMessages !== undefined) {
       counter.write(event);
       if (counter.messages > maxMessages) stormLimit.stop(`stopped at ${maxMessages} messages`);
+    }
+    const excess = meter?.record(event) ?? null;
+    // A storm is the nodes' failure, which virtual time finds sooner and explains better.
+    if (excess !== null && !stormLimit.isStormRising && limited.signal?.aborted !== true) {
+      overBudget = { reason: excess, ...blameVirtualTime({ cause: "budget", reason: excess }) };
+      stormLimit.stop(excess);
     }
     config.trace?.write(event);
   };
@@ -113,13 +121,18 @@ export async function streamRun(
           signature: identifyCrash(error, run),
           isNodesFault: !mayBeSlowStart(error, run),
           hasSetupFailed: error instanceof SetupError,
-          needsRealTime: needsRealTime(error),
+          ...(stormLimit.isStormRising ? { isStorm: true } : { realTimeNeed: findRealTimeNeed(error) }),
         },
         stopReason: null,
       };
     }
   }
+  if (overBudget !== null) return { crash: overBudget, stopReason: null };
   return { crash: null, stopReason: stormLimit.stopReason };
+}
+
+function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {
+  return { isNodesFault: false, realTimeNeed };
 }
 
 export async function judgeRecording(
@@ -133,9 +146,10 @@ export async function judgeRecording(
       const completed = completeCrash(crash, run);
       return createCrashedOutcome(recorded, completed.reason, completed);
     }
-    const lack = explainUnsupportedCall(run, "setup");
+    const lack = findUnsupportedCall(run, "setup");
     if (lack === null) return createCrashedOutcome(recorded, crash.reason, crash);
-    return createCrashedOutcome(recorded, `${lack}\n${crash.briefReason ?? crash.reason}`, NEEDS_REAL_TIME);
+    const reason = `${lack.explanation}\n${crash.briefReason ?? crash.reason}`;
+    return createCrashedOutcome(recorded, reason, { ...blameVirtualTime(lack.need), hasSetupFailed: true });
   }
   const closingEvents = listClosingEvents(config, recorded);
   for (const event of closingEvents) config.trace?.write(event);
@@ -144,8 +158,8 @@ export async function judgeRecording(
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
   const judged = judgeEvents(config, events, monitor);
   const isFailure = hasFailed(judged.status) || stopReason !== null;
-  const lack = isFailure ? explainUnsupportedCall(judged.run, "run") : null;
-  if (lack !== null) return createCrashedOutcome(events, lack, NEEDS_REAL_TIME);
+  const lack = isFailure ? findUnsupportedCall(judged.run, "run") : null;
+  if (lack !== null) return createCrashedOutcome(events, lack.explanation, blameVirtualTime(lack.need));
   return { kind: "judged", events, results: judged.results, judged };
 }
 

@@ -17,6 +17,7 @@ import type { TestOptions } from "../options/read-options.ts";
 import { selectWorkload } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import type { CreateEnvironment } from "./environment.ts";
+import type { SimulationBudget } from "./simulation-budget.ts";
 
 /** The input of `runAndJudge`. */
 export interface RunConfig {
@@ -49,6 +50,8 @@ export interface RunConfig {
   readonly limitsStorms?: boolean;
   /** Ends the run once the nodes have sent more messages than this, before its final operations. */
   readonly maxMessages?: number | undefined;
+  /** Ends the run as soon as it is heading past this budget, for a caller who can make it in real time instead. */
+  readonly budget?: SimulationBudget | undefined;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
   /** For an experiment, the run that it repeats. Messages keep their latencies and faults, and clients their turns. */

@@ -71,6 +71,8 @@ export class StormLimit implements TraceSink {
   #messages = 0;
   /** The messages between nodes, in the whole run, that are not replies. */
   #requests = 0;
+  /** The messages between nodes, in the whole run, that repeat one of their burst and are no polls. */
+  #circulating = 0;
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
@@ -95,6 +97,11 @@ export class StormLimit implements TraceSink {
   /** Why the limit has ended the run, in words that follow "the run was". Null if it has not. */
   get stopReason(): string | null {
     return this.signal.aborted ? String(this.signal.reason) : null;
+  }
+
+  /** Whether most messages so far have been repeats, as in a storm that has not yet reached the limit. */
+  get isStormRising(): boolean {
+    return this.#circulating > this.#messages / 2;
   }
 
   stop(reason: string): void {
@@ -132,7 +139,9 @@ export class StormLimit implements TraceSink {
     this.#fingerprintsInBurst.add(fingerprint);
     const isPoll = this.#polls.noteMessage(event, content);
     this.#repeats.add(isRepeat, isPoll);
-    if (!isService(event.src) && !isService(event.dest)) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
+    const isBetweenNodes = !isService(event.src) && !isService(event.dest);
+    if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
+    if (isBetweenNodes && isRepeat && !isPoll) this.#circulating += 1;
     if (isPoll && isRepeat) this.#limitSize(event);
 
     const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));

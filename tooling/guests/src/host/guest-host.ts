@@ -1,5 +1,5 @@
 /** Runs each node as a guest: a whole program behind stdin and stdout, in this thread and in virtual time. */
-import { NeedsRealTime } from "@gossip-glomers/engine/data";
+import { NeedsRealTime, type RealTimeNeed } from "@gossip-glomers/engine/data";
 import {
   type ClockSkew,
   type LostWrite,
@@ -36,6 +36,8 @@ import { type DiskWatcher, ProcessFiles } from "./process-files.ts";
 import { StdinPipe } from "./stdin-pipe.ts";
 
 const MAX_QUOTED_CHARS = 200;
+
+const QUOTA_ADVICE = "Lower --rate or --time-limit, or run the program in real time, with --bin.";
 
 /** The time between two readings of the clock within one instant, about that of a real `clock_gettime`. */
 const CLOCK_READING_NS = 41;
@@ -281,9 +283,12 @@ class GuestNode implements HostedNode, GuestSystem {
     const { stdoutQuota } = this.#context.machine;
     stdoutQuota.use(this.#stdout.write(text, this.now()), text.length);
     // A process that floods its pipe is blocked until it is read. A guest cannot be, so its run ends.
-    const flood =
-      this.#stdout.flood === null ? stdoutQuota.violation : `${this.#stdout.flood} of virtual time`;
-    if (flood !== null) this.#abortForFlood("stdout", this.#stdout, flood);
+    const { flood } = this.#stdout;
+    if (flood !== null) this.#abortForFlood("stdout", this.#stdout, `${flood} of virtual time`);
+    const { violation } = stdoutQuota;
+    if (violation === null) return;
+    const reason = `Virtual time cannot hold a run that writes ${violation} to stdout.`;
+    this.#abortForLimit({ cause: "budget", reason }, QUOTA_ADVICE);
   }
 
   writeStderr(text: string): void {
@@ -323,8 +328,13 @@ class GuestNode implements HostedNode, GuestSystem {
     return this.#abortWith(new RunAborted(`${this.name} ${problem}`));
   }
 
-  abortUnsupported(problem: string): never {
-    return this.#abortWith(new RunAborted(`${this.name} ${problem}`, { cause: new NeedsRealTime(problem) }));
+  abortUnsupported(problem: string, advice: string): never {
+    return this.#abortForLimit({ cause: "lack", reason: `${this.name} ${problem}` }, advice);
+  }
+
+  #abortForLimit(need: RealTimeNeed, advice: string): never {
+    const cause = new NeedsRealTime(need, advice);
+    return this.#abortWith(new RunAborted(`${need.reason}\n${advice}`, { cause }));
   }
 
   #abortWith(error: RunAborted): never {

@@ -57,7 +57,7 @@ export interface GuestSystem {
    */
   abortRun(problem: string): never;
   /** Like `abortRun`, for a node that cannot go on without what only a real process has. */
-  abortUnsupported(problem: string): never;
+  abortUnsupported(problem: string, advice: string): never;
 }
 
 /** A piece of stdin. */

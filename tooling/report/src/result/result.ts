@@ -54,6 +54,15 @@ export interface TestResult {
   readonly unchanged?: true;
   /** The figures of the run, such as `msgs/op`. Absent if there was no run. */
   readonly measures?: { readonly [name: string]: number | null };
+  /** Absent unless a run of a challenge has moved from virtual to real time. */
+  readonly movedRuns?: readonly MovedRun[];
+}
+
+export interface MovedRun {
+  /** The name of the run, such as `smoke` or `official`. */
+  readonly run: string;
+  readonly cause: "lack" | "budget" | "crash";
+  readonly reason: string;
 }
 
 export interface ResultFinding {

@@ -7,6 +7,7 @@ export {
 export { renderAnnotations, renderJunit, renderResultJson } from "../result/render.ts";
 export type {
   CommandResult,
+  MovedRun,
   ReportedTest,
   ResolveLocation,
   ResultFinding,

@@ -1,5 +1,6 @@
 /** The result of a row: its verdict, and the report on it. It must survive JSON, because a child process may send it. */
 import type { Verdict } from "@gossip-glomers/engine";
+import type { MovedRun } from "@gossip-glomers/report/terminal";
 import type { FalseStart } from "../program/wrong-guess.ts";
 import type { Result } from "../result/result.ts";
 
@@ -17,6 +18,8 @@ export interface Decision {
 export interface DecidedRow extends Decision {
   readonly kind: "decided";
   readonly report: Report;
+  /** Absent unless a run has moved from virtual to real time. */
+  readonly movedRuns?: readonly MovedRun[];
 }
 
 /** Describes the run that a verdict names. */

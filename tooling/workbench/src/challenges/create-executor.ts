@@ -8,6 +8,8 @@ import {
   toSubjectArguments,
   toTestArguments,
 } from "@gossip-glomers/engine";
+import { BUDGETS } from "@gossip-glomers/guests/node";
+import type { TraceEvent } from "@gossip-glomers/history";
 import { getCliName } from "../cli/cli-name.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import { listCandidateFiles } from "../run/carried-files.ts";
@@ -48,7 +50,8 @@ export function createExecutor(
     });
   }
 
-  function start(planned: PlannedRun, { isHurried, hiddenFiles, background }: Conditions) {
+  function start(planned: PlannedRun, conditions: Conditions) {
+    const { isHurried, hiddenFiles, background, crashWatch, hasBudget } = conditions;
     const args = [...planned.args, ...toSubjectArguments(task.subject), ...task.testArguments];
     const options = parseTestArguments(isHurried ? [...args, ...SHORT_RECOVERY] : args, task.subject.args);
     // The official arguments stay in the order of the challenge's page.
@@ -60,14 +63,22 @@ export function createExecutor(
       if (watch !== undefined) signal.throwIfAborted();
       return {};
     }
+    const { observer, trace: counter } = observeRun(planned, options, (progress) => {
+      if (planned === current) onProgress({ ...progress, known });
+    });
+    function write(event: TraceEvent): void {
+      counter.write(event);
+      crashWatch?.write(event);
+    }
+    const signals = [signal, background?.signal, crashWatch?.signal].filter((each) => each !== undefined);
     const controls = {
       again: buildRepeatCommand(words, task.subject.args, seed, getCliName()),
-      signal: background === undefined ? signal : AbortSignal.any([signal, background.signal]),
+      signal: AbortSignal.any(signals),
       maxMessages: planned.budget?.maxMessages,
+      budget: hasBudget && subject.kind === "guest" ? BUDGETS[subject.pool.language] : undefined,
       beforeJudging,
-      ...observeRun(planned, options, (progress) => {
-        if (planned === current) onProgress({ ...progress, known });
-      }),
+      observer,
+      trace: { write },
     } satisfies RunControls;
     const isAlwaysStored = task.storesPasses && planned.kind === "official" && background === undefined;
     const run = isAlwaysStored ? runIntoStore : runInMemory;

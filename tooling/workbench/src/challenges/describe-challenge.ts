@@ -45,5 +45,6 @@ export function describeChallenge(
       ...describeMessage("disqualified", shortfalls.join("; ")),
       cause: doubt?.reason ?? "",
     });
-  return { ...toTestResult(name, result.report, graded.measures), verdict, findings };
+  const test = { ...toTestResult(name, result.report, graded.measures), verdict, findings };
+  return result.movedRuns === undefined ? test : { ...test, movedRuns: result.movedRuns };
 }

@@ -16,8 +16,9 @@ import {
   listRequirements,
   type PlannedRun,
 } from "@gossip-glomers/engine";
-import { mayBeOverloaded } from "@gossip-glomers/report/terminal";
+import { type MovedRun, mayBeOverloaded } from "@gossip-glomers/report/terminal";
 import { findCarriedFile } from "../run/carried-files.ts";
+import { type CrashWatch, watchForCrash } from "../run/crash-watch.ts";
 import type { UnsavedRun } from "../run/run-and-store.ts";
 import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
 
@@ -30,6 +31,9 @@ export interface Conditions {
   readonly hiddenFiles: readonly string[];
   /** Set if the run starts ahead of its turn. */
   readonly background?: BackgroundControls;
+  readonly crashWatch?: CrashWatch;
+  /** Whether the run ends early if real time would be faster. */
+  readonly hasBudget?: boolean;
 }
 
 export interface Executor {
@@ -51,16 +55,53 @@ export interface ExecutedRun extends UnsavedRun {
   readonly evidence: Evidence;
   /** An earlier attempt that failed beside other runs, or among their files. */
   readonly disturbed?: { readonly attempt: ExecutedRun; readonly files: readonly string[] };
+  /** Why it was made in real time, although the program was to run in virtual time. */
+  readonly moved?: MoveReason;
+  /** Of a trial: whether a node has exited, or has not started. */
+  readonly hasCrashed?: boolean;
+}
+
+export type MoveReason = Omit<MovedRun, "run">;
+
+interface Turn {
+  readonly earlier: readonly ExecutedRun[];
+  /** The runs that may start ahead of their turn. */
+  readonly later?: readonly PlannedRun[];
+  /** Whether the run is to find out if a node crashes in real time. */
+  readonly isTrial?: boolean;
+  readonly hasBudget?: boolean;
+}
+
+/** Makes the runs of one row. */
+export interface Runner {
+  execute(planned: PlannedRun, turn: Turn): Promise<ExecutedRun>;
+  /** Cancels the runs that have started ahead of their turn. */
+  close(): Promise<void>;
 }
 
 /** Returns the runs that count. After an interruption, the last is incomplete. */
 export async function executePlan(
-  challenge: Challenge,
   plan: readonly PlannedRun[],
-  executor: Executor,
+  runner: Runner,
+  signal: AbortSignal,
 ): Promise<readonly ExecutedRun[]> {
-  const { isRealTime, company, signal } = executor;
   const executed: ExecutedRun[] = [];
+  try {
+    let next = findNextRun(plan, []);
+    while (next !== null) {
+      const later = plan.slice(plan.indexOf(next) + 1);
+      executed.push(await runner.execute(next, { earlier: executed, later }));
+      next = signal.aborted ? null : findNextRun(plan, listEvidence(executed));
+    }
+    return executed;
+  } finally {
+    await runner.close();
+  }
+}
+
+/** @param plan - the plan for the executor's clock */
+export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], executor: Executor): Runner {
+  const { isRealTime, company, signal } = executor;
   const ahead = new Map<PlannedRun, BackgroundRun<UnsavedRun>>();
   const running = new Set<PlannedRun>();
   const overlapped = new Set<PlannedRun>();
@@ -68,6 +109,8 @@ export async function executePlan(
   let mayHurry = isRealTime;
   let hiddenFiles: readonly string[] = [];
 
+  /** A run may come from the plan for the other clock, which allows another number of messages. */
+  const findInPlan = (run: PlannedRun): PlannedRun => plan.find(({ name }) => name === run.name) ?? run;
   const isHurried = ({ kind }: PlannedRun): boolean => mayHurry && kind === "hard";
 
   function start(planned: PlannedRun, background?: BackgroundControls): Promise<UnsavedRun> {
@@ -96,13 +139,18 @@ export async function executePlan(
   }
 
   async function attemptRun(planned: PlannedRun): Promise<ExecutedRun> {
-    const unsaved = (await ahead.get(planned)?.claim()) ?? (await start(planned));
+    return examine(planned, (await ahead.get(planned)?.claim()) ?? (await start(planned)));
+  }
+
+  function examine(planned: PlannedRun, unsaved: UnsavedRun): ExecutedRun {
     const { outcome, machineLoad } = unsaved.run;
+    const need = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
     const evidence = {
       ...examineRun(challenge, planned, unsaved.run),
       machineLoad,
       isOverloaded: isRealTime && mayBeOverloaded(outcome, machineLoad),
-      hasOverlapped: company === "other rows" || overlapped.has(planned),
+      hasOverlapped: isRealTime && (company === "other rows" || overlapped.has(planned)),
+      ...(need !== undefined && { virtualTimeLimit: need.reason }),
     };
     return { ...unsaved, planned, evidence };
   }
@@ -135,11 +183,11 @@ export async function executePlan(
   }
 
   /** The probe is the plan's first run, which is the shortest and the easiest. */
-  async function addCarriedFile(run: ExecutedRun): Promise<ExecutedRun> {
+  async function addCarriedFile(run: ExecutedRun, isFirstRun: boolean): Promise<ExecutedRun> {
     const [first] = plan;
     const { problem, hasOverlapped } = run.evidence;
     if (problem === null || hasOverlapped || first?.kind !== "hard" || signal.aborted) return run;
-    const sharedFile = await findCarriedFile(executor.listCandidateFiles(executed.length === 0), async () => {
+    const sharedFile = await findCarriedFile(executor.listCandidateFiles(isFirstRun), async () => {
       const probe = await attemptRun(first);
       probe.close();
       return probe.evidence.problem !== null && !signal.aborted;
@@ -147,19 +195,29 @@ export async function executePlan(
     return sharedFile === null ? run : { ...run, evidence: { ...run.evidence, sharedFile } };
   }
 
-  try {
-    let next = findNextRun(plan, []);
-    while (next !== null) {
-      executor.onTurn(next, executed);
-      // Most failures show in the first run, which stays alone so that they need no repeat.
-      if (executed.length > 0) for (const later of plan.slice(plan.indexOf(next) + 1)) startAhead(later);
-      executed.push(await addCarriedFile(await confirmRun(next)));
-      next = signal.aborted ? null : findNextRun(plan, listEvidence(executed));
-    }
-    return executed;
-  } finally {
-    await cancelRunsAhead();
+  /** A trial takes no shortcut, so its pass counts. It ends at the first sign of a crash. */
+  async function tryRun(planned: PlannedRun): Promise<ExecutedRun> {
+    const crashWatch = watchForCrash(executor.hasRoom);
+    const conditions = { isHurried: false, hiddenFiles, crashWatch };
+    const trial = examine(planned, await executor.start(planned, conditions).finally(crashWatch.stop));
+    return { ...trial, hasCrashed: crashWatch.signal.aborted || trial.evidence.status === "crashed" };
   }
+
+  return {
+    async execute(given, { earlier, later = [], isTrial = false, hasBudget = false }) {
+      const planned = findInPlan(given);
+      executor.onTurn(planned, earlier);
+      if (isTrial) return tryRun(planned);
+      if (!isRealTime) {
+        return examine(planned, await executor.start(planned, { isHurried: false, hiddenFiles, hasBudget }));
+      }
+      // Most failures show in the first run, which stays alone so that they need no repeat.
+      if (earlier.length > 0) for (const run of later) startAhead(findInPlan(run));
+      const isFirstRun = earlier.length === 0;
+      return addCarriedFile(await confirmRun(planned), isFirstRun);
+    },
+    close: cancelRunsAhead,
+  };
 }
 
 export function listEvidence(executed: readonly ExecutedRun[]): readonly Evidence[] {
@@ -170,6 +228,6 @@ function mayTimeCure({ run: { outcome }, evidence }: ExecutedRun): boolean {
   return !evidence.isProven && (outcome.kind === "crashed" || hasAnsweredRequest(outcome.judged.run));
 }
 
-function hasStarted({ run: { outcome } }: ExecutedRun): boolean {
+export function hasStarted({ run: { outcome } }: ExecutedRun): boolean {
   return outcome.kind === "judged" || outcome.hasSetupFailed !== true;
 }

@@ -1,5 +1,5 @@
 /** Builds the user's own program before `challenges` runs it, and remembers one that was named. */
-import type { Challenge } from "@gossip-glomers/engine";
+import { type Challenge, needsRealTime } from "@gossip-glomers/engine";
 import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "../program/build-program.ts";
@@ -7,6 +7,7 @@ import { type ChosenProgram, guessProgram, NO_FLAGS } from "../program/choose-pr
 import { Folder } from "../program/folder.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "../program/inputs/snapshot.ts";
 import { isWithin } from "../program/project-files.ts";
+import { buildForRealTime } from "../program/real-time-form.ts";
 import { rememberPrograms } from "../program/remembered.ts";
 import { resolveSubject, resolveSubjectPath } from "../program/resolve-subject.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
@@ -34,7 +35,7 @@ export interface OwnProgram extends ChosenProgram {
  */
 export async function prepareOwnProgram(
   { program, rows }: Assignment,
-  store: string,
+  { store, isVirtualOnly }: { readonly store: string; readonly isVirtualOnly: boolean },
   context: Context,
 ): Promise<OwnProgram> {
   const { origin } = program;
@@ -56,8 +57,17 @@ export async function prepareOwnProgram(
   const mayBeImported = subject.kind === "module" && subject.env !== undefined && !isGo;
   // The row reports a file that cannot be parsed.
   const needsOwnProcess = mayBeImported && !(await isJavaScriptProgram(file).catch(() => true));
-  const resolve = () => resolveSubject(subject, context.directory, context.watch);
-  function build(): Promise<ResolvedSubject> | null {
+  async function resolve(): Promise<ResolvedSubject | null> {
+    try {
+      return await resolveSubject(subject, context.directory, context.watch);
+    } catch (error) {
+      if (isVirtualOnly || !needsRealTime(error)) throw error;
+      // Each row will move to real time, so it is that build which must succeed.
+      await buildForRealTime(subject, context.directory);
+      return null;
+    }
+  }
+  function build(): Promise<ResolvedSubject | null> | null {
     // A log keeps the notice, and a command that names its program may have its stderr checked.
     if (isGo) return showBuild(resolve, origin !== "named", context);
     const isShared = (origin === "guessed" || origin === "configured") && !needsOwnProcess;

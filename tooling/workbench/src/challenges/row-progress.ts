@@ -14,6 +14,8 @@ export interface RowProgress {
   /** How much of a long run is done. */
   readonly fraction?: number;
   readonly text: string;
+  /** A line that is printed, and stays. */
+  readonly notice?: string;
   /** Is sent once, before the work of explaining it. */
   readonly decision?: Decision;
 }
@@ -26,7 +28,7 @@ export function observeRun(
   { name, kind }: PlannedRun,
   { timeLimitSeconds }: TestOptions,
   onProgress: ProgressListener,
-): Pick<RunControls, "observer" | "trace"> {
+): Required<Pick<RunControls, "observer" | "trace">> {
   const timeLimit = seconds(timeLimitSeconds);
   const counter = new MessageCounter();
   let previous: Progress | null = null;

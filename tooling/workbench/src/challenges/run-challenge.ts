@@ -1,15 +1,17 @@
 /** Runs one challenge in this process: plan, execute, decide, explain. */
-import { decide, planRuns } from "@gossip-glomers/engine";
+import { decide, findRealTimeNeed, planRuns, type Subject } from "@gossip-glomers/engine";
 import { displayPath } from "../files.ts";
+import { buildForRealTime } from "../program/real-time-form.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import { detectFalseStart } from "../program/wrong-guess.ts";
 import { type ChallengeResult, EMPTY_REPORT, type Report } from "./challenge-result.ts";
 import { createExecutor } from "./create-executor.ts";
-import { executePlan, listEvidence } from "./execute-plan.ts";
+import { createRunner, executePlan, listEvidence, type Runner } from "./execute-plan.ts";
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
+import { createTwoClockRunner, moveAllRuns } from "./two-clocks.ts";
 
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
@@ -28,12 +30,10 @@ export async function runChallenge(
   { built, postpone }: LocalOptions = {},
 ): Promise<ChallengeResult> {
   const { row, isOfficialOnly } = task;
-  const subject = built ?? (await resolveSubject(task.subject, context.directory, context.watch));
-
-  const plan = planRuns(row, { isOfficialOnly, isRealTime: subject.kind === "bin" });
-
-  const runs = await executePlan(row, plan, createExecutor(task, subject, context, onProgress));
-  if (context.interruption.signal.aborted) {
+  const { signal } = context.interruption;
+  const runner = await openRunner(task, built ?? null, context, onProgress);
+  const runs = await executePlan(planRuns(row, { isOfficialOnly }), runner, signal);
+  if (signal.aborted) {
     for (const run of runs) run.close();
     const folder = runs.at(-1)?.save();
     return {
@@ -49,10 +49,54 @@ export async function runChallenge(
   const explain: Explain = (listener) => explainVerdict(verdict, runs, task, context, listener);
   const isPostponed = postpone !== undefined && verdict.outcome === "failed";
   if (isPostponed) postpone(explain);
+  const movedRuns = runs.flatMap(({ planned, moved }) => (moved ? [{ run: planned.name, ...moved }] : []));
   return {
     kind: "decided",
     verdict,
     falseStart,
     report: isPostponed ? EMPTY_REPORT : await explain(onProgress),
+    ...(movedRuns.length > 0 && { movedRuns }),
   };
+}
+
+/** @throws {OptionError} if the program or module cannot be started */
+async function openRunner(
+  task: ChallengeTask,
+  built: ResolvedSubject | null,
+  context: RowContext,
+  onProgress: ProgressListener,
+): Promise<Runner> {
+  const { row, isOfficialOnly } = task;
+  const { directory, watch, interruption } = context;
+  const notify = (notice: string) => onProgress({ notice, text: "" });
+
+  function createRunnerFor(subject: Subject, resolved: ResolvedSubject): Runner {
+    const plan = planRuns(row, { isOfficialOnly, isRealTime: resolved.kind === "bin" });
+    return createRunner(row, plan, createExecutor({ ...task, subject }, resolved, context, onProgress));
+  }
+
+  async function openRealTime(): Promise<Runner> {
+    const subject = await buildForRealTime(task.subject, directory);
+    return createRunnerFor(subject, await resolveSubject(subject, directory));
+  }
+
+  const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
+  try {
+    const runner = createRunnerFor(
+      task.subject,
+      built ?? (await resolveSubject(task.subject, directory, watch)),
+    );
+    if (!mayMove) return runner;
+    return createTwoClockRunner({
+      virtual: runner,
+      openRealTime,
+      directory,
+      signal: interruption.signal,
+      notify,
+    });
+  } catch (error) {
+    const need = findRealTimeNeed(error);
+    if (!mayMove || need === undefined) throw error;
+    return moveAllRuns(await openRealTime(), need, notify);
+  }
 }

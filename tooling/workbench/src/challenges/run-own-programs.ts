@@ -1,6 +1,6 @@
 /** Builds the user's programs, and runs each on its rows. */
 import { basename, resolve } from "node:path";
-import { needsRealTime, OptionError, withoutTargets } from "@gossip-glomers/engine";
+import { OptionError, withoutTargets } from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
 import { prepareStore } from "../files.ts";
@@ -95,7 +95,10 @@ async function runBatch(
   const prepared: Pick<TestedProgram, "program" | "rows">[] = [];
   for (const assignment of batch) {
     try {
-      prepared.push({ ...assignment, program: await prepareOwnProgram(assignment, store, context) });
+      prepared.push({
+        ...assignment,
+        program: await prepareOwnProgram(assignment, { store, isVirtualOnly: options.virtual }, context),
+      });
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
       unbuilt.push({ ...assignment, error });
@@ -142,40 +145,29 @@ function findFalseStart(
 ): FalseStart | null {
   const falseStarts = results.map(({ row, outcome }) => {
     const attempt = attempts.get(row.id);
-    return outcome === "failed" && attempt?.kind === "decided" ? attempt.falseStart : null;
+    return outcome !== "passed" && attempt?.kind === "decided" ? attempt.falseStart : null;
   });
   if (falseStarts.includes("needs real time")) return "needs real time";
   return guess?.isTemplate || falseStarts.includes(null) ? null : (falseStarts[0] ?? null);
 }
 
-/** Returns null unless the program has another way to run, which may help. If neither starts, the first explains it best. */
+/**
+ * A program that we meant to start with Deno or Bun may run in virtual time instead. Returns null unless that helps:
+ * if neither way starts, the first explains it best.
+ */
 async function tryOtherWay(
   outcome: ProgramOutcome,
   options: Options,
   context: Context,
 ): Promise<ProgramOutcome | null> {
+  const hasNotStarted = "error" in outcome || outcome.falseStart === "exited before init";
+  if (outcome.program.subject.kind !== "bin" || !hasNotStarted) return null;
   const program = findOtherWay(outcome.program);
-  if (program === null || options.virtual || context.interruption.cause !== null) return null;
-  const problem = describeProblemOfWay(outcome);
-  if (problem === null) return null;
+  if (program === null || context.interruption.cause !== null) return null;
   printChoice(
-    `${formatSubject(outcome.program.options)} ${problem}. Trying ${formatSubject(program.options)}`,
+    `${formatSubject(outcome.program.options)} does not start. Trying ${formatSubject(program.options)}`,
     context,
   );
   const [second] = await runBatch([{ program, rows: outcome.rows }], options, context);
-  if (second === undefined) return null;
-  const hasStarted = !("error" in second) && second.falseStart === null;
-  return hasStarted || needsProcess(outcome) ? second : null;
-}
-
-/** A compile error, or a node that runs but does not answer, is the same in both ways. */
-function describeProblemOfWay(outcome: ProgramOutcome): string | null {
-  if (needsProcess(outcome)) return "uses what virtual time lacks";
-  const hasNotStarted =
-    "error" in outcome ? outcome.program.subject.kind === "bin" : outcome.falseStart === "exited before init";
-  return hasNotStarted ? "does not start" : null;
-}
-
-function needsProcess(outcome: ProgramOutcome): boolean {
-  return "error" in outcome ? needsRealTime(outcome.error) : outcome.falseStart === "needs real time";
+  return second === undefined || "error" in second || second.falseStart !== null ? null : second;
 }

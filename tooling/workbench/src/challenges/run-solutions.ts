@@ -26,7 +26,7 @@ export interface RowProgram extends Solution {
 }
 
 interface RunOptions
-  extends Pick<ChallengesOptions, "jobs" | "store" | "official" | "testArguments" | "verbose"> {
+  extends Pick<ChallengesOptions, "jobs" | "store" | "official" | "testArguments" | "verbose" | "virtual"> {
   /** Programs run in real time, and modules in virtual time. */
   readonly kind: "bin" | "module";
   readonly seed: number;
@@ -124,7 +124,7 @@ async function runHere(
 
 function describeTask(
   { row, file, args, own }: RowProgram,
-  { kind, seed, store, official, testArguments, verbose }: RunOptions,
+  { kind, seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {
   const subject = own?.subject ?? null;
@@ -137,6 +137,7 @@ function describeTask(
     seed,
     testArguments,
     isOfficialOnly: official,
+    isVirtualOnly: virtual,
     store,
     presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: subject !== null },
   };

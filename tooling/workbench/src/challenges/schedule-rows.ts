@@ -86,6 +86,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     }
 
     function onProgress(progress: RowProgress): void {
+      if (progress.notice !== undefined) output.print(`↻ ${label}${progress.notice}`);
       if (progress.decision !== undefined) {
         lastPrintedAt = performance.now();
         printShortfalls(progress.decision);
@@ -117,8 +118,8 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
   }
 
   function runGroup(group: readonly Task[], concurrency: number): Promise<void> {
-    let company: Company = isRealTime && jobs > 1 ? "own runs" : "none";
-    if (isRealTime && concurrency > 1 && group.length > 1) company = "other rows";
+    let company: Company = jobs > 1 ? "own runs" : "none";
+    if (concurrency > 1 && group.length > 1) company = "other rows";
     return forEachConcurrently(group, concurrency, isInterrupted, async (task) => {
       await runAttempt(task, company);
     });
@@ -162,6 +163,7 @@ function noteRetry({ kind, reason }: Doubt, first: DecidedRow, { verdict, report
 function describeShortfalls({ shortfalls, doubt }: Verdict): string {
   const text = shortfalls.join("; ");
   if (!doubt?.isSufficient) return text;
+  if (doubt.kind === "virtual time") return doubt.reason;
   return doubt.kind === "load" ? `${text}, on a busy machine` : `${text}, but ${doubt.reason}`;
 }
 

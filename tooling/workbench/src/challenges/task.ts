@@ -13,6 +13,8 @@ export interface ChallengeTask {
   /** Arguments of `glomers test` that are added to every run. */
   readonly testArguments: readonly string[];
   readonly isOfficialOnly: boolean;
+  /** Whether a run stays in virtual time even if it cannot be judged there, as with `--virtual`. */
+  readonly isVirtualOnly: boolean;
   readonly company: Company;
   readonly store: string;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */

@@ -14,7 +14,7 @@ export type FalseStart = "needs real time" | "exited before init" | "did not ans
 
 export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
   if (outcome.kind !== "crashed") return null;
-  if (outcome.needsRealTime === true) return "needs real time";
+  if (outcome.realTimeNeed !== undefined) return "needs real time";
   // A program that knows `init_ok` is a node, and its other mistakes are its own.
   const isNode = outcome.events.some(
     (event) => event.kind === "send" && Object(event.body).type === "init_ok",

@@ -15,6 +15,7 @@ export interface RunJob extends TestCase {
   readonly omitsSourceLines: boolean;
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];
+  readonly budget: RunConfig["budget"];
   readonly reportsProgress: boolean;
 }
 

@@ -62,6 +62,7 @@ function createRunJob(kind: "run" | "screen", config: GuestRunConfig): Job {
     omitsSourceLines: omitsSourceLines === true,
     ...(baseline && { baseline }),
     maxMessages: config.maxMessages,
+    budget: config.budget,
     reportsProgress: observer?.progress !== undefined,
   };
 }

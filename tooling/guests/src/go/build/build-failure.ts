@@ -64,14 +64,13 @@ export async function explainBuildFailure(
   );
   const cgoCause = cgoPackage ?? (/build constraints/.test(output) ? packages.find(usesCgo) : undefined);
   if (cgoCause !== undefined) {
-    return new NeedsRealTime(
-      `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go. ${BIN_ADVICE}\n${output}`,
-    );
+    const reason = `The package ${cgoCause.ImportPath} uses cgo, and virtual time runs only pure Go.`;
+    return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
   }
   if ((skipsFiles || SIGNS_OF_PORTABILITY.test(output)) && (await buildsNatively(project))) {
-    return new NeedsRealTime(
-      `It compiles for this machine, but not for WebAssembly, which virtual time needs. ${BIN_ADVICE}\n${output}`,
-    );
+    const reason =
+      "The program compiles for this machine, but not for WebAssembly, which virtual time needs.";
+    return new NeedsRealTime({ cause: "lack", reason }, `${BIN_ADVICE}\n${output}`);
   }
   return new InvalidValue(describeGoFailure(project.toolchain, packages, output));
 }

@@ -63,10 +63,9 @@ export async function findToolchain(invocation: GoInvocation): Promise<GoToolcha
   const version = settings.GOVERSION ?? "older than go1.16";
   const minorVersion = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   if (minorVersion < MIN_GO_MINOR_VERSION) {
-    throw new NeedsRealTime(
-      `Virtual time needs Go 1.${MIN_GO_MINOR_VERSION} or newer, but yours is ${version}. Install a newer ` +
-        `one from ${GO_DOWNLOAD_URL}, or build the program with go build and pass it to --bin.`,
-    );
+    const reason = `Virtual time needs Go 1.${MIN_GO_MINOR_VERSION} or newer, but yours is ${version}.`;
+    const advice = `Install a newer one from ${GO_DOWNLOAD_URL}, or build the program with go build and pass it to --bin.`;
+    throw new NeedsRealTime({ cause: "lack", reason }, advice);
   }
   return { version, minorVersion, settings };
 }

@@ -36,6 +36,8 @@ const UPTIME_AT_START_NS = NS_PER_SECOND;
 
 const MAX_MEMORY_MIB = 1_024;
 
+const BIN_ADVICE = "Build the program with go build, and run it with --bin.";
+
 /** The callback with this id makes Go report that all goroutines are asleep. */
 const DEADLOCK_CALLBACK_ID = 0;
 
@@ -145,7 +147,11 @@ class GoGuest implements Guest, GoProcess {
     const args = ["node", ...this.#shared.program.args];
     const environment = { ...ENVIRONMENT, ...this.#shared.program.env, GLOMERS_DATA_DIR: DATA_DIRECTORY };
     const argv = writeCommandLine(this.#memory, args, environment);
-    if (argv === null) this.system.abortRun("has more arguments than Go allows in WebAssembly, about 8 KB.");
+    if (argv === null)
+      this.system.abortUnsupported(
+        "has more arguments than Go allows in WebAssembly, about 8 KB.",
+        BIN_ADVICE,
+      );
     this.#runUntilIdle(() => this.#exports.run(args.length, argv));
   }
 
@@ -209,7 +215,7 @@ class GoGuest implements Guest, GoProcess {
       // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
       if (error instanceof RangeError) this.system.abortRun(`overflowed the stack${this.#describeCaller()}.`);
       if (isTrap(error))
-        this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}. Try it with --bin.`);
+        this.system.abortUnsupported(`crashed in WebAssembly: ${error.message}.`, "Try it with --bin.");
       throw error;
     }
   }
@@ -227,7 +233,7 @@ class GoGuest implements Guest, GoProcess {
   /** @param target - the address or the path, in UTF-8 */
   #reportUnsupported(verb: string, target: Uint8Array): void {
     const action = `${verb} ${JSON.stringify(new TextDecoder().decode(target))}${this.#describeCaller()}`;
-    this.system.reportUnsupported(action, "Build the program with go build, and run it with --bin.");
+    this.system.reportUnsupported(action, BIN_ADVICE);
   }
 
   #describeCaller(): string {

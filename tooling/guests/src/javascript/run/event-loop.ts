@@ -11,7 +11,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 import { milliseconds, type Random, type Scheduled } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import type { ProcessSystem } from "./process-system.ts";
-import { UnsupportedError } from "./unsupported.ts";
+import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 
 /**
  * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
@@ -172,7 +172,7 @@ export class EventLoop {
   #crash(error: unknown, code: number): void {
     const stack: unknown = Object(error).stack;
     try {
-      if (error instanceof UnsupportedError) this.#system.abortUnsupported(error.problem);
+      if (error instanceof UnsupportedError) this.#system.abortUnsupported(error.problem, BIN_ADVICE);
       this.#system.writeStderr(`${typeof stack === "string" ? stack : `Uncaught ${inspect(error)}`}\n`);
     } catch (abort) {
       if (!(abort instanceof RunAborted)) throw abort;

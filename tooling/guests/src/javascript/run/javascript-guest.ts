@@ -11,6 +11,7 @@ import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "../record/hooks.ts";
+import { AbsentApis } from "./absent-apis.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
 import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
@@ -37,6 +38,7 @@ export interface LoadedJavaScript {
 export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   const scripts = program.modules.map(compileModule);
   const locator = new SourceLocator(program.modules);
+  const absentApis = new AbsentApis(program.modules.map(({ code }) => code));
   acceptRealmValues();
   // Node uses this for every context that does not have its own.
   Error.prepareStackTrace = (error, sites) => {
@@ -49,12 +51,12 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   };
   return {
     createGuest: (system, omitsSourceLines = false) =>
-      new JavaScriptGuest(system, program, scripts, locator, omitsSourceLines),
+      new JavaScriptGuest(system, program, scripts, locator, absentApis, omitsSourceLines),
     async prepareRecording(recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
       const instrumented = (await instrumentProgram(program)).map(compileModule);
       return (system) => {
-        const guest = new JavaScriptGuest(system, program, instrumented, locator, false);
+        const guest = new JavaScriptGuest(system, program, instrumented, locator, absentApis, false);
         guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log)));
         return guest;
       };
@@ -76,6 +78,7 @@ class JavaScriptGuest implements Guest {
     program: JavaScriptProgram,
     scripts: readonly ModuleScript[],
     locator: SourceLocator,
+    absentApis: AbsentApis,
     omitsSourceLines: boolean,
   ) {
     const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
@@ -95,6 +98,10 @@ class JavaScriptGuest implements Guest {
     };
     const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));
     this.#realm.install(parts, builtins.timers, builtins.globals);
+    absentApis.watch(this.#realm.global, globalThis, "", unsupported);
+    for (const [name, simulated] of Object.entries(builtins.globals)) {
+      absentApis.watch(simulated, Reflect.get(globalThis, name), `${name}.`, unsupported);
+    }
     this.#streams = streams;
     this.#loop = loop;
     this.#builtins = builtins;

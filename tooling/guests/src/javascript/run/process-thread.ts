@@ -103,8 +103,8 @@ class RemoteSystem implements ProcessSystem {
     throw new RunAborted(problem);
   }
 
-  abortUnsupported(problem: string): never {
-    this.#call({ kind: "abortUnsupported", text: problem });
+  abortUnsupported(problem: string, advice: string): never {
+    this.#call({ kind: "abortUnsupported", problem, advice });
     throw new RunAborted(problem);
   }
 

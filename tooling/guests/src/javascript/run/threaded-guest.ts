@@ -35,7 +35,8 @@ export type SystemCall =
   | { readonly kind: "setTimer"; readonly id: number; readonly delay: Nanoseconds }
   | { readonly kind: "cancelTimer"; readonly id: number }
   | { readonly kind: "writeStdout"; readonly text: string; readonly source: SourceLocation | undefined }
-  | { readonly kind: "writeStderr" | "abortRun" | "abortUnsupported"; readonly text: string }
+  | { readonly kind: "writeStderr" | "abortRun"; readonly text: string }
+  | { readonly kind: "abortUnsupported"; readonly problem: string; readonly advice: string }
   | { readonly kind: "reportUnsupported"; readonly action: string; readonly advice: string }
   | { readonly kind: "exit"; readonly code: number }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
@@ -112,8 +113,9 @@ export class ThreadedGuest implements Guest {
         return system.writeStdout(call.text, call.source);
       case "writeStderr":
       case "abortRun":
-      case "abortUnsupported":
         return system[call.kind](call.text);
+      case "abortUnsupported":
+        return system.abortUnsupported(call.problem, call.advice);
       case "reportUnsupported":
         return system.reportUnsupported(call.action, call.advice);
       case "exit":

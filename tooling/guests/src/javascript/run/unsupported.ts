@@ -15,7 +15,7 @@ export const REASONS = {
 
 type Reason = (typeof REASONS)[keyof typeof REASONS];
 
-const ADVICE = "To run the program as a process, in real time, use --bin instead of --module.";
+export const BIN_ADVICE = "To run the program as a process, in real time, use --bin instead of --module.";
 
 export class UnsupportedError extends Error {
   readonly code = "ENOSYS";
@@ -24,7 +24,7 @@ export class UnsupportedError extends Error {
 
   constructor(api: string, place: string, reason: string) {
     super(`${api} cannot work in virtual time: ${reason}`);
-    this.problem = `uses ${api}${place}, which cannot work in virtual time: ${reason}.\n${ADVICE}`;
+    this.problem = `uses ${api}${place}, which cannot work in virtual time: ${reason}.`;
   }
 }
 
@@ -39,13 +39,18 @@ export class Unsupported {
   }
 
   abort(api: string, reason: string): never {
-    return this.#system.abortUnsupported(new UnsupportedError(api, this.#describeCaller(), reason).problem);
+    const { problem } = new UnsupportedError(api, this.#describeCaller(), reason);
+    return this.#system.abortUnsupported(problem, BIN_ADVICE);
+  }
+
+  /** Records a use that fails. If the run then fails too, the node is not blamed. */
+  report(api: string): void {
+    this.#system.reportUnsupported(`uses ${api}${this.#describeCaller()}`, BIN_ADVICE);
   }
 
   refuse(api: string, reason: string): never {
-    const place = this.#describeCaller();
-    this.#system.reportUnsupported(`uses ${api}${place}`, ADVICE);
-    throw new UnsupportedError(api, place, reason);
+    this.report(api);
+    throw new UnsupportedError(api, this.#describeCaller(), reason);
   }
 
   /** The result can also be constructed and extended, as a class. */

@@ -159,7 +159,7 @@ function listWorkflows(root: string): readonly string[] {
   }
 }
 
-function locateBuildCache(env: NodeJS.ProcessEnv): string {
+export function locateBuildCache(env: NodeJS.ProcessEnv): string {
   // The XDG Base Directory Specification says to ignore a relative path.
   const configured = env.XDG_CACHE_HOME ?? "";
   return join(isAbsolute(configured) ? configured : join(homedir(), ".cache"), "glomers", "programs");

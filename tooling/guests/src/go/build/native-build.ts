@@ -1,0 +1,36 @@
+/** Builds a Go program for this machine, for a run that moves to real time. */
+import { devNull } from "node:os";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { listPackageFiles, resolveTarget } from "./target.ts";
+import { GoCommandError, runGo } from "./toolchain.ts";
+
+interface NativeBuild {
+  /** Where the command has run. */
+  readonly directory: string;
+  readonly words: readonly string[];
+}
+
+/**
+ * Compiles the files that virtual time would, and returns the command that has done so.
+ *
+ * @throws {InvalidValue} with the compiler's output, if it fails
+ */
+export async function buildNativeProgram(path: string, executable: string): Promise<NativeBuild> {
+  const { directory, files } = resolveTarget(path);
+  const invocation = { directory, env: process.env };
+  try {
+    const goMod = (await runGo(["env", "GOMOD"], invocation)).trim();
+    const isInModule = goMod !== "" && goMod !== devNull;
+    const args = [
+      "build",
+      "-o",
+      executable,
+      ...(files ?? (isInModule ? ["."] : listPackageFiles(directory))),
+    ];
+    await runGo(args, invocation);
+    return { directory, words: ["go", ...args] };
+  } catch (error) {
+    if (error instanceof GoCommandError) throw new InvalidValue(`It does not compile:\n${error.message}`);
+    throw error;
+  }
+}

@@ -1,0 +1,11 @@
+import type { SimulationBudget } from "@gossip-glomers/engine";
+import type { GuestProgram } from "../guest-program.ts";
+
+/**
+ * For each kind of guest, the traffic that costs about 30 s of CPU time in virtual time. That is how long an official
+ * run takes in real time. The workbench's `bench/budgets.ts` measures these.
+ */
+export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
+  go: { messages: 400_000, megabytes: 40 },
+  javascript: { messages: 800_000, megabytes: 160 },
+};

@@ -1,0 +1,66 @@
+/**
+ * Notices when a program uses a global, or a property of one, that the running Node has and virtual time lacks.
+ * Each release of Node adds some, so they are found by comparing with the real objects.
+ *
+ * Such an API stays absent. With a stand-in, a feature test such as `typeof navigator` would lead the program away
+ * from a fallback that works.
+ */
+import { getOrAdd } from "@gossip-glomers/history";
+import type { Unsupported } from "./unsupported.ts";
+
+export class AbsentApis {
+  readonly #sources: readonly string[];
+  readonly #isRequiredByApi = new Map<string, boolean>();
+
+  /** @param sources - the code of all modules of the program */
+  constructor(sources: readonly string[]) {
+    this.#sources = sources;
+  }
+
+  /**
+   * Only a lookup that `simulated` cannot answer reaches its prototype, so a proxy there costs the others nothing.
+   *
+   * @param prefix - the path of the object, such as `process.`, or nothing for the global object
+   */
+  watch(simulated: object, real: object, prefix: string, unsupported: Unsupported): void {
+    const noteLookup = (prototype: object, key: string | symbol): void => {
+      if (typeof key === "symbol" || key in prototype || !(key in real)) return;
+      if (this.#isRequired(prefix, key)) unsupported.report(`${prefix}${key}`);
+    };
+    const watcher = new Proxy(Object.create(Object.getPrototypeOf(simulated)), {
+      has(prototype, key) {
+        noteLookup(prototype, key);
+        return Reflect.has(prototype, key);
+      },
+      get(prototype, key, receiver) {
+        noteLookup(prototype, key);
+        return Reflect.get(prototype, key, receiver);
+      },
+    });
+    Object.setPrototypeOf(simulated, watcher);
+  }
+
+  /** A proxy cannot tell `typeof x` from a use of `x`, so the source decides. */
+  #isRequired(prefix: string, name: string): boolean {
+    return getOrAdd(this.#isRequiredByApi, `${prefix}${name}`, () =>
+      isUsedWithoutTest(name, prefix === "" ? "global" : "property", this.#sources),
+    );
+  }
+}
+
+/** Whether the code names the API, and nowhere seems to test whether it exists. */
+function isUsedWithoutTest(name: string, kind: "global" | "property", sources: readonly string[]): boolean {
+  if (!/^\w+$/.test(name)) return false;
+  const mention = new RegExp(kind === "global" ? `\\b${name}\\b` : `\\.${name}\\b`);
+  const featureTests = [
+    // typeof navigator, typeof globalThis.navigator
+    new RegExp(`\\btypeof[\\s(]+[\\w.]*\\b${name}\\b`),
+    // "navigator" in globalThis
+    new RegExp(`["'\`]${name}["'\`]`),
+    // if (process.send), globalThis.navigator?.locks
+    new RegExp(`\\.${name}\\b(?!\\s*[.(])`),
+  ];
+  const mentioning = sources.filter((code) => mention.test(code));
+  const isTested = mentioning.some((code) => featureTests.some((pattern) => pattern.test(code)));
+  return mentioning.length > 0 && !isTested;
+}

@@ -1,0 +1,77 @@
+/**
+ * Measures how many messages, and how many megabytes, each kind of guest handles in 30 s of CPU time. An official run
+ * takes that long in real time, so these are the figures for `guests/src/host/budgets.ts`.
+ *
+ *     node bench/budgets.ts [go javascript server]
+ *
+ * Each figure compares a light and a heavy run of `glomers test`, so that the cost of starting cancels out.
+ */
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { createProject } from "./node-project.ts";
+
+const REAL_RUN_SECONDS = 30;
+
+const RUN = "test -w echo --node-count 2 --concurrency 20 --rate 100 --time-limit 5 --seed 1 --json".split(
+  " ",
+);
+
+/** Makes the measured process print its CPU time, which includes that of its threads. */
+const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.cpuUsage())))`;
+
+/** For each echo, a node writes and reads a map of short lists in lin-kv. */
+interface Load {
+  readonly rounds: number;
+  readonly size: number;
+}
+
+const LIGHT: Load = { rounds: 2, size: 1 };
+const MANY_MESSAGES: Load = { rounds: 40, size: 1 };
+const LARGE_MESSAGES: Load = { rounds: 2, size: 200 };
+
+const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
+const folder = mkdtempSync(join(tmpdir(), "glomers-bench-budgets-"));
+process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
+
+const locateNode = (name: string): string => fileURLToPath(new URL(`nodes/${name}`, import.meta.url));
+const goProject = createProject("chatter.go", folder);
+
+const GUESTS: Readonly<Record<string, (load: Load) => string[]>> = {
+  go: ({ rounds, size }) => [goProject, "--", `${rounds}`, `${size}`],
+  javascript: ({ rounds, size }) => [locateNode("chatter.mjs"), "--", `${rounds}`, `${size}`],
+  server: ({ rounds, size }) => [
+    locateNode("chatter-server.mjs"),
+    "--",
+    `--rounds=${rounds}`,
+    `--size=${size}`,
+  ],
+};
+
+function measure(program: readonly string[]) {
+  const args = ["--import", PRINT_USAGE, glomers, ...RUN, "--store", folder, "--module", ...program];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
+  if (status !== 0) throw new Error(`${program.join(" ")} exited with ${status}:\n${stdout}${stderr}`);
+  const { user, system }: NodeJS.CpuUsage = JSON.parse(stderr.trim().split("\n").at(-1) ?? "");
+  const { measures } = JSON.parse(stdout).tests[0];
+  return {
+    seconds: (user + system) / 1e6,
+    messages: Number(measures["server messages"]),
+    megabytes: Number(measures["server bytes"]) / 2 ** 20,
+  };
+}
+
+const names = process.argv.slice(2);
+for (const [name, listArguments] of Object.entries(GUESTS)) {
+  if (names.length > 0 && !names.includes(name)) continue;
+  const light = measure(listArguments(LIGHT));
+  const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {
+    const heavy = measure(listArguments(load));
+    const perSecond = (heavy[quantity] - light[quantity]) / (heavy.seconds - light.seconds);
+    return `${(perSecond * REAL_RUN_SECONDS).toLocaleString("en-US", { maximumSignificantDigits: 2 })} ${quantity}`;
+  };
+  const figures = [extrapolate(MANY_MESSAGES, "messages"), extrapolate(LARGE_MESSAGES, "megabytes")];
+  process.stdout.write(`${name.padEnd(12)}${figures.join(", ")}\n`);
+}
