@@ -208,7 +208,7 @@ describe("the node of a project from glomers new", () => {
   ])("in %j, yields to a command in %s, for that part only", (folder, file) => {
     const files = {
       [`${folder}node.mjs`]: TITLE + BROADCAST,
-      [`${folder}retrying.mjs`]: TITLE + BROADCAST,
+      [`${folder}retrying.mjs`]: TITLE + NODE + BROADCAST,
       [file]: `${RUN_3C} retrying.mjs`,
     };
     expect(choose("3c", files)).toBe(`--module ${folder}retrying.mjs`);
@@ -219,7 +219,7 @@ describe("the node of a project from glomers new", () => {
     const files = {
       "node.mjs": TITLE + BROADCAST,
       "README.md": `${RUN_3C} mine/node.mjs`,
-      "other.mjs": BROADCAST,
+      "other.mjs": NODE + BROADCAST,
       Makefile: `${RUN_3C} other.mjs`,
     };
     expect(choose("3c", files)).toBe("--module other.mjs");
@@ -227,9 +227,9 @@ describe("the node of a project from glomers new", () => {
 
   it("outlasts a copy to which a command for the node itself also leads", () => {
     const command = { Makefile: `${RUN_3C} node.mjs` };
-    const namesake = { "node.mjs": TITLE + BROADCAST, "3c/node.mjs": BROADCAST };
+    const namesake = { "node.mjs": TITLE + BROADCAST, "3c/node.mjs": NODE + BROADCAST };
     expect(choose("3c", { ...command, ...namesake })).toBe("--module node.mjs");
-    const halfWritten = { "node.mjs": TITLE.replace("echo", "broadcast"), "3c.mjs": BROADCAST };
+    const halfWritten = { "node.mjs": TITLE.replace("echo", "broadcast"), "3c.mjs": NODE + BROADCAST };
     expect(choose("3c", { ...command, ...halfWritten })).toBe("--module node.mjs");
   });
 

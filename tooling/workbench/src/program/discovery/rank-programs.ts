@@ -120,7 +120,12 @@ function rankCommandedNodes(
     const { command, candidate } = target;
     const isOurs = command.file === templates.get(candidate.entry)?.readme;
     return (
-      candidate.isNode && isForGoal(command, goal) && !command.isComment && !isOurs && !mayBeMistaken(target)
+      candidate.isNode &&
+      candidate.canReply &&
+      isForGoal(command, goal) &&
+      !command.isComment &&
+      !isOurs &&
+      !mayBeMistaken(target)
     );
   });
   const nodes = new Set(owners.map(({ candidate }) => candidate));
