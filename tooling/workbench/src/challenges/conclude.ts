@@ -1,4 +1,4 @@
-/** The last lines of `challenges` on the user's own program: the verdict, and what to do next. */
+/** The last lines of `challenges`: the verdict, and what to do next. */
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
@@ -8,13 +8,17 @@ import { labelCommand, layOutCommand } from "../cli/command-layout.ts";
 import type { Context } from "../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../cli/sweep-offer.ts";
 import { displayPath, readHead } from "../files.ts";
+import { formatCommand } from "../program/ask-for-program.ts";
+import { chooseProgram, NO_FLAGS } from "../program/choose-program.ts";
 import { formatSubject } from "../program/describe-program.ts";
+import { Folder } from "../program/folder.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../run/print-run.ts";
-import { getWorkload, listNodes } from "./challenge-options.ts";
+import { getGoal, getWorkload, listNodes } from "./challenge-options.ts";
 import type { DecidedRow } from "./challenge-result.ts";
 import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
 import type { OwnProgram } from "./own-program.ts";
+import { isInWorkspace } from "./solutions.ts";
 
 /** Returns the last lines after rows that have all passed. The very last is the next command. */
 export function concludePass(
@@ -115,4 +119,21 @@ function stateVerdict({ id }: Challenge, { verdict: { run } }: DecidedRow): stri
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {
   return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
+}
+
+/** Warns that `--virtual` has tested our solutions, and not the user's program in this folder. */
+export function describeBypassedProgram(rows: readonly Challenge[], context: Context): string | null {
+  if (isInWorkspace(context.directory)) return null;
+  const folder = new Folder(context);
+  for (const row of rows) {
+    const choice = chooseProgram(NO_FLAGS, getGoal(row), folder);
+    const options = "subject" in choice ? choice.options : choice.contenders[0]?.candidate.launch.options;
+    if (options === undefined) continue;
+    const command = formatCommand(
+      { args: [], ...options },
+      { argv: ["challenges", row.id], programArgs: [] },
+    );
+    return `${options.file} was not tested. To test it: ${command}`;
+  }
+  return null;
 }

@@ -1,4 +1,5 @@
 /** Builds the user's own program before `challenges` runs it, and remembers one that was named. */
+import { resolve as resolvePath } from "node:path";
 import { type Challenge, needsRealTime } from "@gossip-glomers/engine";
 import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../cli/context.ts";
@@ -39,6 +40,11 @@ export async function prepareOwnProgram(
   context: Context,
 ): Promise<OwnProgram> {
   const { origin } = program;
+  // A solution is built already, and its passes are not stored.
+  if (origin === "solutions") {
+    const file = resolvePath(context.directory, program.subject.file);
+    return { ...program, file, isGo: false, needsOwnProcess: false, inputs: null, built: null };
+  }
   let inputs = await snapshotInputs(program.subject, store, context);
   const subject = await buildProgram(program, context);
   if (inputs !== null && subject.build !== undefined) {

@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { CHALLENGES } from "@gossip-glomers/engine";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { findSolutions } from "./solutions.ts";
@@ -23,7 +23,9 @@ const manifest = JSON.stringify({ bin: { "glomers-echo": "./dist/bin.js" }, expo
 /** Looks up challenge 1. Challenge 5a is always solved, so that the search does not throw. */
 async function find(kind: "bin" | "module", directory = root, includeOpen = false, installDirectory = root) {
   const rows = CHALLENGES.filter(({ id }) => id === "1" || id === "5a");
-  return (await findSolutions(rows, kind, includeOpen, { directory, installDirectory }))[0];
+  const [choice] = (await findSolutions(rows, kind, includeOpen, { directory, installDirectory })).values();
+  if (choice === undefined || !("subject" in choice)) return choice;
+  return { file: resolve(directory, choice.subject.file), args: choice.subject.args };
 }
 
 describe("findSolutions", () => {
@@ -39,8 +41,8 @@ describe("findSolutions", () => {
   it("holds a workspace to the targets for bytes only if glomers.json lists its solutions", async () => {
     const rows = CHALLENGES.filter(({ id }) => id === "5c");
     async function findTargets() {
-      const [solution] = await findSolutions(rows, "bin", false, { directory: root, installDirectory: root });
-      return solution?.row.targets;
+      const table = await findSolutions(rows, "bin", false, { directory: root, installDirectory: root });
+      return [...table.keys()][0]?.targets;
     }
     expect(await findTargets()).toMatchObject([{ measure: "msgs/op" }, { measure: "worst lag" }]);
     write("glomers.json", JSON.stringify({ solutions: true, parts: { 5: { module: "packages/kafka" } } }));
@@ -48,7 +50,7 @@ describe("findSolutions", () => {
   });
 
   it("says whether the package, its bin or its build is missing", async () => {
-    const none = (reason: string) => ({ outcome: "not solved", reason });
+    const none = (reason: string) => ({ unsolvedReason: reason });
     expect(await find("bin")).toMatchObject(none("no packages/echo"));
     write("packages/echo/package.json", manifest);
     expect(await find("bin")).toMatchObject(none("packages/echo is not built"));
@@ -73,7 +75,7 @@ describe("findSolutions", () => {
     writeRowSettings({ "1": { args: "--loud" } });
     await expect(find("bin")).rejects.toThrow(/echo.package\.json: "glomers\.rows\.1\.args" must be/);
     writeRowSettings({ "1": { open: "too slow" } });
-    expect(await find("bin")).toMatchObject({ outcome: "not solved", reason: "too slow" });
+    expect(await find("bin")).toMatchObject({ unsolvedReason: "too slow" });
     expect(await find("bin", root, true)).toMatchObject({ file: join(root, "packages/echo/bin.js") });
   });
 
@@ -84,7 +86,7 @@ describe("findSolutions", () => {
     expect(await find("bin", tmpdir(), false, home)).toMatchObject({
       file: join(home, "packages/echo/bin.js"),
     });
-    expect(await find("bin", root, false, home)).toMatchObject({ outcome: "not solved" });
+    expect(await find("bin", root, false, home)).toMatchObject({ unsolvedReason: "no packages/echo" });
   });
 });
 

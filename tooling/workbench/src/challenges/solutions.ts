@@ -15,6 +15,7 @@ import { isFile } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath, listAncestors } from "../files.ts";
+import type { ChosenProgram, NoChoice } from "../program/choose-program.ts";
 import { CONFIG_FILE, findEntry } from "../program/config/config.ts";
 import { readConfig } from "../program/config/read-config.ts";
 import {
@@ -52,25 +53,9 @@ function matchesName({ id, challenge }: Challenge, name: string): boolean {
   return id === name || challenge === name || matchesNumber;
 }
 
-/** A challenge, and the program or module that solves it. */
-export interface Solution {
-  readonly row: Challenge;
-  readonly file: string;
-  readonly args: readonly string[];
-}
-
-/** A challenge that is skipped. */
-export interface Unsolved {
-  readonly row: Challenge;
-  readonly outcome: "not solved";
-  readonly reason: string;
-}
-
-export function isSolved(entry: Solution | Unsolved): entry is Solution {
-  return "file" in entry;
-}
-
 /**
+ * Returns the table from row to solution. Each row has the targets that apply to its solution.
+ *
  * @param includeOpen - whether to run challenges that their package marks as open
  * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The working directory
  *   is then probably wrong, and a table of skipped challenges would exit with 0.
@@ -80,29 +65,40 @@ export async function findSolutions(
   kind: "bin" | "module",
   includeOpen: boolean,
   { directory, installDirectory }: Pick<Context, "directory" | "installDirectory">,
-): Promise<readonly (Solution | Unsolved)[]> {
+): Promise<ReadonlyMap<Challenge, ChosenProgram | NoChoice>> {
   const root = usesShippedSolutions({ directory, installDirectory }) ? installDirectory : directory;
-  const entries: (Solution | Unsolved)[] = [];
+  const table = new Map<Challenge, ChosenProgram | NoChoice>();
   const missingReasons = new Set<string>();
   let hasProgram = false;
   for (const row of rows) {
     const lookup = await findProgram(row, kind, root);
     if ("missing" in lookup) {
       missingReasons.add(lookup.missing);
-      entries.push({ row, outcome: "not solved", reason: lookup.missing });
+      table.set(row, { ranked: [], contenders: [], unsolvedReason: lookup.missing });
       continue;
     }
     hasProgram = true;
     const { file, args, open, isDeclared } = lookup;
-    if (open === null || includeOpen)
-      entries.push({ row: isDeclared ? row : omitByteTargets(row), file, args });
-    else entries.push({ row, outcome: "not solved", reason: open });
+    if (open !== null && !includeOpen) {
+      table.set(row, { ranked: [], contenders: [], unsolvedReason: open });
+      continue;
+    }
+    const subject = { kind, file: displayPath(file, directory), args };
+    const program = { subject, options: subject, build: null, origin: "solutions", guess: null } as const;
+    table.set(isDeclared ? row : omitByteTargets(row), program);
   }
-  if (hasProgram) return entries;
+  if (hasProgram) return table;
   throw new OptionError(
     `Nothing to run: ${[...missingReasons].join(", ")} (searched ${directory} and its parent folders).\n` +
       `Run this in a folder with packages/<challenge>/package.json that defines a ${kind}, and build it first. ` +
       `Or test a single program: ${getCliName()} test -w echo --bin FILE --node-count 1`,
+  );
+}
+
+/** Whether the table is of solutions. It never mixes them with the user's programs. */
+export function isSolutionTable(table: ReadonlyMap<Challenge, ChosenProgram | NoChoice>): boolean {
+  return [...table.values()].some((choice) =>
+    "subject" in choice ? choice.origin === "solutions" : choice.unsolvedReason !== undefined,
   );
 }
 

@@ -10,7 +10,7 @@ const row = getChallenge("1");
 
 function result(last?: ChallengeResult): RowResult {
   const results = new Map(last === undefined ? [] : [[row.id, { ...last, tookMs: 0 }]]);
-  const [actual] = tabulateRows([{ row, file: "node", args: [] }], results);
+  const [actual] = tabulateRows([row], results);
   if (actual === undefined) throw new Error("no result");
   return actual;
 }

@@ -1,29 +1,45 @@
 /** Puts the verdicts of the selected challenges into a table, and derives the exit code from it. */
-import { isDeepStrictEqual } from "node:util";
-import { type Doubt, gradeRun, type LookUpMetrics, noOtherMetrics } from "@gossip-glomers/engine";
+import {
+  CHALLENGE_IDS,
+  type Challenge,
+  type Doubt,
+  gradeRun,
+  type LookUpMetrics,
+  noOtherMetrics,
+} from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { listUnassigned, type ProgramTable } from "./assign-programs.ts";
 import type { ChallengeResults } from "./challenge-result.ts";
-import { isSolved, type Solution, type Unsolved } from "./solutions.ts";
 
 /**
- * @param selected - all selected challenges, because some requirements compare one with another
- * @param lookUpStored - finds the passes of earlier commands; null for the solutions in the workspace
+ * @param rows - the rows of one program
+ * @param results - may have those of other programs too, because a requirement may compare two rows
+ * @param lookUpStored - finds the passes of earlier commands; null for solutions, whose passes are not stored
  */
 export function tabulateRows(
-  selected: readonly (Solution | Unsolved)[],
+  rows: readonly Challenge[],
   results: ChallengeResults,
   lookUpStored: LookUpMetrics | null = null,
 ): readonly RowResult[] {
-  const solutions = selected.filter(isSolved);
-  return selected.map((entry) => {
-    if (!isSolved(entry)) return entry;
-    const lookUpMetrics = createMetricsLookup(entry, solutions, results, lookUpStored);
-    return tabulateRow(entry, results, lookUpMetrics);
-  });
+  const lookUpMetrics = createMetricsLookup(rows, results, lookUpStored);
+  return rows.map((row) => tabulateRow(row, results, lookUpMetrics));
 }
 
-function tabulateRow({ row }: Solution, results: ChallengeResults, lookUpMetrics: LookUpMetrics): RowResult {
+/** Adds the rows that a workspace does not solve, and puts all into the order of the challenges. */
+export function addUnsolvedRows(results: readonly RowResult[], table: ProgramTable): readonly RowResult[] {
+  const all = [...results];
+  for (const [row, { unsolvedReason }] of listUnassigned(table)) {
+    if (unsolvedReason !== undefined) all.push({ row, outcome: "not solved", reason: unsolvedReason });
+  }
+  return sortByRow(all);
+}
+
+export function sortByRow<Item extends { readonly row: Challenge }>(items: readonly Item[]): readonly Item[] {
+  return items.toSorted((a, b) => CHALLENGE_IDS.indexOf(a.row.id) - CHALLENGE_IDS.indexOf(b.row.id));
+}
+
+function tabulateRow(row: Challenge, results: ChallengeResults, lookUpMetrics: LookUpMetrics): RowResult {
   const result = results.get(row.id);
   if (result === undefined) return { row, outcome: "not run", reason: "interrupted before it started" };
   if (result.kind === "error") return { row, outcome: "failed", reason: result.error };
@@ -46,8 +62,7 @@ function describeDoubt({ kind, reason }: Doubt): string {
  * first, because one command runs the same code in both rows.
  */
 function createMetricsLookup(
-  solution: Solution,
-  solutions: readonly Solution[],
+  rows: readonly Challenge[],
   results: ChallengeResults,
   lookUpStored: LookUpMetrics | null,
 ): LookUpMetrics {
@@ -57,8 +72,7 @@ function createMetricsLookup(
     const result = results.get(id);
     if (result?.kind !== "decided") return stored;
     if (result.verdict.outcome !== "passed") return `row ${id} has not passed`;
-    const other = solutions.find(({ row }) => row.id === id);
-    const isSameProgram = other?.file === solution.file && isDeepStrictEqual(other.args, solution.args);
+    const isSameProgram = rows.some((row) => row.id === id);
     // A solution in the workspace is written for both rows at once, and has no earlier version to beat.
     if (isSameProgram && lookUpStored === null) return `same arguments as in row ${id}`;
     return { metrics: new Map(result.verdict.metrics), name: id, isSameProgram };

@@ -11,6 +11,7 @@ import {
   parseRunOptions,
   type Subject,
   textOption,
+  withoutVirtualTargets,
 } from "@gossip-glomers/engine";
 import { renderRows } from "@gossip-glomers/report/terminal";
 import {
@@ -22,20 +23,25 @@ import {
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { rememberProgram } from "../challenges/own-program.ts";
 import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
+import { printOutcomes } from "../challenges/print-outcomes.ts";
 import { renderList } from "../challenges/render-list.ts";
 import { renderProgramTable } from "../challenges/render-program-table.ts";
-import { reportOwnPrograms } from "../challenges/report-own-programs.ts";
-import { runOwnPrograms } from "../challenges/run-own-programs.ts";
-import { runWorkspace } from "../challenges/run-workspace.ts";
+import { runRows } from "../challenges/run-rows.ts";
 import { saveTable } from "../challenges/save-table.ts";
 import { skipUnchanged } from "../challenges/skip-unchanged.ts";
-import { selectChallenges } from "../challenges/solutions.ts";
+import {
+  describeSolutions,
+  findSolutions,
+  isSolutionTable,
+  selectChallenges,
+} from "../challenges/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { createProgramArgsError } from "../cli/operands.ts";
+import { findNearestExisting, prepareStore } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
 import { DiskCache } from "../program/inputs/disk-cache.ts";
 import { snapshotInputs } from "../program/inputs/snapshot.ts";
@@ -167,8 +173,8 @@ Exit codes:
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
     assertOptionsApply(options, subjects);
-    if (options.list) return printTable(options, table, context);
-    if (table === null) return runWorkspace(options, context);
+    if (options.list) return printList(options, table, context);
+    if (table === null) return runTable(await createSolutionTable(options, context), options, context);
     if (options.watch) {
       // The rounds cannot ask, so they get the answers from the folder's record.
       const picked = assignments.filter(
@@ -181,25 +187,43 @@ Exit codes:
         context,
       );
     }
-    return runTable(options.changed ? await skipUnchanged(table, options, context) : table, options, context);
+    const remaining = options.changed ? await skipUnchanged(table, options, context) : table;
+    if (listAssignments(remaining).length === 0 && listOpenQuestions(remaining).length === 0) {
+      context.output.print("Nothing to run. Without --changed, every row runs again.");
+      return exitCode.valid;
+    }
+    return runTable(remaining, options, context);
   },
 });
+
+/** @throws {OptionError} if there is no solution, or the store is not writable */
+async function createSolutionTable(options: ChallengesOptions, context: Context): Promise<ProgramTable> {
+  const { ids, virtual, isExplicit } = options;
+  const named = CHALLENGES.filter(({ id }) => ids.includes(id));
+  const rows = virtual ? named : named.map(withoutVirtualTargets);
+  const table = await findSolutions(rows, virtual ? "module" : "bin", isExplicit, context);
+  // In virtual time, only a failure creates the store. Check that this will be possible.
+  const store = resolve(context.directory, options.store);
+  prepareStore(virtual ? findNearestExisting(store) : store, options.store);
+  return table;
+}
 
 async function runTable(
   table: ProgramTable,
   options: ChallengesOptions,
   context: Context,
 ): Promise<ExitCode> {
-  const assignments = listAssignments(table);
-  if (assignments.length === 0 && listOpenQuestions(table).length === 0) {
-    context.output.print("Nothing to run. Without --changed, every row runs again.");
-    return exitCode.valid;
-  }
-  const [first, ...others] = assignments;
-  if (options.hasRows && first !== undefined && others.length === 0) announceProgram(first.program, context);
-  else printChoice(`${renderProgramTable(table)}\n`, context);
+  announceTable(table, options, context);
   const seeded = { ...options, seed: options.seed ?? context.drawSeed() };
-  return reportOwnPrograms(table, await runOwnPrograms(assignments, seeded, context), seeded, context);
+  const outcomes = await runRows(table, seeded, context);
+  return printOutcomes(table, outcomes, seeded, context);
+}
+
+function announceTable(table: ProgramTable, { hasRows }: ChallengesOptions, context: Context): void {
+  const [first, ...others] = listAssignments(table);
+  if (isSolutionTable(table)) context.output.print(describeSolutions(context));
+  else if (hasRows && first !== undefined && others.length === 0) announceProgram(first.program, context);
+  else printChoice(`${renderProgramTable(table)}\n`, context);
 }
 
 /** @throws {OptionError} if an option makes no sense for the programs that were chosen */
@@ -230,7 +254,7 @@ function isOfficial(id: string): boolean {
   return CHALLENGES.some((row) => row.id === id && row.limit !== null);
 }
 
-async function printTable(
+async function printList(
   options: ChallengesOptions,
   table: ProgramTable | null,
   context: Context,

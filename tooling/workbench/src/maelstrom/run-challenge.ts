@@ -10,7 +10,6 @@ import { getTestArguments, listNodes } from "../challenges/challenge-options.ts"
 import { type ChallengeResult, createErrorResult, EMPTY_REPORT } from "../challenges/challenge-result.ts";
 import type { Company } from "../challenges/execute-plan.ts";
 import type { ProgressListener } from "../challenges/row-progress.ts";
-import type { Solution } from "../challenges/solutions.ts";
 import { addWarning } from "../challenges/warnings.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
@@ -19,12 +18,16 @@ import { getHostEnvironment, requireMaelstrom } from "./requirements.ts";
 import { type MaelstromResult, runMaelstrom } from "./run-maelstrom.ts";
 import { readMaelstromVerdict, renderMaelstromVerdict } from "./verdict.ts";
 
-/**
- * @param solution - its `file` must be the program's canonical path
- * @param root - the absolute path of the folder that gets a subfolder for each challenge
- */
+export interface MaelstromTask {
+  readonly row: Challenge;
+  /** The program's canonical path. */
+  readonly file: string;
+  readonly args: readonly string[];
+}
+
+/** @param root - the absolute path of the folder that gets a subfolder for each challenge */
 export async function runChallengeOnMaelstrom(
-  { row, file, args }: Solution,
+  { row, file, args }: MaelstromTask,
   root: string,
   context: Context,
   onProgress: ProgressListener,

@@ -56,7 +56,7 @@ export interface ChosenProgram {
   readonly options: Subject;
   /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
   readonly build: Build | null;
-  readonly origin: "named" | "configured" | "remembered" | "guessed";
+  readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
   /** The line of its entry, if `glomers.json` names it. */
   readonly configLine?: number;
   /** Null unless the program was guessed. */
@@ -78,6 +78,8 @@ export interface NoChoice {
   readonly contenders: readonly RankedProgram[];
   /** Set if the owner has not come to this part yet. It then has no contenders. */
   readonly isUnattempted?: true;
+  /** Why a workspace has no solution of this part. */
+  readonly unsolvedReason?: string;
 }
 
 export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {

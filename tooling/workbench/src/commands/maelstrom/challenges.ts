@@ -18,21 +18,21 @@ import {
   renderRows,
   resultsToJson,
 } from "@gossip-glomers/report/terminal";
+import { listAssignments } from "../../challenges/assign-programs.ts";
 import { scheduleRows } from "../../challenges/schedule-rows.ts";
 import {
   describeSolutions,
   findSolutions,
-  isSolved,
   selectChallenges,
   usesShippedSolutions,
 } from "../../challenges/solutions.ts";
-import { exitCodeForResults, tabulateRows } from "../../challenges/tabulate.ts";
+import { addUnsolvedRows, exitCodeForResults, tabulateRows } from "../../challenges/tabulate.ts";
 import { getCliName } from "../../cli/cli-name.ts";
 import { defineCommand } from "../../cli/command.ts";
 import { exitCode } from "../../cli/exit-code.ts";
 import { displayPath, prepareOutputFile, prepareStore, writeOutputFile } from "../../files.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
-import { runChallengeOnMaelstrom } from "../../maelstrom/run-challenge.ts";
+import { type MaelstromTask, runChallengeOnMaelstrom } from "../../maelstrom/run-challenge.ts";
 import { findPrograms } from "../../program/discovery/find-programs.ts";
 import { resolveBin } from "../../program/resolve-subject.ts";
 
@@ -96,12 +96,13 @@ Exit codes:
     }
     const jsonFile = prepareOutputFile("--json", options.json, directory);
     const summaryFile = prepareOutputFile("--summary", options.summary, directory);
-    const selected = await findSolutions(rows.map(withoutVirtualTargets), "bin", options.isExplicit, context);
-    const solutions = await Promise.all(
-      selected
-        .filter(isSolved)
-        .map(async (solution) => ({ ...solution, file: await resolveBin(solution.file, directory) })),
-    );
+    const table = await findSolutions(rows.map(withoutVirtualTargets), "bin", options.isExplicit, context);
+    const solutions: MaelstromTask[] = [];
+    for (const [row, choice] of table) {
+      if (!("subject" in choice)) continue;
+      const { file, args } = choice.subject;
+      solutions.push({ row, file: await resolveBin(resolve(directory, file), directory), args });
+    }
     const store = resolve(directory, options.store);
     if (solutions.length > 0) {
       await requireMaelstrom(getHostEnvironment(context));
@@ -113,7 +114,10 @@ Exit codes:
     const attempts = await scheduleRows(solutions, scheduling, context, (solution, onProgress, company) =>
       runChallengeOnMaelstrom(solution, store, context, onProgress, company),
     );
-    const results = tabulateRows(selected, attempts);
+    const results = addUnsolvedRows(
+      listAssignments(table).flatMap((assignment) => tabulateRows(assignment.rows, attempts)),
+      table,
+    );
     output.print(`\n${renderResults(results, output)}\n${renderResultsSummary(results)}`);
     const programs = Object.fromEntries(
       solutions.map(({ row, file }) => [row.id, displayPath(file, directory)]),

@@ -1,8 +1,8 @@
-/** Runs solutions on our simulator, for `glomers challenges`. */
+/** Runs the rows of programs that are built, and that share a clock: in this process, or each in a child. */
 
 import { availableParallelism } from "node:os";
 import { relative } from "node:path";
-import { OptionError } from "@gossip-glomers/engine";
+import { type Challenge, OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { isCommandLine } from "../program/command-line.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "./challenge-result.ts";
@@ -14,42 +14,39 @@ import type { OwnProgram } from "./own-program.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
 import { scheduleRows } from "./schedule-rows.ts";
-import type { Solution } from "./solutions.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
 
-/** A row with its program, which is the user's or else one of the solutions. */
-export interface RowProgram extends Solution {
-  readonly own?: OwnProgram;
+interface RowJob {
+  readonly row: Challenge;
+  readonly program: OwnProgram;
 }
 
 interface RunOptions
   extends Pick<ChallengesOptions, "jobs" | "store" | "official" | "testArguments" | "verbose" | "virtual"> {
-  /** Programs run in real time, and modules in virtual time. */
-  readonly kind: "bin" | "module";
   readonly seed: number;
   /** Whether the command runs further rows, before or after these. */
-  readonly hasOtherRows?: boolean;
+  readonly hasOtherRows: boolean;
   /** The rows before these that have failed. */
-  readonly failedIds?: readonly string[];
+  readonly failedIds: readonly string[];
 }
 
-export async function runSolutions(
-  solutions: readonly RowProgram[],
+export async function runBatch(
+  rows: readonly RowJob[],
   options: RunOptions,
   context: Context,
 ): Promise<ChallengeResults> {
-  const isOwn = solutions.some(({ own }) => own !== undefined);
-  const isRealTime = options.kind === "bin";
+  const isOwn = rows.some(({ program }) => program.origin !== "solutions");
+  const isRealTime = rows.some(({ program }) => program.subject.kind === "bin");
   const storesPasses = isOwn || isRealTime;
   // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
   const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
   const jobs = options.jobs ?? defaultJobs;
-  const isParallel = jobs > 1 && solutions.length > 1;
+  const isParallel = jobs > 1 && rows.length > 1;
   const defersFailures = isOwn && !options.verbose;
-  const failureOrder = new FailureOrder(options.failedIds ?? []);
+  const failureOrder = new FailureOrder(options.failedIds);
 
   /** Only the user's first failure is shown. Nothing is shrunk in real time, so no row waits there. */
   async function getsScreen(id: string): Promise<boolean> {
@@ -62,13 +59,13 @@ export async function runSolutions(
     isRealTime,
     isSlow: storesPasses,
     defersFailures,
-    hasOtherRows: options.hasOtherRows === true,
+    hasOtherRows: options.hasOtherRows,
   };
   const postponed = new Map<string, Explain>();
 
-  async function runRow(solution: RowProgram, onProgress: ProgressListener, company: Company) {
-    const { id } = solution.row;
-    const task = { ...describeTask(solution, options, context), company, storesPasses };
+  async function runRow({ row, program }: RowJob, onProgress: ProgressListener, company: Company) {
+    const { id } = row;
+    const task = { ...describeTask(row, program, options, context), company, storesPasses };
     const rowContext = { ...context, getsScreen: () => getsScreen(id) };
     const recordOutcome = failureOrder.start(id);
     const listener: ProgressListener = (progress) => {
@@ -76,18 +73,17 @@ export async function runSolutions(
       onProgress(progress);
     };
     try {
-      if (isParallel || solution.own?.needsOwnProcess)
-        return await runChallengeInChild(task, rowContext, listener);
+      if (isParallel || program.needsOwnProcess) return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await getsScreen(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
-      return await runHere(task, rowContext, listener, { built: solution.own?.built, postpone });
+      return await runHere(task, rowContext, listener, { built: program.built, postpone });
     } finally {
       recordOutcome(false);
     }
   }
 
-  const results = await scheduleRows(solutions, scheduling, context, runRow);
+  const results = await scheduleRows(rows, scheduling, context, runRow);
   return addReports(results, postponed, context);
 }
 
@@ -123,22 +119,21 @@ async function runHere(
 }
 
 function describeTask(
-  { row, file, args, own }: RowProgram,
-  { kind, seed, store, official, testArguments, verbose, virtual }: RunOptions,
+  row: Challenge,
+  { subject, file, origin }: OwnProgram,
+  { seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {
-  const subject = own?.subject ?? null;
-  const name =
-    subject !== null && isCommandLine(subject, directory) ? subject.file : relative(directory, file) || ".";
+  const name = isCommandLine(subject, directory) ? subject.file : relative(directory, file) || ".";
   return {
     row,
-    subject: { ...subject, kind, file: name, args },
-    isGuess: own?.origin === "guessed",
+    subject: { ...subject, file: name },
+    isGuess: origin === "guessed",
     seed,
     testArguments,
     isOfficialOnly: official,
     isVirtualOnly: virtual,
     store,
-    presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: subject !== null },
+    presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: origin !== "solutions" },
   };
 }

@@ -1,12 +1,18 @@
-/** Prints the results of the user's programs, with the first failure, and derives the exit code. */
+/** Prints what became of the rows of a table, adds them to `--json` and `--junit`, and derives the exit code. */
 import { resolve } from "node:path";
-import { buildRepeatCommand, CHALLENGE_IDS, needsRealTime, OptionError } from "@gossip-glomers/engine";
-import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import { buildRepeatCommand, type Challenge, needsRealTime, OptionError } from "@gossip-glomers/engine";
+import {
+  type RowResult,
+  renderResults,
+  renderResultsSummary,
+  type TestResult,
+  wrapText,
+} from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import type { ExitCode } from "../cli/exit-code.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { introduceEntries, listProgramCommands, suggestEntry } from "../program/ask-for-program.ts";
-import { toResultProgram } from "../program/describe-program.ts";
+import { printChoice, toResultProgram } from "../program/describe-program.ts";
 import { adviseOnFalseStart } from "../program/wrong-guess.ts";
 import { createLocationResolver } from "../result/locate.ts";
 import { buildCheckCommand } from "../run/print-run.ts";
@@ -21,44 +27,77 @@ import {
 import { getGoal } from "./challenge-options.ts";
 import type { DecidedRow, TimedResult } from "./challenge-result.ts";
 import type { ChallengesOptions } from "./command-options.ts";
-import { concludeFailure, concludePass, renderAgain } from "./conclude.ts";
+import { concludeFailure, concludePass, describeBypassedProgram, renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
 import { findNextRow } from "./next-step.ts";
-import { notePartialPass, printResults } from "./print-results.ts";
 import { type Headline, renderHeadlines } from "./render-headlines.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
-import type { ProgramOutcome, TestedProgram } from "./run-own-programs.ts";
-import { exitCodeForResults } from "./tabulate.ts";
+import type { ProgramOutcome, TestedProgram } from "./run-rows.ts";
+import { isSolutionTable } from "./solutions.ts";
+import { addUnsolvedRows, exitCodeForResults, sortByRow } from "./tabulate.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
 
 interface RowOutcome {
+  readonly row: Challenge;
   readonly result: RowResult;
   readonly outcome: ProgramOutcome;
 }
 
 /** The parts of the report that precede its conclusion. */
-interface Layout {
+interface PrintedParts {
   readonly isBrief: boolean;
   readonly isExplained: boolean;
   readonly hasQuestions: boolean;
 }
 
 /** @throws {OptionError} if there is only one program, and it could not be built */
-export async function reportOwnPrograms(
+export async function printOutcomes(
   table: ProgramTable,
   outcomes: readonly ProgramOutcome[],
   options: Options,
   context: Context,
 ): Promise<ExitCode> {
-  const { output, interruption, directory } = context;
-  const rows = listRowOutcomes(outcomes);
   const [only] = outcomes;
   if (outcomes.length === 1 && only !== undefined && "error" in only) {
     throw new OptionError([only.error.message, ...advise(only, context)].join("\n"));
   }
+  const rows = listRowOutcomes(outcomes);
   for (const row of rows) addTestResult(row, context);
+  const print = isSolutionTable(table) ? printForSolutions : printForOwnPrograms;
+  return print(table, rows, options, context);
+}
 
+/** Solutions get the table of their figures. Each failure has been reported when its row ended. */
+function printForSolutions(
+  table: ProgramTable,
+  rows: readonly RowOutcome[],
+  options: Options,
+  context: Context,
+): ExitCode {
+  const results = addUnsolvedRows(
+    rows.map(({ result }) => result),
+    table,
+  );
+  printResults(results, rows, context);
+  const code = context.interruption.cause?.code ?? exitCodeForResults(results);
+  if (code === exitCode.valid) notePartialPass(options, context);
+  if (!options.virtual) return code;
+  // Passing runs in virtual time are not stored, so this line is the only record of the seed.
+  context.output.print(renderAgain(options.seed, context));
+  const bypassed = options.solutions ? null : describeBypassedProgram([...table.keys()], context);
+  if (bypassed !== null) printChoice(bypassed, context);
+  return code;
+}
+
+/** The user's programs get the report of the first failure, and what to do next. */
+async function printForOwnPrograms(
+  table: ProgramTable,
+  rows: readonly RowOutcome[],
+  options: Options,
+  context: Context,
+): Promise<ExitCode> {
+  const { output, interruption, directory } = context;
   const judged = rows.filter(({ outcome }) => hasStarted(outcome));
   const results = judged.map(({ result }) => result);
   const unstarted = rows.filter((row) => !judged.includes(row));
@@ -74,14 +113,12 @@ export async function reportOwnPrograms(
   if (headlines !== "") output.print(`\n${headlines}`);
 
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
-  if (!options.hasRows || (outcomes.length > 1 && isBrief) || (unstarted.length > 0 && results.length > 0)) {
-    const unstartedIds = unstarted.map(({ result }) => result.row.id);
-    output.print(
-      `\n${renderVerdicts(table, results, unstartedIds, { hasNotes: shown === undefined }, output)}`,
-    );
-  } else if (!isBrief && results.length > 0) {
-    const attempts = judged.flatMap((row) => findAttempt(row) ?? []);
-    printResults(results, attempts, true, context);
+  const layout = chooseLayout(rows, isBrief, options);
+  if (layout === "table") printResults(results, judged, context);
+  if (layout === "summary") {
+    const unstartedIds = unstarted.map(({ row }) => row.id);
+    const hasNotes = shown === undefined;
+    output.print(`\n${renderVerdicts(table, results, unstartedIds, { hasNotes }, output)}`);
   }
 
   const note = warnOfLargeStore(resolve(directory, options.store), options.store);
@@ -104,10 +141,53 @@ export async function reportOwnPrograms(
   return exitCodeForResults(results, unstarted.length > 0 || questions.length > 0);
 }
 
+/**
+ * A summary lists the rows by their verdicts, and a table has each row's figures.
+ *
+ * @param isBrief - whether the report of a failure has filled the screen
+ */
+function chooseLayout(
+  rows: readonly RowOutcome[],
+  isBrief: boolean,
+  { hasRows }: Options,
+): "summary" | "table" | "none" {
+  const isWholeRepository = !hasRows;
+  if (isWholeRepository) return "summary";
+  const startedCount = rows.filter(({ outcome }) => hasStarted(outcome)).length;
+  // The table has no line for a row whose program did not start.
+  const havePartlyStarted = startedCount > 0 && startedCount < rows.length;
+  if (havePartlyStarted) return "summary";
+  const hasSeveralPrograms = new Set(rows.map(({ outcome }) => outcome)).size > 1;
+  if (isBrief) return hasSeveralPrograms ? "summary" : "none";
+  return startedCount > 0 ? "table" : "none";
+}
+
+function printResults(results: readonly RowResult[], rows: readonly RowOutcome[], { output }: Context): void {
+  output.print(`\n${renderResults(results, output)}`);
+  output.print(renderResultsSummary(results));
+  const excused = rows.find(isExcusedByLoad);
+  if (excused === undefined) return;
+  const isSolution = excused.outcome.program.origin === "solutions";
+  const hint = isSolution ? " Or use --virtual: virtual time does not depend on the load." : "";
+  output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
+}
+
+function isExcusedByLoad(row: RowOutcome): boolean {
+  const verdict = findDecided(row)?.verdict;
+  return verdict?.outcome === "not judged" && verdict.doubt?.kind === "load";
+}
+
+function notePartialPass({ testArguments }: Options, { output }: Context): void {
+  if (testArguments.length === 0) return;
+  output.print(`This is not a full pass: that needs a run without ${testArguments.join(" ")}.`);
+}
+
 function listRowOutcomes(outcomes: readonly ProgramOutcome[]): readonly RowOutcome[] {
-  const rows = outcomes.flatMap((outcome) => listResults(outcome).map((result) => ({ result, outcome })));
-  const getPosition = ({ result }: RowOutcome): number => CHALLENGE_IDS.indexOf(result.row.id);
-  return rows.sort((a, b) => getPosition(a) - getPosition(b));
+  return sortByRow(
+    outcomes.flatMap((outcome) =>
+      listResults(outcome).map((result) => ({ row: result.row, result, outcome })),
+    ),
+  );
 }
 
 function listResults(outcome: ProgramOutcome): readonly RowResult[] {
@@ -215,7 +295,7 @@ async function conclude(
   table: ProgramTable,
   rows: readonly RowOutcome[],
   shown: RowOutcome | undefined,
-  { isBrief, isExplained, hasQuestions }: Layout,
+  { isBrief, isExplained, hasQuestions }: PrintedParts,
   options: Options,
   context: Context,
 ): Promise<readonly string[]> {

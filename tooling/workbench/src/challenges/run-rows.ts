@@ -1,4 +1,4 @@
-/** Builds the user's programs, and runs each on its rows. */
+/** Builds the programs of a table, runs each on its rows, and records its passes. */
 import { basename, resolve } from "node:path";
 import { OptionError, withoutTargets } from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
@@ -7,17 +7,17 @@ import { prepareStore } from "../files.ts";
 import { formatSubject, printChoice } from "../program/describe-program.ts";
 import { isUnedited } from "../program/inputs/snapshot.ts";
 import { type FalseStart, findOtherWay } from "../program/wrong-guess.ts";
-import type { Assignment } from "./assign-programs.ts";
+import { type Assignment, listAssignments, type ProgramTable } from "./assign-programs.ts";
 import type { ChallengeResults } from "./challenge-result.ts";
 import type { ChallengesOptions } from "./command-options.ts";
 import { type OwnProgram, prepareOwnProgram } from "./own-program.ts";
 import { recordResults } from "./passed-rows.ts";
-import { type RowProgram, runSolutions } from "./run-solutions.ts";
+import { runBatch } from "./run-batch.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
-import { tabulateRows } from "./tabulate.ts";
+import { sortByRow, tabulateRows } from "./tabulate.ts";
 
 /** A program that could not be built or started. */
-export interface UnbuiltProgram extends Assignment {
+interface UnbuiltProgram extends Assignment {
   readonly error: OptionError;
 }
 
@@ -38,11 +38,12 @@ type Options = ChallengesOptions & {
 };
 
 /** Leaves out the programs that an interruption has kept from starting. */
-export async function runOwnPrograms(
-  assignments: readonly Assignment[],
+export async function runRows(
+  table: ProgramTable,
   options: ChallengesOptions & { readonly seed: number },
   context: Context,
 ): Promise<readonly ProgramOutcome[]> {
+  const assignments = listAssignments(table).map(omitTargets);
   const outcomes: ProgramOutcome[] = [];
   for (const batch of planBatches(assignments)) {
     if (context.interruption.cause !== null) break;
@@ -51,11 +52,16 @@ export async function runOwnPrograms(
       hasOtherRows: assignments.length > 1,
       failedIds: outcomes.flatMap(listFailedIds),
     };
-    for (const outcome of await runBatch(batch, batchOptions, context)) {
+    for (const outcome of await buildAndRun(batch, batchOptions, context)) {
       outcomes.push((await tryOtherWay(outcome, batchOptions, context)) ?? outcome);
     }
   }
   return outcomes;
+}
+
+/** The targets are for solutions. The user's program must meet only the official limits. */
+function omitTargets({ program, rows }: Assignment): Assignment {
+  return { program, rows: program.origin === "solutions" ? rows : rows.map(withoutTargets) };
 }
 
 function listFailedIds(program: ProgramOutcome): readonly string[] {
@@ -68,6 +74,8 @@ function listFailedIds(program: ProgramOutcome): readonly string[] {
  * time mostly wait, and share a batch. Two builds may write the same executable, and are then kept apart.
  */
 function planBatches(assignments: readonly Assignment[]): readonly (readonly Assignment[])[] {
+  // Solutions have no build, and all have the same clock.
+  if (assignments[0]?.program.origin === "solutions") return [assignments];
   const inVirtualTime = assignments.filter(({ program }) => program.subject.kind === "module");
   const batches: Assignment[][] = [];
   for (const assignment of assignments.filter((other) => !inVirtualTime.includes(other))) {
@@ -85,7 +93,7 @@ function mayOverwrite(
   return subject.build !== other.build && basename(subject.file) === basename(other.file);
 }
 
-async function runBatch(
+async function buildAndRun(
   batch: readonly Assignment[],
   options: Options,
   context: Context,
@@ -104,21 +112,12 @@ async function runBatch(
       unbuilt.push({ ...assignment, error });
     }
   }
-  const kind = prepared[0]?.program.subject.kind;
-  if (kind === undefined) return unbuilt;
-  prepareStore(store, options.store);
-  const attempts = await runSolutions(prepared.flatMap(listRowPrograms), { ...options, kind }, context);
+  if (prepared.length === 0) return unbuilt;
+  // The store of solutions was checked before they were announced.
+  if (prepared.some(({ program }) => program.origin !== "solutions")) prepareStore(store, options.store);
+  const jobs = prepared.flatMap(({ program, rows }) => rows.map((row) => ({ row, program })));
+  const attempts = await runBatch(sortByRow(jobs), options, context);
   return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options))];
-}
-
-/** The targets are for this project's solutions. The user's program must meet only the official limits. */
-function listRowPrograms({ program, rows }: Pick<TestedProgram, "program" | "rows">): readonly RowProgram[] {
-  return rows.map((row) => ({
-    row: withoutTargets(row),
-    file: program.file,
-    args: program.subject.args,
-    own: program,
-  }));
 }
 
 function tabulateProgram(
@@ -127,7 +126,7 @@ function tabulateProgram(
   options: Options,
 ): TestedProgram {
   const { inputs } = assignment.program;
-  const results = tabulateRows(listRowPrograms(assignment), attempts, inputs && createStoredLookup(inputs));
+  const results = tabulateRows(assignment.rows, attempts, inputs && createStoredLookup(inputs));
   const falseStart = findFalseStart(assignment.program, results, attempts);
   // Without its hard runs, or with other options, a row is not passed in full.
   if (inputs !== null && !options.official && options.testArguments.length === 0) {
@@ -168,6 +167,6 @@ async function tryOtherWay(
     `${formatSubject(outcome.program.options)} does not start. Trying ${formatSubject(program.options)}`,
     context,
   );
-  const [second] = await runBatch([{ program, rows: outcome.rows }], options, context);
+  const [second] = await buildAndRun([{ program, rows: outcome.rows }], options, context);
   return second === undefined || "error" in second || second.falseStart !== null ? null : second;
 }
