@@ -432,6 +432,9 @@ importers:
       '@gossip-glomers/maelstrom':
         specifier: workspace:*
         version: link:../maelstrom
+      '@gossip-glomers/protocol':
+        specifier: workspace:*
+        version: link:../../packages/protocol
       '@gossip-glomers/simulator':
         specifier: workspace:*
         version: link:../simulator

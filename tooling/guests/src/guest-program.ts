@@ -1,5 +1,6 @@
 /**
- * The languages whose programs run as guests, in virtual time. Each has two steps:
+ * The kinds of program that run as guests, in virtual time: Go, JavaScript, and a module that exports `server`. Each has
+ * two steps:
  *
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
  * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
@@ -11,28 +12,28 @@ import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
+import type { ServerProgram } from "./server/program.ts";
 
 /**
  * A built program. It must survive `structuredClone`: plain data, typed arrays and a `WebAssembly.Module` do,
  * functions and instances of classes do not.
  */
-export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram;
+export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | ServerProgram;
 
 interface BuildOptions {
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
-  /** Is called once the program is known to be a guest, before the slow part of its build. */
-  readonly onStart?: () => void;
+  /** Is called once the kind of program is known, before the slow part of its build. */
+  readonly onStart?: (language: GuestProgram["language"]) => void;
 }
 
 /** Enough of a file for its shebang, or to see that it is an executable. */
 const HEAD_BYTES = 200;
 
 /**
- * Builds the program at `path`. Returns null for a JavaScript or TypeScript module that exports a server:
- * such a module is imported as it is, and does not run as a guest.
+ * Builds the program at `path`.
  *
  * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`
@@ -42,13 +43,26 @@ export async function buildGuestProgram(
   path: string,
   args: readonly string[],
   options: BuildOptions,
-): Promise<GuestProgram | null> {
-  const isGo = isGoProgram(path);
-  if (!isGo && !(await isJavaScriptProgram(path))) return null;
-  options.onStart?.();
-  if (isGo) return buildGo(path, args, options);
-  const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
-  return buildJavaScriptProgram(path, args, options.directory);
+): Promise<GuestProgram> {
+  const language = await detectLanguage(path);
+  options.onStart?.(language);
+  switch (language) {
+    case "go":
+      return buildGo(path, args, options);
+    case "javascript": {
+      const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
+      return buildJavaScriptProgram(path, args, options.directory);
+    }
+    case "server": {
+      const { buildServerProgram } = await import("./server/build-server.ts");
+      return buildServerProgram(path, args, options.directory);
+    }
+  }
+}
+
+async function detectLanguage(path: string): Promise<GuestProgram["language"]> {
+  if (isGoProgram(path)) return "go";
+  return (await isJavaScriptProgram(path)) ? "javascript" : "server";
 }
 
 async function buildGo(path: string, args: readonly string[], options: BuildOptions): Promise<GuestProgram> {

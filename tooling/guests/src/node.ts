@@ -1,4 +1,5 @@
 /** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
+export { isBeingDebugged } from "./debugger.ts";
 export { readSource, toUserPath } from "./files.ts";
 export { buildNativeProgram } from "./go/build/native-build.ts";
 export { isGoProgram } from "./go/build/target.ts";
@@ -12,6 +13,8 @@ export {
 } from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
-export { GuestPool, GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
+export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
+export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";
+export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";
 export { digestRun, type RecordingRequest } from "./worker/record-run.ts";

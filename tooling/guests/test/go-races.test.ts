@@ -10,7 +10,6 @@ import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
-import { asGuests } from "../src/host/environment.ts";
 import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { useTempDirectories } from "./temp-directories.ts";
@@ -33,18 +32,18 @@ function locate(name: string): string {
 }
 
 describe.skipIf(!hasGo)("a Go program in virtual time", () => {
-  let program: GuestProgram | null;
+  let program: GuestProgram;
 
   beforeAll(async () => {
     program = await buildGuestProgram(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
   async function run(variant: string, flags: string, recorder?: Recorder) {
-    if (program === null) throw new Error("the program was not built as a guest");
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const loaded = loadProgram({ ...program, args: [variant] });
+    const loaded = await loadProgram({ ...program, args: [variant] });
     const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
-    const environment = asGuests(recorded ?? loaded.prepareRun(options));
+    const createNodes = recorded ?? loaded.prepareRun(options);
+    const { environment } = createNodes(() => {});
     const outcome = await runAndJudge({
       options,
       seed: 1,

@@ -9,7 +9,6 @@ import { writeOverlay } from "../src/go/build/overlay.ts";
 import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
 import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
-import { asGuests } from "../src/host/environment.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
@@ -42,7 +41,7 @@ if (!hasJsonV2) process.stderr.write("JSON v2 needs Go 1.25 or newer, so its tes
 
 describe.skipIf(!hasJsonV2)("with JSON v2", () => {
   const directory = join(FIXTURES, "go-json-v2");
-  let program: GuestProgram | null;
+  let program: GuestProgram;
 
   beforeAll(async () => {
     vi.stubEnv("GOEXPERIMENT", "jsonv2");
@@ -51,10 +50,10 @@ describe.skipIf(!hasJsonV2)("with JSON v2", () => {
   }, GO_BUILD_TIMEOUT_MS);
 
   async function listFindings(variant: string): Promise<string[]> {
-    if (program === null) throw new Error("the program was not built as a guest");
     const flags = "-w echo --node-count 1 --concurrency 4 --rate 300 --time-limit 4 --preempt 10";
     const options = parseTestArguments(["--module", directory, ...flags.split(" ")]);
-    const environment = asGuests(loadProgram({ ...program, args: [variant] }).prepareRun(options));
+    const loaded = await loadProgram({ ...program, args: [variant] });
+    const { environment } = loaded.prepareRun(options)(() => {});
     const outcome = await runAndJudge({ options, seed: 1, environment });
     if (outcome.kind === "crashed") throw new Error(outcome.reason);
     return outcome.judged.findings.map(({ kind }) => kind);

@@ -13,7 +13,7 @@ import {
   seconds,
   VirtualClock,
 } from "../src/index.ts";
-import { forbiddenGlobals } from "../src/node.ts";
+import { nodeGuard } from "../src/node.ts";
 import { createEchoWorkload } from "../src/run/scenario.fixture.ts";
 
 const NS_PER_MS = 1_000_000;
@@ -86,7 +86,7 @@ async function runGossipCluster(latency: number): Promise<number> {
     setup: setUpGossipNode,
     clock,
     random: random.split("nodes"),
-    guard: forbiddenGlobals,
+    guard: nodeGuard,
   });
   const nodes = await Promise.all(
     NODES.map((name) => host.start(name, network, { log: () => {}, fault: () => {} })),
@@ -147,7 +147,7 @@ async function runWholeTest(): Promise<number> {
       setup: setUpEchoNode,
       clock,
       random: random.split("nodes"),
-      guard: forbiddenGlobals,
+      guard: nodeGuard,
     }),
     random,
     trace,

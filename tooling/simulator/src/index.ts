@@ -7,8 +7,15 @@ export type { Clock } from "./clock/clock.ts";
 export { VirtualClock } from "./clock/virtual-clock.ts";
 export { listNemesisTurns } from "./generator/turns.ts";
 export type { Host, HostedNode } from "./host/host.ts";
-export { InProcessHost, type NodeGuard, type SenderLocator } from "./host/in-process/in-process-host.ts";
-export { simulatedGlobals } from "./host/in-process/simulated-globals.ts";
+export {
+  InProcessHost,
+  type InProcessHostOptions,
+  type NodeGuard,
+  type RunningNode,
+  type SenderLocator,
+  type ServerModule,
+} from "./host/in-process/in-process-host.ts";
+export { type SimulatedGlobals, simulatedGlobals } from "./host/in-process/simulated-globals.ts";
 export { type BaselineSend, listBaselineSends } from "./network/baseline.ts";
 export type {
   Delays,

@@ -1,6 +1,6 @@
 /** The parts that need Node.js: child processes, real time, and the guard on globals. */
 export { WallClock } from "./clock/wall-clock.ts";
-export { forbiddenGlobals, muteNodeConsole } from "./host/in-process/forbidden-globals.ts";
+export { muteNodeConsole, nodeGuard } from "./host/in-process/node-guard.ts";
 export {
   adoptGroup,
   killGroup,

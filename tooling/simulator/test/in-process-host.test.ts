@@ -1,10 +1,10 @@
 /**
  * Tests the behaviour that is specific to `InProcessHost`. The shared contract is in `host-compliance.ts`.
  */
-import { message, type Node, RpcError } from "@gossip-glomers/protocol";
+import { message, type Node } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { InProcessHost, Random, VirtualClock } from "../src/index.ts";
-import { forbiddenGlobals } from "../src/node.ts";
+import { nodeGuard } from "../src/node.ts";
 import { HostHarness } from "./host-harness.ts";
 
 const ask = message<Record<never, never>, { reply: unknown }>("ask");
@@ -13,7 +13,7 @@ function createHarness(setup: (node: Node) => void, seed = 1): HostHarness {
   const clock = new VirtualClock();
   return new HostHarness(
     clock,
-    new InProcessHost({ setup, clock, random: Random.fromSeed(seed), guard: forbiddenGlobals }),
+    new InProcessHost({ setup, clock, random: Random.fromSeed(seed), guard: nodeGuard }),
   );
 }
 
@@ -110,13 +110,12 @@ describe("memory isolation", () => {
   });
 });
 
-describe("a node that bypasses its runtime", () => {
-  test("gets an error that names the call, the node and the line", async () => {
-    const [body] = await collectReplies(replyWith(() => Math.random()));
-    expect(body).toMatchObject({ type: "error", code: RpcError.crash("").code });
-    expect(JSON.stringify(body)).toMatch(
-      /not Math\.random: n0 runs in virtual time \(test\/in-process-host\.test\.ts:\d+\)/,
-    );
+describe("a node that uses the globals", () => {
+  test("gets the random numbers of its runtime", async () => {
+    const [viaGlobal] = await collectReplies(replyWith(() => Math.random()));
+    const [viaRuntime] = await collectReplies((node) => replyWith(() => node.runtime.random())(node));
+    expect(viaGlobal).toMatchObject({ reply: expect.any(Number) });
+    expect(viaGlobal).toEqual(viaRuntime);
   });
 
   test("does not affect other code, and the globals are restored when it is killed", async () => {

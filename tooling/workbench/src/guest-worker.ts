@@ -1,6 +1,6 @@
 /** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
 import "./abort-signal-any.ts";
-import { judgeRecording, type Workload } from "@gossip-glomers/engine";
+import { type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
 import { type JobContext, type RunEnd, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
 import type { Progress } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "./explore/explore.ts";
@@ -17,14 +17,27 @@ interface Result {
   readonly summary?: JobSummary;
 }
 
-/** A workload has functions, which cannot be sent to a thread. So each thread loads the file again. */
-const workloads = new Map<string, Workload>();
+/**
+ * A workload has functions, which cannot be sent to a thread. So each thread loads the file again, once for each
+ * program: the file may have been edited along with that.
+ */
+const workloadsByProgram = new WeakMap<object, Map<string, Workload>>();
 
-async function loadWorkload({ options }: TestCase, directory: string): Promise<Workload> {
+async function loadWorkload(
+  { options }: TestCase,
+  { program, directory }: JobContext<JobNote>,
+): Promise<Workload> {
+  const workloads = workloadsByProgram.get(program) ?? new Map<string, Workload>();
+  workloadsByProgram.set(program, workloads);
   const reference = options.workloadFile ?? options.workload;
   const workload = workloads.get(reference) ?? (await resolveWorkload(reference, directory));
   workloads.set(reference, workload);
   return workload;
+}
+
+function judge(run: SimulatedRun, { workload, program }: Context, invariants: Invariants | null = null) {
+  const mayShareState = program.language === "server";
+  return judgeRecording({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
 }
 
 async function performRun(job: RunJob, context: Context): Promise<Result> {
@@ -48,18 +61,18 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
   if (signal.aborted) return { run };
   // Only a sweep screens, so this path is from the command line.
   const invariants = await loadInvariants(job.options.invariantsFile, directory);
-  const outcome = await judgeRecording({ options: run.options, seed: run.seed, workload, invariants }, run);
+  const outcome = await judge(run, context, invariants);
   const passed = summarizePassedRun(outcome, workload);
   return passed === null ? { run } : { run: null, summary: { passed } };
 }
 
 async function performExploration(job: ExploreJob, context: Context): Promise<Result> {
   const { workload, signal, simulate, notify } = context;
-  const { options, seed } = job;
+  const { options, seed, omitsSourceLines } = job;
   let latestRun: SimulatedRun | null = null;
   const runSchedule = async (hooks: ScheduleHooks) => {
-    latestRun = await simulate({ ...hooks, options, seed, workload });
-    return { outcome: await judgeRecording({ options: latestRun.options, seed, workload }, latestRun) };
+    latestRun = await simulate({ ...hooks, options, seed, workload, omitsSourceLines });
+    return { outcome: await judge(latestRun, context) };
   };
   const { failure, ...exploration } = await explore(
     { options, runSchedule },
@@ -79,7 +92,7 @@ async function performRecording(
 }
 
 serveJobs<Job, JobNote, JobSummary>(async (job, jobContext) => {
-  const context = { ...jobContext, workload: await loadWorkload(job, jobContext.directory) };
+  const context = { ...jobContext, workload: await loadWorkload(job, jobContext) };
   if (job.kind === "record") return performRecording(job, context);
   return job.kind === "explore" ? performExploration(job, context) : performRun(job, context);
 });

@@ -28,7 +28,7 @@ async function listAccusations(
   options: TestOptions,
   seed: number,
 ): Promise<readonly string[]> {
-  const subject = { kind: "module", server } as const;
+  const subject = { kind: "function", server } as const;
   const { outcome } = await runTest(createBuiltInTest(subject, options, seed));
   const cause = failureCause(outcome);
   return [...(cause === null ? [] : [cause]), ...notableWarnings(outcome).values()];

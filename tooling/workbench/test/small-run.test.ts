@@ -117,7 +117,6 @@ test("an interruption, such as a save under --watch, ends the shrinking and stor
     await shrinkForReport(found, empty.path, {
       signal: controller.signal,
       version: "0",
-      directory: directory.path,
       onStart,
     }),
   ).toBeNull();
@@ -141,9 +140,9 @@ test("a candidate whose node hangs is abandoned when the time is up", async () =
 });
 
 test.each([
-  ["is shrunk in a thread", "", true],
-  ["keeps its verdict if a smaller cluster hangs", "while (node.peers.length < 2);", false],
-])("a server's failure %s", async (_, hang, isShrunk) => {
+  ["is shrunk", ""],
+  ["keeps its verdict and is shrunk, although a smaller cluster hangs", "while (node.peers.length < 2);"],
+])("a server's failure %s", async (_, hang) => {
   writeFileSync(
     join(directory.path, "server.mjs"),
     `const define = (type) => ({ type, replyType: type + "_ok", checkRequest: null, checkReply: null });
@@ -159,10 +158,10 @@ test.each([
      }`,
   );
   const { code, out } = await glomersInChild(
-    {},
+    { GLOMERS_STEP_SECONDS: "2" },
     directory.path,
     ..."challenges 4 --module server.mjs --seed 1".split(" "),
   );
   expect(out).toMatch(/✗ invalid in the smoke run.*but the adds sum to/s);
-  expect([code, out.includes("Shrunk to")]).toEqual([1, isShrunk]);
+  expect([code, out.includes("Shrunk to")]).toEqual([1, true]);
 });

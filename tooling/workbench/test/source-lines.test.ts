@@ -91,7 +91,7 @@ test("a bundle gets no lines", async () => {
 });
 
 test("a server whose repeat differs keeps its first run", async () => {
-  const source = `let starts = 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
+  const source = `globalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
   const directory = createProject("server.js", source);
   await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"value":-2');

@@ -88,7 +88,7 @@ describe("a run in virtual time", () => {
 describe("a module that cannot be run", () => {
   it.each<[name: string, content: string | null, message: string]>([
     ["gone.mjs", null, "Must be a module that exists"],
-    ["broken.mjs", "export const server = ;", "SyntaxError"],
+    ["broken.mjs", "export const server = ;", "Must be valid JavaScript"],
     ["empty.mjs", "export const other = 1;", "Must export a function `server`"],
   ])("%s exits with 254", async (name, content, message) => {
     const { path } = createDirectory();

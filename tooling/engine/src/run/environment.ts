@@ -5,9 +5,9 @@ import {
   type Clock,
   type Host,
   InProcessHost,
-  type NodeGuard,
+  type InProcessHostOptions,
   type Random,
-  type SenderLocator,
+  type ServerModule,
   VirtualClock,
 } from "@gossip-glomers/simulator";
 
@@ -30,26 +30,12 @@ export interface EnvironmentOptions {
 
 export type CreateEnvironment = (options: EnvironmentOptions) => Environment;
 
-/**
- * Runs nodes in this process, in virtual time.
- * @param guard - stops nodes from using real time and randomness; without one, give them `simulatedGlobals`
- * @param createLocator - gives messages the lines that sent them
- */
-export function inVirtualTime(
-  server: Server,
-  guard?: NodeGuard,
-  createLocator?: (node: Node) => SenderLocator,
-): CreateEnvironment {
+type HostHooks = Pick<InProcessHostOptions, "guard" | "createLocator" | "onUncaughtError">;
+
+/** Runs nodes in this thread, in virtual time. */
+export function inVirtualTime(server: Server | ServerModule, hooks: HostHooks = {}): CreateEnvironment {
   return ({ random, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
-    const host = new InProcessHost({
-      clock,
-      setup: server,
-      random,
-      muteOnFault,
-      createLocator,
-      ...(guard !== undefined && { guard }),
-    });
-    return { clock, host };
+    return { clock, host: new InProcessHost({ ...hooks, clock, setup: server, random, muteOnFault }) };
   };
 }

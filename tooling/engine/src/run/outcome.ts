@@ -40,6 +40,8 @@ interface CrashedOutcome extends RecordedRun {
   readonly realTimeNeed?: RealTimeNeed | undefined;
   /** Whether the nodes were in a storm when the run ended. */
   readonly isStorm?: boolean;
+  /** Whether a watchdog has ended the run, for its time or its memory. */
+  readonly hasExceededLimit?: boolean;
 }
 
 /** A judged run, with everything that reports and tests need. */

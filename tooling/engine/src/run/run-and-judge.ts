@@ -35,6 +35,7 @@ interface Crash {
   readonly hasSetupFailed?: boolean;
   readonly realTimeNeed?: RealTimeNeed | undefined;
   readonly isStorm?: boolean;
+  readonly hasExceededLimit?: boolean;
 }
 
 /** What a simulation leaves behind. It can be judged in another thread. */
@@ -50,11 +51,7 @@ type JudgeConfig = Omit<RunConfig, "environment">;
 
 /** @throws {WorkloadError} if the workload's own code is at fault, in which case there is no verdict */
 export async function runAndJudge(config: RunConfig): Promise<RunOutcome> {
-  const outcome = await judgeRecording(config, await recordRun(config));
-  // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
-  const shared =
-    config.mayShareState === true ? detectSharedState(outcome.events, config.options.nodes) : null;
-  return shared === null ? outcome : createCrashedOutcome(outcome.events, shared);
+  return judgeRecording(config, await recordRun(config));
 }
 
 export async function recordRun(config: RunConfig): Promise<Recording> {
@@ -139,6 +136,9 @@ export async function judgeRecording(
   given: JudgeConfig,
   { events: recorded, crash, stopReason }: Recording,
 ): Promise<RunOutcome> {
+  // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
+  const shared = given.mayShareState === true ? detectSharedState(recorded, given.options.nodes) : null;
+  if (shared !== null) return createCrashedOutcome(recorded, shared);
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
   if (crash !== null) {
     const run = runOfEvents(recorded);

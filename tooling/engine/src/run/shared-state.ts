@@ -1,8 +1,8 @@
 /**
- * Detects nodes that share state through module-level variables.
+ * Detects servers that share state through variables.
  *
- * In virtual time, all nodes run in one process, so a variable outside `server` is common to all of them.
- * Such a solution passes there and fails everywhere else. The sign is a read that returns another node's
+ * In virtual time, servers run in one thread. They share `globalThis` and installed packages, and under `simulate`
+ * every variable outside `server`. Such a solution passes there and fails everywhere else. The sign is a read that returns another node's
  * writes before the reading node has received any message from a node or a service.
  */
 import { isClient, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";

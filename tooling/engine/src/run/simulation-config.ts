@@ -44,9 +44,9 @@ export interface RunConfig {
   readonly beforeJudging?: () => Promise<SearchMonitor>;
   /** Skips the recovery and the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
-  /** Whether all nodes come from one instance of a module. If they share its variables, the run crashes. */
+  /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
   readonly mayShareState?: boolean;
-  /** Whether a storm ends the run. Modules are cheap enough for many a storm to pass, and keep their verdicts. */
+  /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
   readonly limitsStorms?: boolean;
   /** Ends the run once the nodes have sent more messages than this, before its final operations. */
   readonly maxMessages?: number | undefined;

@@ -8,4 +8,5 @@ import type { GuestProgram } from "../guest-program.ts";
 export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
+  server: { messages: 1_200_000, megabytes: 250 },
 };

@@ -1,8 +1,9 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
 import { Worker } from "node:worker_threads";
-import { WorkloadError } from "@gossip-glomers/engine";
+import { InvalidValue, WorkloadError } from "@gossip-glomers/engine";
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
-import type { SourceFile, TraceEvent } from "@gossip-glomers/history";
+import type { TraceEvent } from "@gossip-glomers/history";
+import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
@@ -13,6 +14,7 @@ import {
   encodeTestCase,
   type JobResult,
   LAST_WORDS_FUNCTION,
+  type Output,
   type Report,
   type Request,
   SLOT,
@@ -23,9 +25,6 @@ import {
 /** How long a stuck worker gets to send its stack and its last events. */
 const LAST_WORDS_TIMEOUT_MS = 3_000;
 
-/** A worker is kept this long for the next job, whose code it has already compiled and optimized. */
-const IDLE_TIMEOUT_MS = 10_000;
-
 /** V8's default for a worker is 16 MB, which short-lived messages fill many times a second. */
 const YOUNG_GENERATION_MEGABYTES = 96;
 
@@ -33,12 +32,19 @@ const YOUNG_GENERATION_MEGABYTES = 96;
 const GO_POLLING_ADVICE =
   "In Go, only loops in the program's own module may poll. If a dependency does, use --bin.";
 
+const EARLY_EXIT =
+  "the process exited before there was a verdict, perhaps because a module called process.exit";
+
+const ERROR_CLASSES = { workload: WorkloadError, program: InvalidValue, unknown: Error } as const;
+
 export interface JobListener<Note> {
   /** Gets the events of the run that the job ends with. */
   onEvent(event: TraceEvent): void;
   /** Gets the whole log of each node that prints more than the trace keeps. */
   onLogFile?(node: string, text: string): void;
   onNote(note: Note): void;
+  /** Whether to drop what a server prints. */
+  readonly mutesOutput?: boolean;
 }
 
 export interface WorkerOptions {
@@ -47,12 +53,6 @@ export interface WorkerOptions {
   readonly limits: GuestLimits;
   /** The command's working directory. */
   readonly directory: string;
-}
-
-export interface PoolOptions extends WorkerOptions {
-  readonly program: GuestProgram;
-  /** A worker without a program, which has been starting while the program was built. */
-  readonly spareWorker?: GuestWorker | undefined;
 }
 
 let workerCount = 0;
@@ -65,7 +65,7 @@ export class GuestWorker {
   );
   readonly #limits: GuestLimits;
   readonly #thread: Worker;
-  #language: GuestProgram["language"] | null = null;
+  #program: GuestProgram | null = null;
   #hasEnded = false;
 
   constructor({ url, limits, directory }: WorkerOptions) {
@@ -82,14 +82,39 @@ export class GuestWorker {
       },
     });
     // Between jobs, nobody else listens for an error. During one, the watchdog's timer keeps the process alive.
-    this.#thread.on("error", () => this.end());
+    this.#thread.on("error", () => this.end()).on("exit", () => this.end());
     this.#thread.unref();
   }
 
-  /** Call this before the first job, and between jobs to replace a Go program. */
-  load(program: GuestProgram): void {
-    this.#language = program.language;
+  /**
+   * Call this before the first job, and between jobs to replace the program. It waits only for a server, whose module
+   * runs as it loads.
+   *
+   * @throws {InvalidValue} if that module throws, or lacks an export
+   * @throws {Error} if it exits or exceeds a limit
+   */
+  async load(program: GuestProgram): Promise<void> {
+    if (program === this.#program) return;
+    this.#program = program;
     this.#send({ kind: "load", program });
+    if (program.language !== "server") return;
+    // Each node will print the same, so this output is of use only if no node gets to start.
+    const outputs: Output[] = [];
+    const listener = (report: Report<unknown, unknown>): void => {
+      if (report.kind === "output") outputs.push(report);
+    };
+    this.#thread.on("message", listener);
+    try {
+      const resultOrCause = await this.#supervise(Number.POSITIVE_INFINITY);
+      if (!("run" in resultOrCause)) throw new Error(describeStop(resultOrCause, "the module", [], "server"));
+    } catch (error) {
+      this.end();
+      for (const output of outputs) print(output);
+      throw error;
+    } finally {
+      this.#thread.off("message", listener);
+      this.#thread.unref();
+    }
   }
 
   get hasEnded(): boolean {
@@ -104,12 +129,13 @@ export class GuestWorker {
   /** If a guest exceeds a limit, this ends the worker, and the result is a crashed run. */
   async perform<Note, Summary>(
     job: TestCase,
-    { onEvent, onLogFile, onNote }: JobListener<Note>,
+    { onEvent, onLogFile, onNote, mutesOutput = false }: JobListener<Note>,
     signal: AbortSignal | undefined,
   ): Promise<JobResult<Summary>> {
     const listener = (report: Report<Note, Summary>): void => {
       if (report.kind === "note") onNote(report.note);
       if (report.kind === "log-file") onLogFile?.(report.node, report.text);
+      if (report.kind === "output" && !mutesOutput) print(report);
       if (report.kind !== "events") return;
       for (const event of decodeBatch(report.batch)) onEvent(event);
     };
@@ -119,7 +145,7 @@ export class GuestWorker {
     signal?.addEventListener("abort", abort);
     this.#thread.on("message", listener);
     try {
-      const resultOrCause = await this.#supervise<Summary>(job, signal);
+      const resultOrCause = await this.#supervise<Summary>(getRunSeconds(this.#limits, job.options), signal);
       if ("run" in resultOrCause) {
         const { run } = resultOrCause;
         return { ...resultOrCause, run: run === null ? null : decodeTestCase(run) };
@@ -128,9 +154,9 @@ export class GuestWorker {
       const node = job.options.nodes[Atomics.load(this.#status, SLOT.node)];
       // A worker that ran out of heap has already ended, and cannot be asked for its stack.
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
-      const reason = describeStop(resultOrCause, node, frames, this.#language);
+      const reason = describeStop(resultOrCause, node, frames, this.#program?.language);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
-      const crash = { reason, isNodesFault: true };
+      const crash = { reason, isNodesFault: true, hasExceededLimit: true };
       return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
     } finally {
       signal?.removeEventListener("abort", abort);
@@ -148,22 +174,17 @@ export class GuestWorker {
    *
    * - The worker reports a result. Resolves with it.
    * - The watchdog finds a limit exceeded, or V8 ends the worker for lack of heap. Resolves with the cause.
-   * - The worker reports a failure, or dies of any other error. Rejects.
+   * - The worker reports a failure, exits, or dies of any other error. Rejects.
    */
-  #supervise<Summary>(
-    job: TestCase,
-    signal: AbortSignal | undefined,
-  ): Promise<JobResult<Summary> | StopCause> {
-    const watchdog = new Watchdog({
-      ...this.#limits,
-      runSeconds: getRunSeconds(this.#limits, job.options),
-      workloadSeconds: this.#limits.stepSeconds,
-    });
+  #supervise<Summary>(runSeconds: number, signal?: AbortSignal): Promise<JobResult<Summary> | StopCause> {
+    const limits = { ...this.#limits, runSeconds, workloadSeconds: this.#limits.stepSeconds };
+    // A thread that is paused at a breakpoint is not stuck.
+    const watchdog = new Watchdog(isBeingDebugged() ? {} : limits);
     const threadTimer = new ThreadTimer();
     return new Promise((resolve, reject) => {
       const stopListening = (): void => {
         clearInterval(watchdogTimer);
-        this.#thread.off("message", onReport).off("error", onError);
+        this.#thread.off("message", onReport).off("error", onError).off("exit", onExit);
       };
       const finish = (resultOrCause: JobResult<Summary> | StopCause): void => {
         stopListening();
@@ -173,8 +194,9 @@ export class GuestWorker {
         if (report.kind === "result") finish(report.result);
         if (report.kind !== "failed") return;
         this.end();
-        onError(report.isWorkloadError ? new WorkloadError(report.message) : new Error(report.message));
+        onError(new ERROR_CLASSES[report.culprit](report.message));
       };
+      const onExit = (): void => onError(new Error(EARLY_EXIT));
       const onError = (error: Error): void => {
         stopListening();
         const isOutOfMemory = "code" in error && error.code === "ERR_WORKER_OUT_OF_MEMORY";
@@ -194,7 +216,7 @@ export class GuestWorker {
         });
         if (cause !== null) finish(cause);
       }, SAMPLE_INTERVAL_MS);
-      this.#thread.on("message", onReport).on("error", onError);
+      this.#thread.on("message", onReport).on("error", onError).on("exit", onExit);
     });
   }
 
@@ -211,7 +233,8 @@ export class GuestWorker {
       this.#thread.once("exit", () => resolve([]));
       this.#thread.on("message", (report: Report<unknown, unknown>) => {
         if (report.kind === "last-words") resolve(report.frames);
-        if (report.kind === "failed" && report.isWorkloadError) reject(new WorkloadError(report.message));
+        if (report.kind === "failed" && report.culprit === "workload")
+          reject(new WorkloadError(report.message));
       });
     });
     // `frames` may reject while `interruptWorker` is awaited, which would count as an unhandled rejection.
@@ -234,7 +257,7 @@ function describeStop(
   cause: StopCause,
   node: string | undefined,
   frames: readonly string[],
-  language: GuestProgram["language"] | null,
+  language: GuestProgram["language"] | undefined,
 ): string {
   const [problem, advice] = explainStop(cause, node);
   const stack = frames.length === 0 ? [] : ["It was running:", ...frames.map((frame) => `  at ${frame}`)];
@@ -242,64 +265,10 @@ function describeStop(
   return [problem, ...stack, advice, ...goAdvice].join("\n");
 }
 
-function describeReason(reason: unknown): string {
-  return reason instanceof Error ? reason.message : String(reason);
+function print({ stream, chunk }: Output): void {
+  process[stream].write(chunk);
 }
 
-/** The workers of one program. Each job in progress has its own, so the callers decide how many there are. */
-export class GuestPool {
-  readonly #options: PoolOptions;
-  readonly #idle = new Map<GuestWorker, NodeJS.Timeout>();
-
-  constructor(options: PoolOptions) {
-    this.#options = options;
-    const { spareWorker, program } = options;
-    if (spareWorker === undefined) return;
-    spareWorker.load(program);
-    this.#keepIdle(spareWorker);
-  }
-
-  /** The author's files, as they were built. */
-  get sources(): readonly SourceFile[] {
-    return [...this.#options.program.sources.values()];
-  }
-
-  get language(): GuestProgram["language"] {
-    return this.#options.program.language;
-  }
-
-  async perform<Note, Summary>(
-    job: TestCase,
-    listener: JobListener<Note>,
-    signal?: AbortSignal,
-  ): Promise<JobResult<Summary>> {
-    const worker = this.takeIdleWorker() ?? this.#startWorker();
-    const result = await worker.perform<Note, Summary>(job, listener, signal);
-    if (!worker.hasEnded) this.#keepIdle(worker);
-    return result;
-  }
-
-  #startWorker(): GuestWorker {
-    const worker = new GuestWorker(this.#options);
-    worker.load(this.#options.program);
-    return worker;
-  }
-
-  #keepIdle(worker: GuestWorker): void {
-    const retire = (): void => {
-      this.#idle.delete(worker);
-      worker.end();
-    };
-    this.#idle.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
-  }
-
-  /** Removes a worker from the pool. The caller may load another program into it. */
-  takeIdleWorker(): GuestWorker | null {
-    for (const [worker, timer] of this.#idle) {
-      clearTimeout(timer);
-      this.#idle.delete(worker);
-      if (!worker.hasEnded) return worker;
-    }
-    return null;
-  }
+function describeReason(reason: unknown): string {
+  return reason instanceof Error ? reason.message : String(reason);
 }

@@ -1,12 +1,17 @@
 /** Loads a built program into a worker thread. */
-import type { TestOptions } from "@gossip-glomers/engine";
+import type { CreateEnvironment, TestOptions } from "@gossip-glomers/engine";
+import type { SavedFile } from "@gossip-glomers/history";
+import { isFolder } from "../files.ts";
 import { loadGoProgram } from "../go/run/go-guest.ts";
 import { checkRacesAndLocks } from "../go/run/hooks-host.ts";
 import type { GuestProgram } from "../guest-program.ts";
+import { asGuests } from "../host/environment.ts";
 import type { CreateGuest } from "../host/guest.ts";
+import type { GuestHost } from "../host/guest-host.ts";
 import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
 import type { Recorder } from "../record/recorder.ts";
+import { describeServerStack, loadServer } from "../server/load-server.ts";
 
 /** The bundle has this entry point beside the worker's. */
 const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
@@ -14,39 +19,87 @@ const PROCESS_THREAD_URL = new URL("./process-thread.js", import.meta.url);
 const MAX_SEARCHED_FRAMES = 50;
 const MAX_PRINTED_FRAMES = 10;
 
+/** The nodes of one run. */
+export interface Nodes {
+  readonly environment: CreateEnvironment;
+  /** Lists the files that the nodes have written, by their paths in the run's folder. */
+  listFiles(): readonly SavedFile[];
+}
+
+/** @param onStep - is called whenever a node is about to run */
+export type CreateNodes = (onStep: (node: string) => void) => Nodes;
+
 export interface LoadedProgram {
   /** Called once per run. */
-  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateGuest;
+  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateNodes;
   /** Absent if each process has a thread of its own, which a recorder cannot follow. */
-  prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateGuest>;
+  prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
 }
 
-/** Called once per thread, except that `--watch` loads each new build of a Go program. */
-export function loadProgram(program: GuestProgram): LoadedProgram {
+/**
+ * A Go program or a server can replace another of its kind. A JavaScript program takes over its thread for good.
+ *
+ * @throws {InvalidValue} if a server's module throws, or lacks an export
+ */
+export async function loadProgram(program: GuestProgram): Promise<LoadedProgram> {
   switch (program.language) {
     case "go":
       return {
-        prepareRun: ({ preemptMs }) => loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0)),
+        prepareRun: ({ preemptMs }) =>
+          asProcesses(loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0))),
         prepareRecording: async ({ preemptMs }, recorder) =>
-          loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0, recorder)),
+          asProcesses(loadGoProgram(program, checkRacesAndLocks(preemptMs ?? 0, recorder))),
         describeStack: describeWebAssemblyStack,
       };
     case "javascript": {
       if (program.mayBlock) {
         const createThreadedGuest: CreateGuest = (system) =>
           new ThreadedGuest(system, program, PROCESS_THREAD_URL);
-        return { prepareRun: () => createThreadedGuest, describeStack: () => [] };
+        return { prepareRun: () => asProcesses(createThreadedGuest), describeStack: () => [] };
       }
       const { createGuest, prepareRecording, describeStack } = loadJavaScript(program);
       return {
-        prepareRun: (_options, omitsSourceLines) => (system) => createGuest(system, omitsSourceLines),
-        prepareRecording: (_options, recorder) => prepareRecording(recorder),
+        prepareRun: (_options, omitsSourceLines) =>
+          asProcesses((system) => createGuest(system, omitsSourceLines)),
+        prepareRecording: async (_options, recorder) => asProcesses(await prepareRecording(recorder)),
         describeStack,
       };
     }
+    case "server": {
+      const { createEnvironment, prepareRecording } = await loadServer(program);
+      return {
+        prepareRun: (_options, omitsSourceLines = false) =>
+          withoutFiles((onStep) => createEnvironment(onStep, omitsSourceLines)),
+        prepareRecording: async (_options, recorder) => withoutFiles(await prepareRecording(recorder)),
+        describeStack: () => describeServerStack(program),
+      };
+    }
   }
+}
+
+/** Each node is a process, with its own disk. */
+function asProcesses(createGuest: CreateGuest): CreateNodes {
+  return (onStep) => {
+    const createEnvironment = asGuests(createGuest, onStep, isFolder);
+    const hosts: GuestHost[] = [];
+    return {
+      environment(options) {
+        const created = createEnvironment(options);
+        hosts.push(created.host);
+        return created;
+      },
+      listFiles: () =>
+        hosts
+          .flatMap((host) => host.listDataFiles())
+          .map(({ path, content }) => ({ path: `data/${path}`, content })),
+    };
+  };
+}
+
+function withoutFiles(createEnvironment: (onStep: (node: string) => void) => CreateEnvironment): CreateNodes {
+  return (onStep) => ({ environment: createEnvironment(onStep), listFiles: () => [] });
 }
 
 /** Lists the Go functions on the stack. V8's frames for WebAssembly have their names, but no source lines. */

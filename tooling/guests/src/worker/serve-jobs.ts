@@ -6,8 +6,8 @@
  */
 import { parentPort, workerData } from "node:worker_threads";
 import {
-  type CreateEnvironment,
   explainStuckWorkload,
+  InvalidValue,
   publishRunningCall,
   type Recording,
   type RunConfig,
@@ -16,12 +16,9 @@ import {
   WorkloadError,
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
-import { isFolder } from "../files.ts";
-import { asGuests } from "../host/environment.ts";
-import type { CreateGuest } from "../host/guest.ts";
-import type { GuestHost } from "../host/guest-host.ts";
+import type { GuestProgram } from "../guest-program.ts";
 import { Recorder } from "../record/recorder.ts";
-import { type LoadedProgram, loadProgram } from "./load-program.ts";
+import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
 import { getThreadId } from "./thread-timer.ts";
 import {
@@ -52,6 +49,8 @@ interface SimulationConfig extends Omit<RunConfig, "environment"> {
 export interface JobContext<Note> {
   /** The command's working directory. */
   readonly directory: string;
+  /** The same object for all jobs, until another program is loaded. */
+  readonly program: Pick<GuestProgram, "language">;
   readonly signal: AbortSignal;
   simulate(config: SimulationConfig): Promise<SimulatedRun>;
   /** Like `simulate`, but sends the events while the run goes on. The job must then end with this run. */
@@ -70,7 +69,7 @@ type PerformJob<Job, Note, Summary> = (
   context: JobContext<Note>,
 ) => Promise<{ readonly run: RunEnd | null; readonly summary?: Summary }>;
 
-/** Null until the first request, so that the thread can start while the program is being built. */
+/** Null until a program has loaded. The thread starts without one, while the program is being built. */
 let loaded: LoadedProgram | null = null;
 let controller = new AbortController();
 let runCount = 0;
@@ -103,13 +102,13 @@ function createNotifier(): (note: unknown) => void {
   };
 }
 
-function simulate(config: SimulationConfig, recordedGuest?: CreateGuest): Promise<SimulatedRun> {
+function simulate(config: SimulationConfig, recordedNodes?: CreateNodes): Promise<SimulatedRun> {
   // Each event is queued for the main thread, and also passed to the job's own trace hook, if it has one.
   const write = (event: TraceEvent): void => {
     unsentEvents.push(event);
     config.trace?.write(event);
   };
-  return runGuests({ ...config, trace: { write } }, recordRun, recordedGuest);
+  return runGuests({ ...config, trace: { write } }, recordRun, recordedNodes);
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
@@ -126,7 +125,7 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
 async function runGuests<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
-  recordedGuest?: CreateGuest,
+  recordedNodes?: CreateNodes,
 ): Promise<End & TestCase & Pick<RunEnd, "files">> {
   if (loaded === null) throw new Error("runGuests: the worker has no program");
   const { options, seed } = config;
@@ -136,30 +135,66 @@ async function runGuests<End>(
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
-  const createGuest = recordedGuest ?? loaded.prepareRun(options, config.omitsSourceLines);
-  const createEnvironment = asGuests(createGuest, noteStep, isFolder);
-  const hosts: GuestHost[] = [];
-  const environment: CreateEnvironment = (environmentOptions) => {
-    const created = createEnvironment(environmentOptions);
-    hosts.push(created.host);
-    return created;
-  };
+  const createNodes = recordedNodes ?? loaded.prepareRun(options, config.omitsSourceLines);
+  const { environment, listFiles } = createNodes(noteStep);
   unsentEvents = [];
+  const end = await whileWatched(() => run({ ...config, environment, limitsStorms: true }));
+  return { ...end, options, seed, files: listFiles() };
+}
+
+/** The watchdog's limits apply only during such work. */
+async function whileWatched<Result>(work: () => Promise<Result>): Promise<Result> {
+  const { status }: WorkerData = workerData;
   runCount += 1;
   Atomics.store(status, SLOT.run, runCount);
-  const end = await run({ ...config, environment, limitsStorms: true });
+  const result = await work();
   Atomics.store(status, SLOT.run, 0);
-  const dataFiles = hosts.flatMap((host) => host.listDataFiles());
-  const files = dataFiles.map(({ path, content }) => ({ path: `data/${path}`, content }));
-  return { ...end, options, seed, files };
+  return result;
+}
+
+/** Loading a server runs its module, which may throw, hang or print. */
+async function load(program: GuestProgram): Promise<void> {
+  loaded = null;
+  if (program.language !== "server") {
+    loaded = await loadProgram(program);
+    return;
+  }
+  forwardOutput("stdout");
+  forwardOutput("stderr");
+  // If the module awaits what nothing settles, the thread then exits, as a process would.
+  parentPort?.unref();
+  try {
+    loaded = await whileWatched(() => loadProgram(program));
+    report({ kind: "result", result: { run: null } });
+  } catch (error) {
+    reportFailure(error);
+  } finally {
+    parentPort?.ref();
+  }
+}
+
+/** Node would pass a worker's output on only while its event loop turns, and so after the result or never. */
+function forwardOutput(stream: "stdout" | "stderr"): void {
+  process[stream].write = (chunk: string | Uint8Array, ...rest: readonly unknown[]): boolean => {
+    report({ kind: "output", stream, chunk });
+    const callback = rest.at(-1);
+    if (typeof callback === "function") process.nextTick(callback);
+    return true;
+  };
+}
+
+function reportFailure(error: unknown): void {
+  const message = error instanceof Error ? error.message : String(error);
+  if (error instanceof WorkloadError) report({ kind: "failed", message, culprit: "workload" });
+  else report({ kind: "failed", message, culprit: error instanceof InvalidValue ? "program" : "unknown" });
 }
 
 async function record(config: SimulationConfig, request: RecordingRequest): Promise<readonly Execution[]> {
   const recorder = new Recorder();
-  const createGuest = await loaded?.prepareRecording?.(config.options, recorder);
-  if (createGuest === undefined) return [];
+  const createNodes = await loaded?.prepareRecording?.(config.options, recorder);
+  if (createNodes === undefined) return [];
   return recordExecutions(recorder, request, ({ signal, trace }) =>
-    simulate({ ...config, signal: AbortSignal.any([signal, controller.signal]), trace }, createGuest),
+    simulate({ ...config, signal: AbortSignal.any([signal, controller.signal]), trace }, createNodes),
   );
 }
 
@@ -172,7 +207,7 @@ function endRun({ options, seed, crash, files, stopReason }: RunEnd): RunEnd {
 function sendLastWords(limitSeconds: number): void {
   const workloadError = explainStuckWorkload(limitSeconds);
   if (workloadError !== null) {
-    report({ kind: "failed", message: workloadError.message, isWorkloadError: true });
+    reportFailure(workloadError);
     return;
   }
   const frames = loaded?.describeStack() ?? [];
@@ -193,11 +228,14 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
     status[SLOT.externalMegabytes] = process.memoryUsage().external / 2 ** 20;
   }, REPORT_INTERVAL_MS).unref();
 
+  let loading: Promise<GuestProgram> | null = null;
   const serve = async (job: Job): Promise<void> => {
     controller = new AbortController();
     try {
+      if (loading === null) throw new Error("serveJobs: the worker has no program");
       const context = {
         directory,
+        program: await loading,
         signal: controller.signal,
         simulate,
         stream,
@@ -208,13 +246,12 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
       const { run, summary } = await perform(decodeTestCase(job), context);
       report({ kind: "result", result: { run: run === null ? null : endRun(run), summary } });
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
-      report({ kind: "failed", message, isWorkloadError: error instanceof WorkloadError });
+      reportFailure(error);
     }
     unsentEvents = [];
   };
   parentPort?.on("message", (request: Request<Job>) => {
-    if (request.kind === "load") loaded = loadProgram(request.program);
+    if (request.kind === "load") loading = load(request.program).then(() => request.program);
     if (request.kind === "abort") controller.abort(request.reason);
     if (request.kind === "job") void serve(request.job);
   });

@@ -46,6 +46,7 @@ export const LAST_WORDS_FUNCTION = "glomersSendLastWords";
 export type TestCase = Pick<RunConfig, "options" | "seed">;
 
 export type Request<Job = TestCase> =
+  /** For a server, the worker reports a result or a failure, as for a job. */
   | { readonly kind: "load"; readonly program: GuestProgram }
   | { readonly kind: "job"; readonly job: Job }
   | { readonly kind: "abort"; readonly reason: string };
@@ -61,12 +62,24 @@ export interface JobResult<Summary> {
   readonly summary?: Summary;
 }
 
+/** Text that a server has printed, as by `console.log`. */
+export interface Output {
+  readonly kind: "output";
+  readonly stream: "stdout" | "stderr";
+  readonly chunk: string | Uint8Array;
+}
+
 export type Report<Note, Summary> =
   | { readonly kind: "events"; readonly batch: Uint8Array }
   | { readonly kind: "log-file"; readonly node: string; readonly text: string }
   | { readonly kind: "note"; readonly note: Note }
   | { readonly kind: "last-words"; readonly frames: readonly string[] }
-  | { readonly kind: "failed"; readonly message: string; readonly isWorkloadError: boolean }
+  | {
+      readonly kind: "failed";
+      readonly message: string;
+      readonly culprit: "workload" | "program" | "unknown";
+    }
+  | Output
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 
 /**

@@ -22,6 +22,12 @@ export interface Clock {
    */
   schedule(at: Nanoseconds, callback: () => void): Scheduled;
 
+  /**
+   * In virtual time, runs no event while `condition` holds, so that real I/O takes no time.
+   * @returns a function that removes the condition
+   */
+  holdWhile?(condition: () => boolean): () => void;
+
   /** Advances time until `work` settles. Rejects if no event is left that could settle it. */
   run<T>(work: Promise<T>): Promise<T>;
 }

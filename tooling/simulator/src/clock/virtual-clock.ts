@@ -22,6 +22,7 @@ const MAX_EVENTS_PER_INSTANT = 1_000_000;
 
 export class VirtualClock implements Clock {
   readonly #timers = new TimerQueue();
+  readonly #holds = new Set<() => boolean>();
   #now: Nanoseconds = 0;
   #eventsAtThisInstant = 0;
   #eventCount = 0;
@@ -54,6 +55,11 @@ export class VirtualClock implements Clock {
     return this.#timers.add(Math.max(at, this.#now), callback);
   }
 
+  holdWhile(condition: () => boolean): () => void {
+    this.#holds.add(condition);
+    return () => void this.#holds.delete(condition);
+  }
+
   /**
    * Runs events until `work` settles.
    * @throws {Error} on a deadlock (no event is left), on a livelock (time stops advancing), or if an event
@@ -67,7 +73,7 @@ export class VirtualClock implements Clock {
         if (isSettled) return;
         isSettled = true;
         // Settling synchronously would resume the caller among the microtasks of the last event. If that was
-        // a node's, the caller would count as that node and be denied the real time (`node-context.ts`).
+        // a node's, the caller would count as that node and get its simulated time (`node-context.ts`).
         macroTask(finish);
       };
       work.then(
@@ -83,7 +89,7 @@ export class VirtualClock implements Clock {
       };
       const runTask = (): void => {
         this.#macrotaskCount += 1;
-        if (isSettled) return;
+        if (isSettled || this.#isHeld()) return;
         try {
           this.#runOneEvent();
         } catch (error) {
@@ -93,6 +99,10 @@ export class VirtualClock implements Clock {
       // Even the first event waits for a macrotask: `work` may need microtasks to schedule anything.
       queueBatch();
     });
+  }
+
+  #isHeld(): boolean {
+    return this.#holds.size > 0 && [...this.#holds].some((condition) => condition());
   }
 
   #runOneEvent(): void {

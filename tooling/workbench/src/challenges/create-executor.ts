@@ -11,7 +11,7 @@ import {
 import { BUDGETS } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { getCliName } from "../cli/cli-name.ts";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import type { TestSubject } from "../program/resolved-subject.ts";
 import { listCandidateFiles } from "../run/carried-files.ts";
 import { listWrittenFiles, withHiddenFiles } from "../run/folder-view.ts";
 import { hasIdleCore } from "../run/machine-load.ts";
@@ -28,7 +28,7 @@ const SHORT_RECOVERY = ["--recovery", "1"];
 
 export function createExecutor(
   task: ChallengeTask,
-  subject: ResolvedSubject,
+  subject: TestSubject,
   { directory, interruption: { signal }, version, watch }: Omit<RowContext, "getsScreen">,
   onProgress: ProgressListener,
 ): Executor {

@@ -56,7 +56,7 @@ export async function explainVerdict(
   await saveCode(run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
   const shrunk = (await getsScreen())
-    ? await shrinkForReport(run, folder, { signal, version, directory, onStart })
+    ? await shrinkForReport(run, folder, { signal, version, onStart })
     : null;
 
   const { planned, evidence } = shown;

@@ -1,7 +1,7 @@
 /** Builds the user's own program before `challenges` runs it, and remembers one that was named. */
 import { resolve as resolvePath } from "node:path";
 import { type Challenge, needsRealTime } from "@gossip-glomers/engine";
-import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "../program/build-program.ts";
 import { type ChosenProgram, guessProgram, NO_FLAGS } from "../program/choose-program.ts";
@@ -21,8 +21,6 @@ export interface OwnProgram extends ChosenProgram {
   /** The absolute path. */
   readonly file: string;
   readonly isGo: boolean;
-  /** Whether it is an imported module with variables, which other programs in its process would see too. */
-  readonly needsOwnProcess: boolean;
   readonly inputs: InputSnapshot | null;
   /** The build for virtual time, which all rows in this process share. Null if each row makes its own. */
   readonly built: ResolvedSubject | null;
@@ -43,7 +41,7 @@ export async function prepareOwnProgram(
   // A solution is built already, and its passes are not stored.
   if (origin === "solutions") {
     const file = resolvePath(context.directory, program.subject.file);
-    return { ...program, file, isGo: false, needsOwnProcess: false, inputs: null, built: null };
+    return { ...program, file, isGo: false, inputs: null, built: null };
   }
   let inputs = await snapshotInputs(program.subject, store, context);
   const subject = await buildProgram(program, context);
@@ -60,9 +58,6 @@ export async function prepareOwnProgram(
   }
   const file = await resolveSubjectPath(subject, context.directory);
   const isGo = subject.kind === "module" && isGoProgram(file);
-  const mayBeImported = subject.kind === "module" && subject.env !== undefined && !isGo;
-  // The row reports a file that cannot be parsed.
-  const needsOwnProcess = mayBeImported && !(await isJavaScriptProgram(file).catch(() => true));
   async function resolve(): Promise<ResolvedSubject | null> {
     try {
       return await resolveSubject(subject, context.directory, context.watch);
@@ -76,7 +71,7 @@ export async function prepareOwnProgram(
   function build(): Promise<ResolvedSubject | null> | null {
     // A log keeps the notice, and a command that names its program may have its stderr checked.
     if (isGo) return showBuild(resolve, origin !== "named", context);
-    const isShared = (origin === "guessed" || origin === "configured") && !needsOwnProcess;
+    const isShared = origin === "guessed" || origin === "configured";
     return subject.kind === "module" && isShared ? resolve() : null;
   }
   const built = await build();
@@ -84,7 +79,7 @@ export async function prepareOwnProgram(
   if (origin === "named" || hasNewBuild) {
     rememberProgram({ program, rows: selectRowsToRemember(program, file, rows, context) }, context);
   }
-  return { ...program, subject, file, isGo, needsOwnProcess, inputs, built };
+  return { ...program, subject, file, isGo, inputs, built };
 }
 
 /**

@@ -73,7 +73,7 @@ export async function runBatch(
       onProgress(progress);
     };
     try {
-      if (isParallel || program.needsOwnProcess) return await runChallengeInChild(task, rowContext, listener);
+      if (isParallel) return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await getsScreen(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;

@@ -6,7 +6,7 @@ import { type BackgroundControls, runBeside } from "./run-beside.ts";
 
 const RUN: CompletedRun = {
   ...createBuiltInTest(
-    { kind: "module", server() {} },
+    { kind: "function", server() {} },
     parseTestArguments(["-w", "echo", "--bin", "any"]),
     1,
   ),

@@ -3,7 +3,7 @@ import { decide, findRealTimeNeed, planRuns, type Subject } from "@gossip-glomer
 import { displayPath } from "../files.ts";
 import { buildForRealTime } from "../program/real-time-form.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import type { TestSubject } from "../program/resolved-subject.ts";
 import { detectFalseStart } from "../program/wrong-guess.ts";
 import { type ChallengeResult, EMPTY_REPORT, type Report } from "./challenge-result.ts";
 import { createExecutor } from "./create-executor.ts";
@@ -17,7 +17,7 @@ export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 export interface LocalOptions {
   /** The task's program, if the caller has it already. */
-  readonly built?: ResolvedSubject | null | undefined;
+  readonly built?: TestSubject | null | undefined;
   /** Takes the explanation of a failure, to be made later. The result's report is then empty. */
   readonly postpone?: ((explain: Explain) => void) | undefined;
 }
@@ -62,7 +62,7 @@ export async function runChallenge(
 /** @throws {OptionError} if the program or module cannot be started */
 async function openRunner(
   task: ChallengeTask,
-  built: ResolvedSubject | null,
+  built: TestSubject | null,
   context: RowContext,
   onProgress: ProgressListener,
 ): Promise<Runner> {
@@ -70,7 +70,7 @@ async function openRunner(
   const { directory, watch, interruption } = context;
   const notify = (notice: string) => onProgress({ notice, text: "" });
 
-  function createRunnerFor(subject: Subject, resolved: ResolvedSubject): Runner {
+  function createRunnerFor(subject: Subject, resolved: TestSubject): Runner {
     const plan = planRuns(row, { isOfficialOnly, isRealTime: resolved.kind === "bin" });
     return createRunner(row, plan, createExecutor({ ...task, subject }, resolved, context, onProgress));
   }

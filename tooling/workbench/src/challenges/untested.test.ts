@@ -8,7 +8,7 @@ import { describeUntested } from "./untested.ts";
 function describePass(...subjectArgs: readonly string[]): string | null {
   const options = parseTestArguments(["-w", "echo", ...subjectArgs]);
   const run: CompletedRun = {
-    ...createBuiltInTest({ kind: "module", server() {} }, options, 1),
+    ...createBuiltInTest({ kind: "function", server() {} }, options, 1),
     again: "",
     outcome: createCrashedOutcome([], ""),
     machineLoad: null,

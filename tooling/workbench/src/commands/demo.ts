@@ -59,7 +59,7 @@ async function runDemo({ output, interruption, directory, version }: Context): P
   for (const { title, server, args, seed } of EXAMPLES) {
     // The parser requires a subject, but the server is passed directly, so nothing is imported.
     const options = parseTestArguments([...args.split(" "), "--module", "demo"]);
-    const test = createBuiltInTest({ kind: "module", server }, options, seed);
+    const test = createBuiltInTest({ kind: "function", server }, options, seed);
     const config = { signal: interruption.signal, again: `${getCliName()} demo` };
     const storeConfig = { root: resolve(directory, options.store), version, isRepeatableByTest: false };
     const { outcome, folder } = await runAndStore(test, config, storeConfig);

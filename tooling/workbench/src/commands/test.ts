@@ -200,7 +200,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
     if (output.interactive) showHeadline(run, SHRINKING);
     else output.print(`✗ invalid; ${SHRINKING}`);
   }
-  const surroundings = { signal: interruption.signal, version, directory, onStart };
+  const surroundings = { signal: interruption.signal, version, onStart };
   const showsScreen = !verbose && context.results?.isJson !== true;
   const shrunk = showsScreen ? await shrinkForReport(run, run.folder, surroundings) : null;
   output.status(null);

@@ -16,12 +16,11 @@ import type { ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { exploreGuests } from "../run/run-guests.ts";
-import { runTest, runTrial } from "../run/run-test.ts";
+import { getsLinesFromRepeat, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
 import { getScript } from "../shrink/changes.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
-import { explore, type ScheduleHooks } from "./explore.ts";
 import { adviseLateStart } from "./late-start.ts";
 import { replayAsScript } from "./replay-as-script.ts";
 
@@ -45,6 +44,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const { workload, seed, steps, losses, budgetSeconds } = options;
   const { signal } = interruption;
   const subject = await resolveSubject(options.subject, directory);
+  if (subject.kind === "bin") throw new OptionError("explore needs virtual time: use --module");
   const storage = { root: resolve(directory, options.store), version };
   const parsed = parseTestArguments(options.testArguments, options.subject.args, undefined, workload);
   for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, subject))
@@ -65,9 +65,9 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   // A scenario that is too short for a verdict is too short in every order. A guest that has crashed may
   // have used up its limit on time, which each further run would do again.
   const baseline = await runTest(scenario, { signal });
-  const isGuestCrash = subject.kind === "guest" && baseline.outcome.kind === "crashed";
+  const hasCrashed = baseline.outcome.kind === "crashed";
   const advice = adviseLateStart(baseline);
-  if (isGuestCrash || advice !== null || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
+  if (hasCrashed || advice !== null || exitCodeForOutcome(baseline.outcome) === exitCode.unknown) {
     printRun(baseline, storeRun(baseline, storage), context);
     if (advice !== null) output.print(`\n${advice}`);
     return exitCodeForOutcome(baseline.outcome);
@@ -77,17 +77,14 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  const runSchedule = (hooks: ScheduleHooks) => runTrial(scenario, { again, ...hooks });
-  const result =
-    subject.kind === "guest"
-      ? await exploreGuests(subject.pool, { ...scenario, again, signal }, limits, showProgress)
-      : await explore({ options: scenario.options, runSchedule }, limits, signal, showProgress);
+  const config = { ...scenario, again, signal, omitsSourceLines: getsLinesFromRepeat(subject) };
+  const result = await exploreGuests(subject.pool, config, limits, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   if (result.failure === null) return interruption.cause?.code ?? exitCode.valid;
   const failure = { ...scenario, again, ...result.failure };
 
-  const isWorthShrinking = subject.kind !== "guest" || failure.outcome.kind !== "crashed";
+  const isWorthShrinking = failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, signal) : null;
   if (scriptedFailure === null) {
     const folder = storeRun(failure, { ...storage, isRepeatableByTest: false });

@@ -31,10 +31,12 @@ function runProgram(): void {
 
 async function runServer(): Promise<void> {
   const { runNode } = await import("@gossip-glomers/protocol/stdio");
-  const { createModuleServer } = await import("./module-server.ts");
+  const { configureServer } = await import("@gossip-glomers/guests/server");
   const names = flags.filter((flag) => flag.startsWith(ENV_FLAG)).map((flag) => flag.slice(ENV_FLAG.length));
   const env = Object.fromEntries(names.map((name) => [name, process.env[name] ?? ""]));
-  const server = await createModuleServer(await import(pathToFileURL(path).href), args, env);
+  const exports: unknown = await import(pathToFileURL(path).href);
+  const getServer = await configureServer(exports, args, env);
+  const server = getServer(exports);
   // The arguments have configured the server, and `runNode` would reject them as its own.
   process.argv = [process.execPath, path];
   runNode((node) => server(node), { name: basename(path), version: "", description: "" });

@@ -1,41 +1,29 @@
 /**
- * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a server
- * or to a guest program.
+ * Resolves the subject, which is the code under test: `--bin` to an executable, and `--module` to a guest.
  *
  * Commands do this before they create a store or start a node, so that a wrong path is reported as a bad
  * argument (254), and not as a crash of the test.
  */
 
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
-import nodeModule from "node:module";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
-import {
-  adviseOnImport,
-  adviseOnTypeScript,
-  InvalidValue,
-  OptionError,
-  type Server,
-  type Subject,
-} from "@gossip-glomers/engine";
+import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine";
 import {
   buildGuestProgram,
   findMainModule,
-  findProgramFolder,
   GuestPool,
   GuestWorker,
   isGoProgram,
   readGuestLimits,
+  takeServerWorker,
 } from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveProgram } from "@gossip-glomers/simulator/node";
 import type { WatchSession } from "../cli/watch-session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
-import { createModuleServer } from "./module-server.ts";
 import { findBin } from "./package-manifest.ts";
-import type { ModuleSubject, ResolvedSubject } from "./resolved-subject.ts";
-import { isAuthorsFile } from "./sender-locator.ts";
+import type { ResolvedSubject } from "./resolved-subject.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
 const GENERATED_NODES = ["node.mjs", "node.ts", "server.ts"];
@@ -46,13 +34,11 @@ const WORKER_URL = new URL(
   import.meta.url,
 );
 
-const TYPESCRIPT_HOOKS_URL = new URL("./typescript-hooks.js", WORKER_URL);
-
 /** After this long without output, a person at the terminal may think that the command hangs. */
 const SLOW_BUILD_MS = 5_000;
 
 /**
- * Finds the executable, builds the guest, or imports the module.
+ * Finds the executable, or builds the guest and loads it into a worker.
  *
  * @throws {OptionError} with a remedy, if the subject cannot be run
  */
@@ -69,8 +55,10 @@ export async function resolveSubject(
   if (watch !== undefined && !isGo) watch.hasStaleModules = true;
   // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
   let spareWorker: GuestWorker | undefined;
-  function startWorker(): void {
-    spareWorker = (isGo ? watch?.getWorker(workerOptions) : undefined) ?? new GuestWorker(workerOptions);
+  function startWorker(language: GuestPool["language"]): void {
+    if (language === "go") spareWorker = watch?.getWorker(workerOptions);
+    if (language === "server") spareWorker = takeServerWorker(workerOptions, env) ?? undefined;
+    spareWorker ??= new GuestWorker(workerOptions);
   }
   const slowBuildTimer = setTimeout(() => {
     if (isGo && process.stderr.isTTY) {
@@ -83,8 +71,7 @@ export async function resolveSubject(
       notify: printNotice,
       onStart: startWorker,
     });
-    if (program === null) return await importModule(path, subject, directory);
-    const pool = new GuestPool({ ...workerOptions, program: { ...program, env }, spareWorker });
+    const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, spareWorker);
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
   } catch (error) {
@@ -157,45 +144,6 @@ function findInstalledSolution(name: string, directory: string): string | null {
 function adviseOnCommandLine(file: string, directory: string): string | null {
   if (file.includes("/") || findOnPath(file, directory) === null) return null;
   return `to start the ${file} on your PATH, quote it together with its arguments: --bin "${file} FILE"`;
-}
-
-let canImportTypeScript = "typescript" in process.features && Boolean(process.features.typescript);
-
-/** The hooks cost a thread, so only a Node that needs them gets them. Before 20.6 it has no `register`. */
-export function enableTypeScript(): void {
-  if (!canImportTypeScript) nodeModule.register?.(TYPESCRIPT_HOOKS_URL);
-  canImportTypeScript = true;
-}
-
-async function importModule(
-  path: string,
-  { args, env = {} }: Subject,
-  directory: string,
-): Promise<ModuleSubject> {
-  // A module's nodes run in this process, so a command with several programs gives this one a child.
-  Object.assign(process.env, env);
-  const subject = { kind: "module", server: await importServer(path, args, env) } as const;
-  // Stacks name files by their real paths.
-  const file = realpathSync(path);
-  const folder = findProgramFolder(file);
-  return isAuthorsFile(file, folder) ? { ...subject, sourceRoot: { folder, directory } } : subject;
-}
-
-/** @param args - the arguments after `--`, which configure the server */
-async function importServer(path: string, args: readonly string[], env: Subject["env"]): Promise<Server> {
-  if (/\.m?ts$/.test(path)) enableTypeScript();
-  let exports: unknown;
-  try {
-    exports = await import(pathToFileURL(path).href);
-  } catch (error) {
-    const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    throw new InvalidValue(
-      adviseOnTypeScript(stack) ??
-        adviseOnImport(stack) ??
-        `Must be a module that can be imported, but importing ${path} threw\n${stack}`,
-    );
-  }
-  return createModuleServer(exports, args, env);
 }
 
 /**

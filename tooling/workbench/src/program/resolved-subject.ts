@@ -1,17 +1,19 @@
 import type { Server } from "@gossip-glomers/engine";
-import type { GuestPool } from "@gossip-glomers/guests/node";
+import type { GuestPool, SourceRoot } from "@gossip-glomers/guests/node";
 import type { Executable } from "./executable.ts";
-import type { SourceRoot } from "./sender-locator.ts";
 
-/** The code under test: an executable at its absolute path, the server that a module exports, or a guest. */
+/** The code that a command line names: an executable at its absolute path, or a guest with its workers. */
 export type ResolvedSubject =
-  | ({ readonly kind: "bin" } & Executable)
-  | ModuleSubject
-  | { readonly kind: "guest"; readonly pool: GuestPool };
+  ({ readonly kind: "bin" } & Executable) | { readonly kind: "guest"; readonly pool: GuestPool };
 
-export interface ModuleSubject {
-  readonly kind: "module";
+/** A server that `simulate` or `demo` has as a function. That cannot be sent to a worker, so it runs in this thread. */
+export interface FunctionSubject {
+  readonly kind: "function";
   readonly server: Server;
-  /** Absent if the server has no source to show, like a bundle. */
+  /** Absent if the server has no source to show. */
   readonly sourceRoot?: SourceRoot;
+  readonly onUncaughtError?: (node: string, error: unknown) => void;
 }
+
+/** The code under test. */
+export type TestSubject = ResolvedSubject | FunctionSubject;

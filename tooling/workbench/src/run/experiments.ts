@@ -32,7 +32,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     sends: listBaselineSends(outcome.events),
     nemesisTurns: listNemesisTurns(outcome.events),
   };
-  const controls = { signal, baseline, omitsSourceLines: true };
+  const controls = { signal, baseline, omitsSourceLines: true, mutesOutput: true };
   const runVariant = (variant: TestOptions) => runTrial(vary(run, { options: variant }), controls);
   const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
   // A guest's thread makes the first repeat while this one computes the findings.

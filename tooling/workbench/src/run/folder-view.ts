@@ -14,7 +14,7 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve, sep } from "node:path";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import type { TestSubject } from "../program/resolved-subject.ts";
 
 /** Tools write to these, and nodes do not. */
 export const TOOL_FOLDERS = [".git", ".gradle", ".idea", ".venv", "__pycache__", "node_modules", "target"];
@@ -31,7 +31,7 @@ const STDOUT_AND_STDERR = [1, 2];
  * @param outputDescriptors - of our own output, which the user may have redirected into the folder
  */
 export function listWrittenFiles(
-  subject: ResolvedSubject,
+  subject: TestSubject,
   sinceMs: number,
   store: string,
   outputDescriptors: readonly number[] = STDOUT_AND_STDERR,
@@ -61,9 +61,9 @@ export function listWrittenFiles(
 
 /** Calls `use` with the same program, in a view of its folder that lacks some files. */
 export async function withHiddenFiles<Result>(
-  subject: ResolvedSubject,
+  subject: TestSubject,
   hiddenFiles: readonly string[],
-  use: (subject: ResolvedSubject) => Promise<Result>,
+  use: (subject: TestSubject) => Promise<Result>,
 ): Promise<Result> {
   if (hiddenFiles.length === 0 || subject.kind !== "bin" || subject.cwd === undefined) return use(subject);
   const { cwd } = subject;

@@ -22,6 +22,7 @@ export interface RunJob extends TestCase {
 export interface ExploreJob extends TestCase {
   readonly kind: "explore";
   readonly limits: ExploreLimits;
+  readonly omitsSourceLines: boolean;
 }
 
 export interface RecordJob extends TestCase {

@@ -41,7 +41,13 @@ export async function exploreGuests(
   onProgress: (progress: ExploreProgress) => void,
 ): Promise<ExploreResult<Execution>> {
   let latest: ExploreProgress = { states: 0, runs: 0 };
-  const job: Job = { kind: "explore", options: config.options, seed: config.seed, limits };
+  const job: Job = {
+    kind: "explore",
+    options: config.options,
+    seed: config.seed,
+    limits,
+    omitsSourceLines: config.omitsSourceLines === true,
+  };
   const { run, exploration } = await perform(pool, job, config, (progress) => {
     latest = progress;
     onProgress(progress);
@@ -84,11 +90,16 @@ async function perform(
       if (note.kind === "progress") config.observer?.progress?.(note.progress);
       else onExplored(note.progress);
     },
+    mutesOutput: config.mutesOutput === true,
   };
   const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
   if (result.run === null) return { ...result.summary, run: null };
   const { options, seed, crash, files, stopReason } = result.run;
-  const outcome = await judgeRecording({ ...config, options, seed }, { events, crash, stopReason });
+  const mayShareState = pool.language === "server";
+  const outcome = await judgeRecording(
+    { ...config, options, seed, mayShareState },
+    { events, crash, stopReason },
+  );
   const isValid = outcome.kind === "judged" && outcome.judged.valid === true;
   const run = { outcome, machineLoad: null, files: isValid ? [] : files };
   return { ...result.summary, run };

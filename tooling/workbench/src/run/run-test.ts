@@ -1,7 +1,6 @@
 /**
- * Runs one test, for every command. An executable (`--bin`) runs as child processes in real time. `--module`
- * runs in virtual time: a server in this thread, and a whole program as a guest in a worker thread. The engine
- * does the rest, the same way for all three.
+ * Runs one test, for every command. An executable (`--bin`) runs as child processes in real time, and a guest
+ * (`--module`) in a worker thread in virtual time. The engine does the rest, the same way for both.
  */
 import {
   buildTestCommand,
@@ -14,11 +13,13 @@ import {
   type RunOutcome,
   runAndJudge,
 } from "@gossip-glomers/engine";
+import { createSenderLocator, isBeingDebugged } from "@gossip-glomers/guests/node";
 import { createSendEvent, type SavedFile, type TraceEvent, traceLine } from "@gossip-glomers/history";
 import { SpooledLogs } from "@gossip-glomers/history/store";
+import type { Node } from "@gossip-glomers/protocol";
 import {
-  forbiddenGlobals,
   muteNodeConsole,
+  nodeGuard,
   ProcessHost,
   RunFolders,
   WallClock,
@@ -26,15 +27,18 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
-import { createSenderLocator } from "../program/sender-locator.ts";
+import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
+import { isStoppedByStorm } from "./cause.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
-import { type Test, withSubjectDefaults } from "./test.ts";
+import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
 export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /** For a run of which only the verdict is read. Stacks take a seventh of a JavaScript guest's time. */
+  /** Whether messages go without the lines that sent them. The default is `getsLinesFromRepeat`. */
   readonly omitsSourceLines?: boolean;
+  /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
+  readonly mutesOutput?: boolean;
 }
 
 /** The ways in which a caller observes, steers and ends a run. */
@@ -60,38 +64,44 @@ export async function runTest(test: Test, controls: RunControls = {}): Promise<C
   return withSourceLines(await runTrial(test, controls), controls);
 }
 
-/** Like `runTest`, for a run that nobody may read: a server's failure gets no source lines. */
+/** Like `runTest`, for a run that nobody may read: a failure is not repeated for its source lines. */
 export async function runTrial(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
   const longLogs = new SpooledLogs();
-  const writeLogFile = longLogs.append.bind(longLogs);
-  return { ...test, again, longLogs, ...(await execute(test, { ...controls, again, writeLogFile })) };
+  const execution = await execute(test, {
+    ...controls,
+    again,
+    omitsSourceLines: controls.omitsSourceLines ?? getsLinesFromRepeat(test.subject),
+    writeLogFile: longLogs.append.bind(longLogs),
+  });
+  return { ...test, again, longLogs, ...execution };
 }
 
-/**
- * Repeats the failed run of a server, and finds the line that sent each message. A stack costs more than the rest
- * of a message, so runs that pass take none. A guest has its lines already.
- */
+/** Whether the subject's runs take no stacks, which cost more than the rest of a message, until one has failed. */
+export function getsLinesFromRepeat(subject: TestSubject): boolean {
+  return subject.kind === "function" || (subject.kind === "guest" && subject.pool.language === "server");
+}
+
+/** Repeats a failed run, and finds the line that sent each message. */
 export async function withSourceLines(
   run: CompletedRun,
-  { trace: _, ...controls }: RunControls,
+  { trace: _trace, observer: _observer, ...controls }: RunControls,
 ): Promise<CompletedRun> {
-  const { subject, workload, invariants, options, seed, again, outcome } = run;
-  if (subject.kind !== "module" || subject.sourceRoot === undefined) return run;
-  if (outcome.kind === "crashed" || !hasFailed(getStatus(outcome))) return run;
-  const { server, sourceRoot } = subject;
-  const environment = inVirtualTime(server, forbiddenGlobals, (node) =>
-    createSenderLocator(node, sourceRoot),
-  );
-  const config = { ...controls, workload, invariants, options, seed, again };
-  // The repeat would otherwise print each of the node's `console.log` lines again.
-  const unmute = muteNodeConsole();
-  const repeated = await runModule(environment, config).finally(unmute);
-  // The repeat differs if the server keeps state in its module, or if it was interrupted.
+  const { subject, again, outcome } = run;
+  if (!getsLinesFromRepeat(subject) || !hasSource(subject) || outcome.kind === "crashed") return run;
+  if (!hasFailed(getStatus(outcome)) && !isStoppedByStorm(outcome)) return run;
+  const repeatControls = { ...controls, again, omitsSourceLines: false, mutesOutput: true };
+  const repeated = await execute(vary(run, {}), repeatControls);
+  // The repeat differs if it was interrupted, or if state has outlived the first run, as in `globalThis`.
   const isSame =
     getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
   return isSame ? { ...run, ...repeated } : run;
+}
+
+function hasSource(subject: TestSubject): boolean {
+  if (subject.kind === "function") return subject.sourceRoot !== undefined;
+  return subject.kind === "guest" && subject.pool.sources.length > 0;
 }
 
 function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]): boolean {
@@ -104,15 +114,22 @@ function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]):
   });
 }
 
-function execute({ subject, ...test }: Test, controls: RunControls): Promise<Execution> {
+async function execute({ subject, ...test }: Test, controls: RunControls): Promise<Execution> {
   const config = { ...controls, ...test };
   switch (subject.kind) {
     case "bin":
       return runProcesses(subject, config);
-    case "module":
-      return runModule(inVirtualTime(subject.server, forbiddenGlobals), config);
-    case "guest":
-      return runGuests(subject.pool, config);
+    case "function":
+      return runFunction(subject, config);
+    case "guest": {
+      const { program } = subject.pool;
+      if (program.language !== "server" || !isBeingDebugged()) return runGuests(subject.pool, config);
+      // Some debuggers, such as `node inspect`, stop at no breakpoint in a worker.
+      const { loadServer } = await import("@gossip-glomers/guests/server");
+      const { createEnvironment } = await loadServer(program);
+      const environment = createEnvironment(() => {}, config.omitsSourceLines === true);
+      return runInThisThread(environment, { ...config, limitsStorms: true });
+    }
   }
 }
 
@@ -141,25 +158,23 @@ async function runProcesses(program: Executable, config: BaseRunConfig): Promise
   }
 }
 
-/**
- * The observer is dropped, because a run in virtual time ends too quickly for a progress line. All nodes
- * share one instance of the module, so the engine checks that they do not communicate through its variables.
- */
-async function runModule(
-  environment: CreateEnvironment,
-  { observer: _, ...config }: BaseRunConfig,
+/** Nothing can end an endless loop in this thread, so a watchdog at least names the seed. */
+async function runFunction(
+  { server, sourceRoot, onUncaughtError }: FunctionSubject,
+  config: BaseRunConfig,
 ): Promise<Execution> {
-  const stopWatchdog = watchRun(config.seed);
-  const beforeJudging = async () => {
-    if (config.beforeJudging === undefined) return {};
-    // A caller with this hook shows the progress of searches itself, and lets Ctrl-C end them.
-    stopWatchdog();
-    return config.beforeJudging();
-  };
-  try {
-    const outcome = await runAndJudge({ ...config, environment, beforeJudging, mayShareState: true });
-    return { outcome, machineLoad: null, files: [] };
-  } finally {
-    stopWatchdog();
-  }
+  const takesStacks = sourceRoot !== undefined && config.omitsSourceLines !== true;
+  const createLocator = takesStacks ? (node: Node) => createSenderLocator(node, sourceRoot) : undefined;
+  const environment = inVirtualTime(server, { guard: nodeGuard, createLocator, onUncaughtError });
+  return runInThisThread(environment, config).finally(watchRun(config.seed));
+}
+
+/** The observer is dropped, because it reads the real clock. */
+async function runInThisThread(
+  environment: CreateEnvironment,
+  { observer: _, mutesOutput, ...config }: BaseRunConfig,
+): Promise<Execution> {
+  const unmute = mutesOutput === true ? muteNodeConsole() : undefined;
+  const outcome = await runAndJudge({ ...config, environment, mayShareState: true }).finally(unmute);
+  return { outcome, machineLoad: null, files: [] };
 }

@@ -5,8 +5,8 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-glomers/diagnostics";
-import { getStatus, hasFailed, type RunOutcome } from "@gossip-glomers/engine";
-import { digestRun, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
+import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
+import { digestRun, type GuestPool, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
 import {
   clientRequests,
   type Execution,
@@ -27,13 +27,13 @@ import { listStepMessages } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
-import { recordServer } from "./record-server.ts";
 import type { CompletedRun } from "./run-test.ts";
+import type { TestCase } from "./test.ts";
 
 /** The second run goes on for this long after the story, so that its handlers can finish. */
 const GRACE = seconds(1);
 
-const IGNORE_REPORTS = { onEvent() {}, onNote() {} };
+const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 
 /** The steps that the code is to explain. */
 interface Failure {
@@ -47,30 +47,22 @@ interface Failure {
 
 export async function saveCode(completed: CompletedRun, folder: string, signal: AbortSignal): Promise<void> {
   const { subject, outcome } = completed;
-  const isServer = subject.kind === "module";
-  if (subject.kind === "bin" || (isServer && !hasFailed(getStatus(outcome)))) return;
+  if (subject.kind !== "guest" || subject.pool.sources.length === 0) return;
+  const { pool } = subject;
   const failure = findFailure(outcome);
   if (failure === null) return;
-  const executions = failure.isWorthRepeating ? await recordStory(completed, failure, signal) : [];
-  if (isServer) return saveServerCode(completed, folder, executions);
+  const executions = failure.isWorthRepeating ? await recordStory(pool, completed, failure, signal) : [];
   const namedFiles = listNamedFiles(failure, executions);
-  const sources = subject.pool.sources.filter(({ file }) => namedFiles.has(file));
+  const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
   writeCodeFile(folder, { sources, executions });
 }
 
-/** Stores the files of a server that were recorded, or have sent messages. Only the trace of a failed run names any. */
-export function saveServerCode(
-  { subject, outcome }: CompletedRun,
-  folder: string,
-  executions: readonly Execution[] = [],
-): void {
-  if (subject.kind !== "module" || subject.sourceRoot === undefined) return;
+/** Stores the files from which a function has sent messages. Only the trace of a failed run names any. */
+export function saveSendingFiles({ outcome }: CompletedRun, folder: string, directory: string): void {
   if (outcome.kind === "crashed" || !hasFailed(outcome.judged.status)) return;
-  const { directory } = subject.sourceRoot;
-  const files = listNamedFiles({ run: outcome.judged.run, steps: [] }, executions);
-  const paths = [...files].map((file) => resolve(directory, file));
+  const paths = [...listSendingFiles(outcome.judged.run)].map((file) => resolve(directory, file));
   const sources = paths.filter((path) => existsSync(path)).map((path) => readSource(path, directory));
-  if (sources.length > 0) writeCodeFile(folder, { sources, executions });
+  if (sources.length > 0) writeCodeFile(folder, { sources, executions: [] });
 }
 
 function findFailure(outcome: RunOutcome): Failure | null {
@@ -99,7 +91,8 @@ function findFailure(outcome: RunOutcome): Failure | null {
 }
 
 async function recordStory(
-  completed: CompletedRun,
+  pool: GuestPool,
+  test: TestCase,
   { run, steps, value, isStorm }: Failure,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
@@ -114,26 +107,22 @@ async function recordStory(
   const visits = steps.flatMap(({ visit }) => visit ?? []);
   const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
-  const executions = await record(completed, request, signal).catch((): Execution[] => []);
-  const { subject } = completed;
-  const isGo = subject.kind === "guest" && subject.pool.language === "go";
+  const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
+  const isGo = pool.language === "go";
   return executions
     .map((execution) => markWitness(execution, steps, run))
     .map((execution) => (isGo && !execution.hasEnded ? execution : markOutcome(execution, run)));
 }
 
 async function record(
-  { subject, options, seed, outcome }: CompletedRun,
+  pool: GuestPool,
+  { options, seed }: TestCase,
   request: RecordingRequest,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
-  if (subject.kind === "guest") {
-    const job: RecordJob = { kind: "record", options, seed, request };
-    const { summary } = await subject.pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
-    return summary?.executions ?? [];
-  }
-  if (subject.kind !== "module" || subject.sourceRoot === undefined || outcome.kind === "crashed") return [];
-  return recordServer({ options, seed }, subject.sourceRoot, request, signal);
+  const job: RecordJob = { kind: "record", options, seed, request };
+  const { summary } = await pool.perform<unknown, JobSummary>(job, IGNORE_REPORTS, signal);
+  return summary?.executions ?? [];
 }
 
 /** A report may tell the whole run in place of the story, and cannot then see which messages the finding cites. */
@@ -181,10 +170,7 @@ function markOutcome(execution: Execution, run: Run): Execution {
 }
 
 /** A page may be shared, so it gets only the files that it can show. */
-function listNamedFiles(
-  { run, steps }: Pick<Failure, "run" | "steps">,
-  executions: readonly Execution[],
-): ReadonlySet<string> {
+function listNamedFiles({ run, steps }: Failure, executions: readonly Execution[]): ReadonlySet<string> {
   const files = new Set(executions.flatMap(({ lines }) => lines.map(({ file }) => file)));
   for (const file of listSendingFiles(run)) files.add(file);
   for (const { visit } of steps) {

@@ -10,7 +10,7 @@ import {
   withDefaultLatency,
   withDefaultPreemption,
 } from "@gossip-glomers/engine";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import type { TestSubject } from "../program/resolved-subject.ts";
 
 /** The part of a test that is data, and can be sent to another thread. */
 export interface TestCase {
@@ -20,7 +20,7 @@ export interface TestCase {
 
 /** The part of a test that is code. The runs of one command share it. */
 export interface TestCode {
-  readonly subject: ResolvedSubject;
+  readonly subject: TestSubject;
   readonly workload: Workload;
   readonly invariants: Invariants | null;
 }
@@ -44,7 +44,7 @@ export function vary({ subject, workload, invariants, options, seed }: Test, cha
 }
 
 /** Returns a test of a workload that comes with glomers, without invariants. */
-export function createBuiltInTest(subject: ResolvedSubject, options: TestOptions, seed: number): Test {
+export function createBuiltInTest(subject: TestSubject, options: TestOptions, seed: number): Test {
   return { subject, workload: selectWorkload(options.workload), invariants: null, options, seed };
 }
 
@@ -56,12 +56,12 @@ export function withSubjectDefaults(test: Test): Test {
 }
 
 /** Whether the subject has goroutines, to which `--preempt` applies. */
-export function isPreemptible(subject: ResolvedSubject): boolean {
+export function isPreemptible(subject: TestSubject): boolean {
   return subject.kind === "guest" && subject.pool.language === "go";
 }
 
 /** Returns a note if `--preempt` was given for JavaScript. The options have their own note for `--bin`. */
-export function noteIgnoredPreemption(isGiven: boolean, subject: ResolvedSubject): readonly string[] {
+export function noteIgnoredPreemption(isGiven: boolean, subject: TestSubject): readonly string[] {
   const isIgnored = isGiven && subject.kind !== "bin" && !isPreemptible(subject);
   return isIgnored
     ? ["--preempt has no effect on JavaScript or TypeScript; it preempts Go's goroutines"]

@@ -8,19 +8,16 @@ import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expandToWholeRun, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
-import { muteNodeConsole } from "@gossip-glomers/simulator/node";
 import { withExperiments } from "../run/experiments.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, runTrial, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
-import { vary } from "../run/test.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { SHRUNK_FOLDER } from "../store/write-page.ts";
 import { getScript } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
 import { showsSameFailure } from "./same-failure.ts";
 import { shrink } from "./shrink.ts";
-import { shrinkInThread } from "./shrink-in-thread.ts";
 import { hasShrunk, measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
 
@@ -30,7 +27,6 @@ const BUDGET = { events: 100_000, ms: 30_000 };
 interface Surroundings {
   readonly signal: AbortSignal;
   readonly version: string;
-  readonly directory: string;
   /** Is called if there is anything to wait for. */
   readonly onStart: () => void;
 }
@@ -42,13 +38,11 @@ interface Surroundings {
 export async function shrinkForReport(
   found: CompletedRun,
   folder: string,
-  { signal, version, directory, onStart }: Surroundings,
+  { signal, version, onStart }: Surroundings,
 ): Promise<ShrunkRun | null> {
   if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
   onStart();
-  // The failed run has already printed the node's `console.log` lines.
-  const unmute = muteNodeConsole();
-  const small = await shrinkAndExplain(found, directory, signal).finally(unmute);
+  const small = await shrinkAndExplain(found, signal);
   if (small?.outcome.kind !== "judged" || signal.aborted) return null;
 
   const shrunkFolder = join(folder, SHRUNK_FOLDER);
@@ -59,32 +53,16 @@ export async function shrinkForReport(
   return { judged: small.outcome.judged, code: readCodeFile(shrunkFolder) };
 }
 
-async function shrinkAndExplain(
-  found: CompletedRun,
-  directory: string,
-  signal: AbortSignal,
-): Promise<CompletedRun | null> {
-  // A guest has a thread of its own already.
-  const small = await (found.subject.kind === "guest"
-    ? findSmallRun(found, signal)
-    : shrinkServer(found, directory, signal));
+async function shrinkAndExplain(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
+  const small = await findSmallRun(found, signal);
   return small && withExperiments(await withSourceLines(small, { signal }), signal);
 }
 
-/** The thread's result is known to end, so it is safe to repeat here. */
-async function shrinkServer(
-  found: CompletedRun,
-  directory: string,
-  signal: AbortSignal,
-): Promise<CompletedRun | null> {
-  const small = await shrinkInThread(found, directory, signal);
-  if (small === null) return null;
-  const run = await runTrial(vary(found, small), { signal });
-  return showsSameFailure(found.outcome, run.outcome) ? run : null;
-}
-
-export async function findSmallRun(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
-  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, { signal });
+async function findSmallRun(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, {
+    signal,
+    mutesOutput: true,
+  });
   // Other seeds seldom make a run much shorter, so they are tried only if even the page could not show it.
   const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
   const isSmaller = hasShrunk(

@@ -148,6 +148,9 @@ export class Trials {
     const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {
       const run = await runTrial(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
+      // A node that hangs has few events, but takes longer than all other trials together.
+      if (run.outcome.kind === "crashed" && run.outcome.hasExceededLimit)
+        this.#eventCount += this.#budget.events ?? 0;
       return signal.aborted ? null : run;
     } catch (error) {
       if (signal.aborted) return null;

@@ -14,7 +14,7 @@ import manifest from "../../package.json" with { type: "json" };
 import { detectCliName } from "../cli/cli-name.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import type { CompletedRun } from "../run/run-test.ts";
-import { saveServerCode } from "../run/save-code.ts";
+import { saveSendingFiles } from "../run/save-code.ts";
 
 export function createSimulationError(result: CompletedRun): Error {
   const text = [...explainFailure(result), storeAndDescribe(result)].join("\n\n");
@@ -55,7 +55,7 @@ function storeAndDescribe(result: CompletedRun): string {
   try {
     const root = mkdtempSync(join(tmpdir(), "glomers-"));
     const folder = storeRun(result, { root, version: manifest.version });
-    saveServerCode(result, folder);
+    saveSendingFiles(result, folder, process.cwd());
     const program = fileURLToPath(new URL("../bin.js", import.meta.url));
     const glomers = detectCliName(program, process.cwd(), process.env.PATH ?? "");
     return `${seed} To see every message, run:\n${glomers} open ${shellQuote(folder)}`;

@@ -49,7 +49,7 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
   assertValidLoad(range);
   const swarm = new Swarm(range, workload);
   const sourceRoot = { folder: process.cwd(), directory: process.cwd() };
-  const subject = { kind: "module", server, sourceRoot } as const;
+  const subject = { kind: "function", server, sourceRoot } as const;
   let hasValidRun = false;
   let firstInconclusive: CompletedRun | null = null;
   for (const seed of listSeeds(options)) {

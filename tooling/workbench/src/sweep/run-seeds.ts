@@ -3,11 +3,12 @@ import { availableParallelism } from "node:os";
 import { buildTestCommand } from "@gossip-glomers/engine";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
-import { sweepFailureCause } from "../run/cause.ts";
+import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import { isStoppedByStorm, sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
 import { screenGuests } from "../run/run-guests.ts";
-import { type CompletedRun, runTrial, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, getsLinesFromRepeat, runTrial, withSourceLines } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 
 /** Processes in real time are mostly idle. */
@@ -18,7 +19,7 @@ const FIRST_BATCH_SIZE = 12;
 const MAX_BATCH_SIZE = 384;
 
 export interface SeedsConfig {
-  readonly code: TestCode;
+  readonly code: TestCode & { readonly subject: ResolvedSubject };
   readonly signal: AbortSignal;
   /** The number of concurrent runs, or null for the default. */
   readonly jobs: number | null;
@@ -36,30 +37,30 @@ export async function runSeeds(
   onResult: (result: SeedResult) => void,
 ): Promise<void> {
   const { subject } = code;
-  if (subject.kind !== "guest") {
-    // A server runs in this thread and never waits, so running several gains nothing.
-    const concurrency =
-      subject.kind === "module" ? 1 : (jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism());
+  if (subject.kind === "bin") {
+    const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
     await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
-      const run = await runTrial({ ...code, ...drawCase(seed) }, { signal });
-      // An invalid run that its faults excuse is not worth a repeat.
-      onResult(sweepFailureCause(run.outcome) === null ? run : await withSourceLines(run, { signal }));
+      onResult(await runTrial({ ...code, ...drawCase(seed) }, { signal }));
     });
     return;
   }
 
+  const omitsSourceLines = getsLinesFromRepeat(subject);
   const screen = async ({ options, seed }: TestCase, cancellation: AbortSignal): Promise<SeedResult> => {
     const again = buildTestCommand(options, seed, getCliName());
     const test = withSubjectDefaults({ ...code, options, seed });
-    const config = { ...test, again, signal: AbortSignal.any([signal, cancellation]) };
+    const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
     const longLogs = new SpooledLogs();
-    const result = await screenGuests(subject.pool, {
-      ...config,
-      writeLogFile: longLogs.append.bind(longLogs),
-    });
-    if ("outcome" in result) return { ...test, ...result, again, longLogs };
-    longLogs.discard();
-    return { options, seed, ...result, again };
+    const writeLogFile = longLogs.append.bind(longLogs);
+    const result = await screenGuests(subject.pool, { ...test, ...controls, writeLogFile });
+    if (!("outcome" in result)) {
+      longLogs.discard();
+      return { options, seed, ...result, again };
+    }
+    const run = { ...test, ...result, again, longLogs };
+    // An invalid run that its faults excuse is not worth a repeat.
+    const isReported = sweepFailureCause(run.outcome) !== null || isStoppedByStorm(run.outcome);
+    return isReported ? withSourceLines(run, controls) : run;
   };
   // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
   let start = 0;

@@ -60,7 +60,7 @@ describe.each(CASES)("$workload: a node that $bug", (testCase) => {
 
   test("gets explanations whose claims all hold in the trace", { timeout: NO_TIMEOUT }, async () => {
     for (const seed of listSeeds(CASES.indexOf(testCase))) {
-      const { events } = (await runUnderRandomFaults({ kind: "module", server }, seed, workload)).outcome;
+      const { events } = (await runUnderRandomFaults({ kind: "function", server }, seed, workload)).outcome;
       const carriedValues = indexCarriedValues(workload, events);
       const modelIndex = seed % CONSISTENCY_MODELS.length;
       const consistencyModels = CONSISTENCY_MODELS.slice(modelIndex, modelIndex + 1);

@@ -1,7 +1,7 @@
 /** Produces the runs whose reports are verified. */
 import type { TraceEvent } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import type { ResolvedSubject } from "../../src/program/resolved-subject.ts";
+import type { TestSubject } from "../../src/program/resolved-subject.ts";
 import { type CompletedRun, runTest } from "../../src/run/run-test.ts";
 import { createBuiltInTest } from "../../src/run/test.ts";
 import { Swarm } from "../../src/sweep/swarm.ts";
@@ -12,7 +12,7 @@ const RESERVED_FIELD = /^(type|msg_id|in_reply_to|n\d+)$/;
 
 /** Runs a node in virtual time. The seed selects the cluster size, the load and the faults. */
 export async function runUnderRandomFaults(
-  subject: ResolvedSubject,
+  subject: TestSubject,
   seed: number,
   workload: WorkloadName,
 ): Promise<CompletedRun> {

@@ -46,9 +46,7 @@ export async function buildJavaScriptProgram(
 ): Promise<JavaScriptProgram> {
   const entry = realpathSync(path);
   const graph = new ModuleGraph(entry);
-  const modules: CompiledModule[] = [];
-  // The loop also visits the files that `buildModule` adds.
-  for (const file of graph.files) modules.push(await buildModule(file, graph, directory));
+  const modules = await buildModules(graph, directory);
   for (const module of modules) assertWrittenForNode(module);
   if (!modules.some(({ code }) => READS_STDIN.test(code))) {
     throw new InvalidValue(
@@ -68,13 +66,25 @@ export async function buildJavaScriptProgram(
 }
 
 /** Numbers the files of a program as they are found. */
-class ModuleGraph {
+export class ModuleGraph {
   readonly files: string[];
   readonly folder: string;
+  /** The JavaScript and TypeScript files that have been read so far. */
+  readonly sources = new Map<string, SourceFile>();
+  readonly #isExternal: ((file: string) => boolean) | undefined;
 
-  constructor(entry: string) {
+  /** @param isExternal - selects the files that Node is to load itself, which is possible only for a server */
+  constructor(entry: string, isExternal?: (file: string) => boolean) {
     this.files = [entry];
     this.folder = findProgramFolder(entry);
+    this.#isExternal = isExternal;
+  }
+
+  /** Whether Node can load a specifier that `link` has omitted. */
+  async canLoadExternally(importer: string, specifier: string): Promise<boolean> {
+    if (isBuiltin(specifier)) return true;
+    if (this.#isExternal === undefined) return false;
+    return URL.canParse(specifier) || (await resolveSpecifier(importer, specifier, "import")) !== null;
   }
 
   /** Maps specifiers to the numbers of their files. It omits those that name no JavaScript, TypeScript or JSON. */
@@ -87,6 +97,7 @@ class ModuleGraph {
     for (const specifier of specifiers) {
       const file = isBuiltin(specifier) ? null : await resolveSpecifier(importer, specifier, condition);
       if (file === null || !(isJavaScriptExtension(file) || file.endsWith(".json"))) continue;
+      if (this.#isExternal?.(file) === true) continue;
       if (!this.files.includes(file)) this.files.push(file);
       links.set(specifier, this.files.indexOf(file));
     }
@@ -101,6 +112,14 @@ function mapPackageFolders(graph: ModuleGraph): Map<string, string> {
     folders.set(posix.join(PROGRAM_DIRECTORY, path), realFolder);
   }
   return folders;
+}
+
+/** @throws {InvalidValue} if a file has a syntax error, or imports a module that does not exist */
+export async function buildModules(graph: ModuleGraph, directory: string): Promise<CompiledModule[]> {
+  const modules: CompiledModule[] = [];
+  // The loop also visits the files that `buildModule` adds.
+  for (const file of graph.files) modules.push(await buildModule(file, graph, directory));
+  return modules;
 }
 
 async function buildModule(file: string, graph: ModuleGraph, directory: string): Promise<CompiledModule> {
@@ -122,14 +141,17 @@ async function buildModule(file: string, graph: ModuleGraph, directory: string):
   }
 
   const source = await readSourceFile(file);
+  graph.sources.set(file, source);
   const staticImports = source.imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
   const imported = source.imports.map(({ n }) => n).filter((specifier) => specifier !== undefined);
   const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
   const imports = await graph.link(file, imported, "import");
   const requires = await graph.link(file, required, "require");
   // Any other missing module is an error only if the program asks for it, as in Node.
-  const missing = staticImports.find((specifier) => !isBuiltin(specifier) && !imports.has(specifier));
-  if (missing !== undefined && !isDependency) throw new InvalidValue(describeMissingImport(path, missing));
+  for (const specifier of isDependency ? [] : staticImports) {
+    const exists = imports.has(specifier) || (await graph.canLoadExternally(file, specifier));
+    if (!exists) throw new InvalidValue(describeMissingImport(path, specifier));
+  }
 
   const module = {
     path,

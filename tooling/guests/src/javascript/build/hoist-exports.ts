@@ -6,22 +6,32 @@ import { type Declaration, type Pattern, parse } from "acorn";
 
 /** Returns the module without `export` before its declarations. Every line keeps its number. */
 export function hoistExports(code: string): string {
+  const declarations = listExportedDeclarations(code);
+  let rewritten = code;
+  for (const { start } of declarations) {
+    // The semicolon ends a previous statement that relied on the keyword for that.
+    const blank = ";".padEnd("export".length);
+    rewritten = rewritten.slice(0, start) + blank + rewritten.slice(start + blank.length);
+  }
+  const names = declarations.flatMap((declaration) => declaration.names);
+  const getters = names.map((name) => `${name}: { enumerable: true, get: () => ${name} }`);
+  return `globalThis.Object.defineProperties(exports, { ${getters.join(", ")} }); ${rewritten}`;
+}
+
+/** Lists the statements such as `export const a = 1`, with their offsets in the code. */
+export function listExportedDeclarations(
+  code: string,
+): { readonly start: number; readonly names: string[] }[] {
   const { body } = parse(code, {
     ecmaVersion: "latest",
     sourceType: "module",
     allowReturnOutsideFunction: true,
   });
-  const names: string[] = [];
-  let rewritten = code;
-  for (const statement of body) {
-    if (statement.type !== "ExportNamedDeclaration" || !statement.declaration) continue;
-    names.push(...listDeclaredNames(statement.declaration));
-    // The semicolon ends a previous statement that relied on the keyword for that.
-    const blank = ";".padEnd("export".length);
-    rewritten = rewritten.slice(0, statement.start) + blank + rewritten.slice(statement.start + blank.length);
-  }
-  const getters = names.map((name) => `${name}: { enumerable: true, get: () => ${name} }`);
-  return `globalThis.Object.defineProperties(exports, { ${getters.join(", ")} }); ${rewritten}`;
+  return body.flatMap((statement) =>
+    statement.type === "ExportNamedDeclaration" && statement.declaration
+      ? { start: statement.start, names: listDeclaredNames(statement.declaration) }
+      : [],
+  );
 }
 
 function listDeclaredNames(declaration: Declaration): string[] {

@@ -3,9 +3,12 @@ import { lexModule, toJavaScript } from "../build/source-file.ts";
 import { toCommonJs } from "../build/to-commonjs.ts";
 import type { CompiledModule, JavaScriptProgram } from "../run/program.ts";
 import { markTemplateLibrary } from "../run/source-locator.ts";
-import { instrumentScript, type ScriptNames } from "./instrument.ts";
+import { instrumentScript } from "./instrument.ts";
 
-export async function instrumentProgram({ modules, sources }: JavaScriptProgram): Promise<CompiledModule[]> {
+export async function instrumentProgram({
+  modules,
+  sources,
+}: Pick<JavaScriptProgram, "modules" | "sources">): Promise<CompiledModule[]> {
   const instrumented: CompiledModule[] = [];
   for (const module of markTemplateLibrary(modules)) {
     const source = sources.get(module.path);
@@ -13,13 +16,9 @@ export async function instrumentProgram({ modules, sources }: JavaScriptProgram)
       instrumented.push(module);
       continue;
     }
-    const code = await instrumentSource(source.text, { file: module.userPath, script: module.path });
+    const script = await toJavaScript(source.text, module.userPath);
+    const code = instrumentScript(script, { file: module.userPath, script: module.path });
     instrumented.push({ ...module, code: toCommonJs(await lexModule(code, module.path)) });
   }
   return instrumented;
-}
-
-/** @param text - JavaScript or TypeScript */
-export async function instrumentSource(text: string, names: ScriptNames): Promise<string> {
-  return instrumentScript(await toJavaScript(text, names.file), names);
 }

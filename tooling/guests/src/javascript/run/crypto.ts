@@ -49,6 +49,28 @@ export function createCryptoModule(
   webcrypto: WebCrypto,
 ): object {
   const random = system.random.split("integers");
+  const real = requireReal("crypto");
+  return unsupported.completeModule("crypto", REASONS.missing, {
+    ...Object.fromEntries(DETERMINISTIC_FUNCTIONS.map((name) => [name, Reflect.get(real, name)])),
+    ...webcrypto,
+    ...createSeededCrypto(
+      webcrypto,
+      () => random.float(),
+      (task) => loop.defer(task),
+    ),
+    webcrypto,
+  });
+}
+
+/**
+ * Returns the random functions that `node:crypto` has beyond those of the global `crypto`.
+ * @param defer - runs a callback in a later turn
+ */
+export function createSeededCrypto(
+  webcrypto: Pick<WebCrypto, "getRandomValues">,
+  drawFloat: () => number,
+  defer: (task: () => void) => unknown,
+): object {
   /** Returns the result, or passes it to the last argument if that is a callback. */
   const withOptionalCallback =
     (compute: (...args: never[]) => unknown) =>
@@ -56,7 +78,7 @@ export function createCryptoModule(
       const last = args.at(-1);
       if (!isCallback(last)) return Reflect.apply(compute, undefined, args);
       const result = Reflect.apply(compute, undefined, args.slice(0, -1));
-      return loop.defer(() => last(null, result));
+      return void defer(() => last(null, result));
     };
   const randomFillSync = (target: ArrayBufferView | ArrayBuffer, offset = 0, size?: number): unknown => {
     const bytes = ArrayBuffer.isView(target)
@@ -80,18 +102,14 @@ export function createCryptoModule(
     ) {
       throw new RangeError("randomInt needs integers with min < max, and a range below 2 ** 48");
     }
-    return min + Math.floor(random.float() * range);
+    return min + Math.floor(drawFloat() * range);
   };
-  const real = requireReal("crypto");
-  return unsupported.completeModule("crypto", REASONS.missing, {
-    ...Object.fromEntries(DETERMINISTIC_FUNCTIONS.map((name) => [name, Reflect.get(real, name)])),
-    ...webcrypto,
-    webcrypto,
+  return {
     randomBytes: withOptionalCallback((size: number) => webcrypto.getRandomValues(Buffer.alloc(size))),
     randomFill: withOptionalCallback(randomFillSync),
     randomFillSync,
     randomInt: withOptionalCallback(randomInt),
-  });
+  };
 }
 
 function isCallback(value: unknown): value is Callback {

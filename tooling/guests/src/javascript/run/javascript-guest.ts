@@ -36,7 +36,7 @@ export interface LoadedJavaScript {
 }
 
 export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
-  const scripts = program.modules.map(compileModule);
+  const scripts = program.modules.map((module) => compileModule(module));
   const locator = new SourceLocator(program.modules);
   const absentApis = new AbsentApis(program.modules.map(({ code }) => code));
   acceptRealmValues();
@@ -54,7 +54,7 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
       new JavaScriptGuest(system, program, scripts, locator, absentApis, omitsSourceLines),
     async prepareRecording(recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
-      const instrumented = (await instrumentProgram(program)).map(compileModule);
+      const instrumented = (await instrumentProgram(program)).map((module) => compileModule(module));
       return (system) => {
         const guest = new JavaScriptGuest(system, program, instrumented, locator, absentApis, false);
         guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log)));

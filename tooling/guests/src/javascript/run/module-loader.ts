@@ -1,5 +1,5 @@
 /**
- * Evaluates the modules of a program in the realm of one process.
+ * Evaluates the modules of a program for one process, or those of a server for one node.
  *
  * The builder has turned ES modules into functions that get their imports synchronously. So the loader first
  * evaluates an ES module's imports, in order, and then calls it. Such a function is `async` only if the module
@@ -7,6 +7,7 @@
  */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { Script } from "node:vm";
 import { type CompiledModule, MODULE_HELPERS, PROGRAM_DIRECTORY } from "./program.ts";
 import type { Realm } from "./realm.ts";
@@ -18,21 +19,30 @@ export interface ModuleScript {
   readonly hasTopLevelAwait: boolean;
 }
 
+type LinkTable = "imports" | "requires";
+
 const COMMONJS_PARAMETERS = ["require", "module", "__filename", "__dirname"];
 
-/** @throws {SyntaxError} whose stack begins with the file and the line */
-export function compileModule(module: CompiledModule): ModuleScript {
+/**
+ * @param variables - names that the module sees in place of globals. If there are any, the script evaluates to a
+ *   function that takes their values in an object.
+ * @throws {SyntaxError} whose stack begins with the file and the line
+ */
+export function compileModule(module: CompiledModule, variables: readonly string[] = []): ModuleScript {
+  const scope = variables.length === 0 ? "" : `({ ${variables.join(", ")} }) => `;
   const parameters = ["exports", ...Object.values(MODULE_HELPERS)];
   if (module.format !== "module") parameters.push(...COMMONJS_PARAMETERS);
   const body =
     module.format === "json" ? `module.exports = JSON.parse(${JSON.stringify(module.code)});` : module.code;
   // The inner function lets a module declare its own `require` or `__dirname`.
   const compile = (prefix: string): Script =>
-    new Script(`(${parameters.join(", ")}) => ${prefix} function () {\n${body}\n}`, {
+    new Script(`${scope}(${parameters.join(", ")}) => ${prefix} function () {\n${body}\n}`, {
       filename: module.path,
       lineOffset: -1,
     });
   try {
+    // A function would take `await (x)` for a call, but a static block rejects any `await` of its own.
+    if (hasEsSyntax(module) && /\bawait\s*[([`]/.test(body)) new Script(`(class { static {${body}\n} })`);
     return { module, script: compile(""), hasTopLevelAwait: false };
   } catch (error) {
     if (module.format === "commonjs") throw error;
@@ -47,14 +57,27 @@ interface Instance {
   loaded: boolean;
 }
 
+/** Loads the modules that the build has not compiled. Each importer is an absolute path. */
+export interface Packages {
+  createRequire(importer: string | URL): NodeJS.Require;
+  /** Returns the exports for an `import` statement. */
+  getImported(importer: string, specifier: string): unknown;
+  importDynamically(importer: string, specifier: string): Promise<unknown>;
+  resolve(importer: string, specifier: string): string;
+}
+
 export interface LoaderHost {
-  readonly realm: Realm;
+  readonly realm: Pick<Realm, "global" | "run">;
   getBuiltin(specifier: string): unknown;
+  /** Only a server has these. A whole program can load nothing but its build. */
+  readonly packages?: Packages;
 }
 
 export class ModuleLoader {
   readonly #scripts: readonly ModuleScript[];
   readonly #host: LoaderHost;
+  /** The entry point, if it runs as a program. */
+  #main: ModuleScript | undefined;
   /** The modules whose evaluation has begun. */
   readonly #instances = new Map<ModuleScript, Instance>();
   /** The modules that are waiting for a top-level `await`, their own or that of an import. */
@@ -68,14 +91,24 @@ export class ModuleLoader {
 
   /** An error after a top-level `await` becomes an unhandled rejection. */
   runEntryPoint(): void {
+    this.#main = this.#scripts[0];
+    if (this.#main !== undefined) void this.#evaluate(this.#main);
+  }
+
+  /** Evaluates the entry point as an import would. Returns a promise only if there is a top-level `await`. */
+  importEntryPoint(): { readonly exports: unknown } | Promise<{ readonly exports: unknown }> {
     const [entry] = this.#scripts;
-    if (entry !== undefined) void this.#evaluate(entry);
+    if (entry === undefined) throw new Error("importEntryPoint: the program has no module");
+    const getExports = () => ({ exports: this.#instances.get(entry)?.exports });
+    return this.#evaluate(entry)?.then(getExports) ?? getExports();
   }
 
   /** Implements `createRequire` of `node:module`. */
   createRequire(from: string | URL): unknown {
     const filename = decodeURIComponent(String(from).replace(/^file:\/\//, ""));
-    const script = this.#scripts.find(({ module }) => toFilename(module) === filename) ?? this.#scripts[0];
+    const named = this.#scripts.find(({ module }) => toFilename(module) === filename);
+    if (named === undefined && this.#host.packages) return this.#host.packages.createRequire(from);
+    const script = named ?? this.#scripts[0];
     return script === undefined ? undefined : this.#createRequire(script.module);
   }
 
@@ -94,9 +127,8 @@ export class ModuleLoader {
     try {
       const waits: Promise<unknown>[] = [];
       for (const specifier of module.staticImports) {
-        const wait = isBuiltin(specifier)
-          ? undefined
-          : this.#evaluate(this.#resolve(module, specifier, "imports"));
+        if (isBuiltin(specifier) || this.#getPackagesFor(module, specifier, "imports")) continue;
+        const wait = this.#evaluate(this.#resolve(module, specifier, "imports"));
         if (wait !== undefined) waits.push(wait);
       }
       const run = (): unknown => this.#runBody(script, instance);
@@ -119,11 +151,13 @@ export class ModuleLoader {
     const { module } = script;
     const { exports, filename } = instance;
     const dirname = posix.dirname(filename);
+    const { packages } = this.#host;
     const meta = {
-      url: `file://${encodeURI(filename)}`,
+      url: pathToFileURL(filename).href,
       filename,
       dirname,
-      main: script === this.#scripts[0],
+      main: script === this.#main,
+      ...(packages && { resolve: (specifier: string) => packages.resolve(filename, specifier) }),
     };
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
@@ -144,6 +178,8 @@ export class ModuleLoader {
   #createRequire(from: CompiledModule): unknown {
     const require = (specifier: string): unknown => {
       if (isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
+      const packages = this.#getPackagesFor(from, specifier, "requires");
+      if (packages) return packages.createRequire(from.path)(specifier);
       const script = this.#resolve(from, specifier, "requires");
       if (this.#evaluate(script) !== undefined) {
         throw new Error(
@@ -152,18 +188,21 @@ export class ModuleLoader {
       }
       return this.#instances.get(script)?.exports;
     };
-    const [entry] = this.#scripts;
-    return Object.assign(require, {
-      main: entry === undefined ? undefined : this.#instances.get(entry),
-      resolve: (specifier: string) =>
-        isBuiltin(specifier) ? specifier : toFilename(this.#resolve(from, specifier, "requires").module),
-    });
+    const resolve = (specifier: string): string => {
+      if (isBuiltin(specifier)) return specifier;
+      const packages = this.#getPackagesFor(from, specifier, "requires");
+      if (packages) return packages.createRequire(from.path).resolve(specifier);
+      return toFilename(this.#resolve(from, specifier, "requires").module);
+    };
+    return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
   }
 
   async #importDynamically(from: CompiledModule, specifier: string): Promise<unknown> {
     // The importer runs to its end first.
     await undefined;
     if (isBuiltin(specifier)) return toNamespace(this.#host.getBuiltin(specifier));
+    const packages = this.#getPackagesFor(from, specifier, "imports");
+    if (packages) return packages.importDynamically(from.path, specifier);
     const script = this.#resolve(from, specifier, "imports");
     await this.#evaluate(script);
     const exports = this.#instances.get(script)?.exports;
@@ -173,13 +212,24 @@ export class ModuleLoader {
   /** Returns a module that `#evaluate` has already begun to evaluate. */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
+    const packages = this.#getPackagesFor(from, specifier, "imports");
+    if (packages) return packages.getImported(from.path, specifier);
     const script = this.#resolve(from, specifier, "imports");
     const exports = this.#instances.get(script)?.exports;
     return from.format === "module" && !hasEsSyntax(script.module) ? toNamespace(exports) : exports;
   }
 
-  #resolve(from: CompiledModule, specifier: string, table: "imports" | "requires"): ModuleScript {
-    const script = this.#scripts[from[table].get(specifier) ?? this.#findByPath(from, specifier)];
+  /** Returns the host's packages, if it has any and the specifier names no module of the build. */
+  #getPackagesFor(from: CompiledModule, specifier: string, table: LinkTable): Packages | undefined {
+    return this.#find(from, specifier, table) === undefined ? this.#host.packages : undefined;
+  }
+
+  #find(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript | undefined {
+    return this.#scripts[from[table].get(specifier) ?? this.#findByPath(from, specifier)];
+  }
+
+  #resolve(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript {
+    const script = this.#find(from, specifier, table);
     if (script !== undefined) return script;
     const error = new this.#host.realm.global.Error(
       `Cannot find module '${specifier}' from ${from.path}. In virtual time, a module must be named by a string ` +
@@ -190,8 +240,9 @@ export class ModuleLoader {
 
   /** Finds a module of the program by a path that was computed at run time. Returns -1 if there is none. */
   #findByPath(from: CompiledModule, specifier: string): number {
-    if (!/^[./]/.test(specifier)) return -1;
-    const path = posix.resolve(posix.dirname(toFilename(from)), specifier);
+    if (!/^([./]|file:)/.test(specifier)) return -1;
+    const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
+    const path = posix.resolve(posix.dirname(toFilename(from)), given);
     return this.#scripts.findIndex(({ module }) =>
       [toFilename(module), toFilename(module).replace(/\.\w+$/, "")].includes(path),
     );
@@ -199,7 +250,7 @@ export class ModuleLoader {
 }
 
 export function toFilename({ path }: CompiledModule): string {
-  return posix.join(PROGRAM_DIRECTORY, path);
+  return posix.resolve(PROGRAM_DIRECTORY, path);
 }
 
 function hasEsSyntax({ format }: CompiledModule): boolean {
@@ -208,10 +259,15 @@ function hasEsSyntax({ format }: CompiledModule): boolean {
 
 /** Presents the exports of a CommonJS module as Node does to an ES module: by name, and whole as the default. */
 function toNamespace(exports: unknown): object {
-  const namespace = Object.defineProperty({ default: exports }, "__esModule", { value: true });
-  for (const name of Object.keys(Object(exports))) {
-    if (Object.hasOwn(namespace, name)) continue;
-    Object.defineProperty(namespace, name, { enumerable: true, get: () => Object(exports)[name] });
+  return toEsExports(Object(exports), { default: exports });
+}
+
+/** Adds live bindings for the members of `source` to `target`, and marks it as compiled code expects of an ES module. */
+export function toEsExports(source: object, target: object = {}): object {
+  Object.defineProperty(target, "__esModule", { value: true });
+  for (const name of Object.keys(source)) {
+    if (Object.hasOwn(target, name)) continue;
+    Object.defineProperty(target, name, { enumerable: true, get: () => Reflect.get(source, name) });
   }
-  return namespace;
+  return target;
 }

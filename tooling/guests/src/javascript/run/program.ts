@@ -20,7 +20,7 @@ export interface JavaScriptProgram {
 }
 
 export interface CompiledModule {
-  /** Relative to the program's folder, with forward slashes. */
+  /** Relative to the program's folder, with forward slashes. That of a server's module is absolute. */
   readonly path: string;
   /** The path that reports show, from the user's directory. */
   readonly userPath: string;

@@ -150,12 +150,15 @@ export function createTimers(loop: EventLoop): { readonly timers: Timers; readon
   return { timers, promises };
 }
 
+/** The exports of `node:timers/promises`. */
+type TimerPromises = Readonly<Record<"setTimeout" | "setImmediate" | "setInterval" | "scheduler", object>>;
+
 interface TimerOptions {
   readonly signal?: AbortSignal;
   readonly ref?: boolean;
 }
 
-function createTimerPromises(timers: Timers) {
+export function createTimerPromises(timers: Timers): TimerPromises {
   const setTimeout = (delayMs?: number, value?: unknown, options?: TimerOptions) =>
     waitForTimer((callback) => timers.setTimeout(callback, delayMs), value, options);
   const setImmediate = (value?: unknown, options?: TimerOptions) =>

@@ -22,10 +22,23 @@ import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
 import { toUnixMs, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
+import { type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
+
+/** One start of a node. */
+export interface RunningNode {
+  readonly name: string;
+  readonly globals: SimulatedGlobals;
+}
+
+/** A module that is evaluated once for each start of a node, so that no two share a variable. */
+export interface ServerModule {
+  /** Evaluates the module, and returns its server. It returns a promise only if there is a top-level `await`. */
+  instantiate(node: RunningNode): NodeSetup | Promise<NodeSetup>;
+}
 
 /**
- * Keeps nodes away from real time and randomness. In Node, `forbiddenGlobals` makes `Date.now()` and similar
- * calls throw. Code that is evaluated once per node, as in a browser, can use `simulatedGlobals` instead.
+ * Keeps nodes away from real time and randomness, and takes their uncaught errors. In Node.js, that is `nodeGuard`.
+ * A browser has none, and evaluates each node's code with its `simulatedGlobals`.
  */
 export interface NodeGuard {
   /** Called when a node starts. Returns a function to call when that node has ended. */
@@ -34,7 +47,7 @@ export interface NodeGuard {
    * Runs `work` as code of `node`.
    * @param claimError - is offered the errors that nothing catches afterwards, and returns whether one is the node's
    */
-  runAsNode<T>(node: string, work: () => T, claimError?: (error: unknown) => boolean): T;
+  runAsNode<T>(node: RunningNode, work: () => T, claimError?: (error: unknown) => boolean): T;
 }
 
 const unguarded: NodeGuard = {
@@ -57,9 +70,11 @@ export interface InProcessHostOptions {
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
   /** Without a guard, nodes can reach real time and randomness. */
-  readonly guard?: NodeGuard;
+  readonly guard?: NodeGuard | undefined;
   /** Registers the handlers of a new node. It is called again whenever a node restarts. */
-  readonly setup: NodeSetup;
+  readonly setup: NodeSetup | ServerModule;
+  /** Gets each error that a node has not caught, after the node has logged it. */
+  readonly onUncaughtError?: ((node: string, error: unknown) => void) | undefined;
   /** Called for each new node, before `setup`. Without it, messages have no source. */
   readonly createLocator?: ((node: Node) => SenderLocator) | undefined;
 }
@@ -68,6 +83,8 @@ export class InProcessHost implements Host {
   readonly #options: InProcessHostOptions;
   readonly #wallClocks: WallClocks;
   readonly #startCounts = new Map<string, number>();
+  /** Settles once every node that has been started has loaded its module. */
+  #loads: Promise<unknown> = Promise.resolve();
 
   constructor(options: InProcessHostOptions) {
     this.#options = options;
@@ -75,7 +92,7 @@ export class InProcessHost implements Host {
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
-    const { clock, muteOnFault = false, guard = unguarded } = this.#options;
+    const { clock, setup, muteOnFault = false, guard = unguarded } = this.#options;
     const context: NodeContext = {
       name,
       clock,
@@ -89,6 +106,8 @@ export class InProcessHost implements Host {
     };
     try {
       const node = new InProcessNode(context, this.#options);
+      const server = typeof setup === "function" ? setup : node.instantiate(setup);
+      node.setUp(typeof server === "function" ? server : await this.#waitInOrder(server));
       network.attach(name, (message) => node.deliver(message));
       return node;
     } catch (error) {
@@ -102,6 +121,13 @@ export class InProcessHost implements Host {
 
   skewClock(node: string, skew: ClockSkew | null): void {
     this.#wallClocks.skew(node, skew, this.#options.clock.now());
+  }
+
+  /** Real I/O finishes in any order, but a run repeats only if its nodes are always set up in the same one. */
+  async #waitInOrder(load: Promise<NodeSetup>): Promise<NodeSetup> {
+    this.#loads = Promise.allSettled([this.#loads, load]);
+    await this.#loads;
+    return load;
   }
 
   /** Each start of a node gets a new stream, as a new process would. Reusing one would repeat random ids. */
@@ -128,7 +154,7 @@ interface NodeContext {
 /**
  * Both sides of a node: the `HostedNode` that the run controls, and the `Runtime` that the node's code uses.
  */
-class InProcessNode implements HostedNode, Runtime {
+class InProcessNode implements HostedNode, Runtime, RunningNode {
   readonly name: string;
   readonly #context: NodeContext;
   /** Holds back messages and timers during a pause. */
@@ -137,16 +163,37 @@ class InProcessNode implements HostedNode, Runtime {
   readonly #locator: SenderLocator | undefined;
   /** The report of a failure quotes the logged lines that name an error. */
   readonly #serialize = createMessageSerializer((text) => this.log("warn", `payload error: ${text}`));
+  readonly #onUncaughtError: InProcessHostOptions["onUncaughtError"];
+  #globals: SimulatedGlobals | undefined;
+  /** The timers that have neither fired nor been cancelled. */
+  #timerCount = 0;
   #isHalted = false;
   #isKilled = false;
 
-  constructor(context: NodeContext, { setup, createLocator }: InProcessHostOptions) {
+  constructor(context: NodeContext, { createLocator, onUncaughtError }: InProcessHostOptions) {
     this.name = context.name;
     this.#context = context;
     this.#gate = new PauseGate(context.clock);
     this.#node = new Node(this);
     this.#locator = createLocator?.(this.#node);
-    this.#runAsNode(() => setup(this.#node));
+    this.#onUncaughtError = onUncaughtError;
+  }
+
+  get globals(): SimulatedGlobals {
+    this.#globals ??= simulatedGlobals(this);
+    return this.#globals;
+  }
+
+  /** A module that awaits anything but a timer, such as a file, does so while virtual time stands still. */
+  instantiate(module: ServerModule): NodeSetup | Promise<NodeSetup> {
+    const server = this.#runAsNode(() => module.instantiate(this));
+    if (typeof server === "function") return server;
+    const release = this.#context.clock.holdWhile?.(() => this.#timerCount === 0);
+    return server.finally(release);
+  }
+
+  setUp(server: NodeSetup): void {
+    this.#runAsNode(() => server(this.#node));
   }
 
   deliver(message: Envelope): void {
@@ -200,16 +247,23 @@ class InProcessNode implements HostedNode, Runtime {
 
   setTimer(delayMs: number, callback: () => void): Timer {
     const { clock } = this.#context;
-    let isCancelled = false;
+    let isPending = true;
+    const settle = (): void => {
+      if (isPending) this.#timerCount -= 1;
+      isPending = false;
+    };
     const fire = (): void => {
-      if (!isCancelled) callback();
+      if (!isPending) return;
+      settle();
+      this.#runCatching(callback);
     };
     const at = clock.now() + Math.max(0, milliseconds(delayMs));
     const scheduled = clock.schedule(at, () => this.#dispatch(fire));
+    this.#timerCount += 1;
     return {
       cancel() {
         // A timer that fired during a pause waits in the gate, possibly behind the reply that cancels it.
-        isCancelled = true;
+        settle();
         scheduled.cancel();
       },
     };
@@ -238,16 +292,31 @@ class InProcessNode implements HostedNode, Runtime {
     });
   }
 
-  /** An error that nothing catches is logged, and the node goes on, as its program does in `runNode`. */
-  #runAsNode(task: () => void): void {
+  #runAsNode<T>(task: () => T): T {
     const { clock, guard } = this.#context;
     const { macrotaskCount } = clock;
-    guard.runAsNode(this.name, task, (error) => {
+    return guard.runAsNode(this, task, (error) => {
       // A node's code ends with its macrotask, so a later error is the simulator's own, or a test's.
       if (clock.macrotaskCount !== macrotaskCount) return false;
-      const text = error instanceof Error ? error.stack : String(error);
-      this.#node.log.error(`Uncaught exception; the node keeps running: ${text}`);
+      this.#reportUncaught(error);
       return true;
     });
+  }
+
+  /** Without a guard, an error ends the run, whose caller can then show it. */
+  #runCatching(task: () => void): void {
+    try {
+      task();
+    } catch (error) {
+      if (this.#context.guard === unguarded) throw error;
+      this.#reportUncaught(error);
+    }
+  }
+
+  /** The node logs the error and goes on, as its program does in `runNode`. */
+  #reportUncaught(error: unknown): void {
+    const text = error instanceof Error ? error.stack : String(error);
+    this.#node.log.error(`Uncaught exception; the node keeps running: ${text}`);
+    this.#onUncaughtError?.(this.name, error);
   }
 }

@@ -1,6 +1,10 @@
 import { setImmediate as macroTask, setTimeout as sleep } from "node:timers/promises";
 import { afterEach, describe, expect, test } from "vitest";
-import { currentNode, runAsNode } from "./node-context.ts";
+import * as context from "./node-context.ts";
+import { createRunningNode } from "./running-node.fixture.ts";
+
+const currentNode = (): string | undefined => context.currentNode()?.name;
+const runAsNode = <T>(name: string, work: () => T): T => context.runAsNode(createRunningNode(name), work);
 
 // Without this, consecutive tests would share a macrotask, and hence a node.
 afterEach(() => macroTask());

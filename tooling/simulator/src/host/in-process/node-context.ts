@@ -9,6 +9,7 @@
  * tenth of the run time before Node 24. The drawback here is that code which awaits a node's promise, as a
  * test might, counts as that node until the next macrotask.
  */
+import type { RunningNode } from "./in-process-host.ts";
 
 // Captured at load time. A tick requested from a microtask runs only when the microtask queue is empty.
 const { nextTick } = process;
@@ -16,7 +17,7 @@ const { nextTick } = process;
 // `queueMicrotask` creates an async-hooks resource per task, and costs twice as much as `then`.
 const resolved = Promise.resolve();
 
-let activeNode: string | undefined;
+let activeNode: RunningNode | undefined;
 let isResetScheduled = false;
 
 type ClaimError = (error: unknown) => boolean;
@@ -25,7 +26,7 @@ type ClaimError = (error: unknown) => boolean;
 let claimErrorOfLastNode: ClaimError | undefined;
 
 /** Runs `work`, and the microtasks that it causes, as code of `node`. */
-export function runAsNode<T>(node: string, work: () => T, claimError?: ClaimError): T {
+export function runAsNode<T>(node: RunningNode, work: () => T, claimError?: ClaimError): T {
   claimErrorOfLastNode = claimError;
   const outer = activeNode;
   activeNode = node;
@@ -44,7 +45,7 @@ export function runAsNode<T>(node: string, work: () => T, claimError?: ClaimErro
 }
 
 /** Returns the node whose code is running, if any. */
-export function currentNode(): string | undefined {
+export function currentNode(): RunningNode | undefined {
   return activeNode;
 }
 

@@ -14,19 +14,20 @@ export interface SimulatedGlobals {
   readonly crypto: { randomUUID(): string; getRandomValues<T extends ArrayBufferView>(array: T): T };
   readonly setTimeout: SetTimer;
   readonly setInterval: SetTimer;
-  readonly setImmediate: (task: Task, ...args: readonly unknown[]) => number;
-  readonly clearTimeout: (id?: number) => void;
-  readonly clearInterval: (id?: number) => void;
-  readonly clearImmediate: (id?: number) => void;
+  readonly setImmediate: (task: Task, ...args: readonly unknown[]) => SimulatedTimer;
+  readonly clearTimeout: ClearTimer;
+  readonly clearInterval: ClearTimer;
+  readonly clearImmediate: ClearTimer;
   readonly queueMicrotask: (task: () => void) => void;
   readonly console: { readonly [level in "log" | "info" | "debug" | "warn" | "error"]: Log };
 }
 
 type Task = (...args: readonly unknown[]) => void;
-type SetTimer = (task: Task, ms?: number, ...args: readonly unknown[]) => number;
+type SetTimer = (task: Task, ms?: number, ...args: readonly unknown[]) => SimulatedTimer;
+type ClearTimer = (timer?: unknown) => void;
 type Log = (...parts: readonly unknown[]) => void;
 
-export function simulatedGlobals(runtime: Runtime): SimulatedGlobals {
+export function simulatedGlobals(runtime: Omit<Runtime, "send">): SimulatedGlobals {
   const random = (): number => runtime.random();
   const { startTimer, clearTimer } = createTimers(runtime);
   const createLog =
@@ -62,30 +63,88 @@ export function simulatedGlobals(runtime: Runtime): SimulatedGlobals {
   };
 }
 
-function createTimers(runtime: Runtime) {
-  const timers = new Map<number, Timer>();
+/** A timeout or an interval. It has the methods of Node's handle, and converts to a browser's numeric id. */
+export class SimulatedTimer {
+  readonly #id: number;
+  /** Sets the timer, in place of any earlier setting. */
+  readonly #arm: () => void;
+  readonly #disarm: () => void;
+  #isClosed = false;
+  #hasRef = true;
+
+  constructor(id: number, arm: () => void, disarm: () => void) {
+    this.#id = id;
+    this.#arm = arm;
+    this.#disarm = disarm;
+  }
+
+  refresh(): this {
+    if (!this.#isClosed) this.#arm();
+    return this;
+  }
+
+  close(): this {
+    this.#isClosed = true;
+    this.#disarm();
+    return this;
+  }
+
+  /** A node runs until it is killed, so this flag has no effect. */
+  hasRef(): boolean {
+    return this.#hasRef;
+  }
+
+  ref(): this {
+    this.#hasRef = true;
+    return this;
+  }
+
+  unref(): this {
+    this.#hasRef = false;
+    return this;
+  }
+
+  [Symbol.toPrimitive](): number {
+    return this.#id;
+  }
+
+  toJSON(): number {
+    return this.#id;
+  }
+}
+
+function createTimers(runtime: Pick<Runtime, "setTimer">) {
+  const pendingById = new Map<number, Timer>();
   let lastId = 0;
-  return {
-    startTimer(task: () => void, ms: number, isInterval: boolean): number {
-      const id = ++lastId;
-      const arm = (): void => {
-        // As in Node, a delay that is invalid or below 1 ms counts as 1 ms.
-        const timer = runtime.setTimer(Math.max(Number(ms) || 0, 1), () => {
-          timers.delete(id);
-          // Rearm first, so that the task can clear its own interval.
-          if (isInterval) arm();
-          task();
-        });
-        timers.set(id, timer);
-      };
-      arm();
-      return id;
-    },
-    clearTimer(id = 0): void {
-      timers.get(id)?.cancel();
-      timers.delete(id);
-    },
-  };
+
+  function disarm(id: number): void {
+    pendingById.get(id)?.cancel();
+    pendingById.delete(id);
+  }
+
+  function startTimer(task: () => void, ms: number, isInterval: boolean): SimulatedTimer {
+    const id = ++lastId;
+    const arm = (): void => {
+      disarm(id);
+      // As in Node, a delay that is invalid or below 1 ms counts as 1 ms.
+      const timer = runtime.setTimer(Math.max(Number(ms) || 0, 1), () => {
+        pendingById.delete(id);
+        // Rearm first, so that the task can clear its own interval.
+        if (isInterval) arm();
+        task();
+      });
+      pendingById.set(id, timer);
+    };
+    arm();
+    return new SimulatedTimer(id, arm, () => disarm(id));
+  }
+
+  function clearTimer(timer: unknown): void {
+    if (timer instanceof SimulatedTimer) timer.close();
+    else disarm(Number(timer));
+  }
+
+  return { startTimer, clearTimer };
 }
 
 function createDate(now: () => number): DateConstructor {

@@ -9,11 +9,11 @@ import { readFileSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseStack } from "@gossip-glomers/engine/data";
-import { toUserPath } from "@gossip-glomers/guests/node";
 import { isExactRecord, type SourceLocation } from "@gossip-glomers/history";
 import type { Contract, Definition, Message, Node } from "@gossip-glomers/protocol";
 import type { SenderLocator } from "@gossip-glomers/simulator";
 import type { Envelope } from "@gossip-glomers/simulator/host";
+import { toUserPath } from "../files.ts";
 
 /** Enough to get from the host through `protocol` and `kv-client` to the author's code. */
 const MAX_FRAMES = 40;

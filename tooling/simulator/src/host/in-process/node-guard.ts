@@ -1,34 +1,29 @@
 /**
- * Makes a node in virtual time fail if it bypasses its `Runtime` for time, timers, randomness or exiting.
+ * Makes the globals of Node.js serve simulated nodes, which share them with the simulator and the tests.
  *
- * Without this, `Date.now()` would show a clock that hardly moves, and `Math.random()` would break replay,
- * both silently. The guarded globals throw only when a node calls them (see `node-context.ts`). Lint rules
- * keep nodes away from modules such as `node:crypto` and `node:timers`.
+ * The clock, timers and randomness are replaced by proxies. A call from a node's code (see `node-context.ts`) goes to
+ * that node's `simulatedGlobals`, and any other call to the original. Otherwise `Date.now()` would show a clock that
+ * hardly moves, and `Math.random()` would keep a seed from repeating its run.
  */
 import { isAbsolute, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { NodeGuard } from "./in-process-host.ts";
 import { currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
-
-const TIME_ADVICE = "Use node.runtime.now()";
-const WALL_TIME_ADVICE = "Use node.runtime.wallTime()";
-const TIMER_ADVICE = "Use node.after() or node.every()";
-const EXIT_ADVICE = "Throw an error";
-const RANDOM_ADVICE = "Use node.runtime.random()";
+import { type SimulatedGlobals, SimulatedTimer } from "./simulated-globals.ts";
 
 /** The other methods of `console` print through these. */
 const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
 
-type Undo = () => void;
+const TIMER_STARTS = ["setTimeout", "setInterval", "setImmediate"] as const;
+const TIMER_CLEARS = ["clearTimeout", "clearInterval", "clearImmediate"] as const;
 
-/** Installs the guards, and returns a function that releases them. The last release restores the globals. */
-export const forbidGlobals: () => Undo = shareOverrides(replaceGlobals);
+type Undo = () => void;
 
 /** Drops what nodes print through `console`, until the returned function is called. */
 export const muteNodeConsole: () => Undo = shareOverrides(() => CONSOLE_METHODS.map(muteConsoleMethod));
 
-/** A guard that throws when a node calls a forbidden global. */
-export const forbiddenGlobals: NodeGuard = { enter: forbidGlobals, runAsNode };
+/** The globals are replaced from the start of the first node until the end of the last. */
+export const nodeGuard: NodeGuard = { enter: shareOverrides(replaceGlobals), runAsNode };
 
 /** Runs may overlap, so the first user installs the overrides, and the last one undoes them. */
 function shareOverrides(install: () => readonly Undo[]): () => Undo {
@@ -50,18 +45,18 @@ function shareOverrides(install: () => readonly Undo[]): () => Undo {
 
 function replaceGlobals(): readonly Undo[] {
   return [
-    guardFunction(Date, "now", "Date.now", WALL_TIME_ADVICE),
-    guardFunction(Math, "random", "Math.random", RANDOM_ADVICE),
-    guardFunction(performance, "now", "performance.now", TIME_ADVICE),
-    guardFunction(globalThis, "setTimeout", "setTimeout", TIMER_ADVICE),
-    guardFunction(globalThis, "setInterval", "setInterval", TIMER_ADVICE),
-    guardFunction(globalThis, "setImmediate", "setImmediate", TIMER_ADVICE),
-    guardFunction(globalThis.crypto, "randomUUID", "crypto.randomUUID", RANDOM_ADVICE),
-    guardFunction(globalThis.crypto, "getRandomValues", "crypto.getRandomValues", RANDOM_ADVICE),
-    // Exiting would end all nodes, and the simulator with them.
-    guardFunction(process, "exit", "process.exit", EXIT_ADVICE),
-    guardFunction(process, "abort", "process.abort", EXIT_ADVICE),
-    overrideProperty(globalThis, "Date", createGuardedDate(Date)),
+    redirect(Date, "now", (globals) => globals.Date.now),
+    redirect(Math, "random", (globals) => globals.Math.random),
+    redirect(performance, "now", (globals) => globals.performance.now),
+    redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
+    redirect(crypto, "getRandomValues", (globals) => globals.crypto.getRandomValues),
+    ...TIMER_STARTS.map((name) => redirect(globalThis, name, (globals) => globals[name])),
+    ...TIMER_CLEARS.map((name) =>
+      redirect(globalThis, name, (globals, [timer]) => (isRealTimer(timer) ? undefined : globals[name])),
+    ),
+    overrideProperty(globalThis, "Date", redirectDate(Date)),
+    forbidExit("exit"),
+    forbidExit("abort"),
     interceptUncaughtErrors(),
     forgetLastNode,
   ];
@@ -84,28 +79,45 @@ function muteConsoleMethod(method: (typeof CONSOLE_METHODS)[number]): Undo {
   });
 }
 
-/** Replaces a function with a proxy that throws for nodes, and returns a function that undoes this. */
-function guardFunction(owner: object, key: string, call: string, advice: string): () => void {
-  const original: unknown = Reflect.get(owner, key);
-  if (typeof original !== "function") return () => {};
+/** @param select - returns the function that gets a node's call, or undefined if the original does */
+function redirect(
+  owner: object,
+  key: string,
+  select: (globals: SimulatedGlobals, args: readonly unknown[]) => CallableFunction | undefined,
+): Undo {
+  const original: CallableFunction = Reflect.get(owner, key);
   const apply: Trap = (target, self, args) => {
-    throwIfInNode(call, advice, apply);
-    return Reflect.apply(target, self, args);
+    const node = currentNode();
+    const simulated = node === undefined ? undefined : select(node.globals, args);
+    return Reflect.apply(simulated ?? target, self, args);
   };
   return overrideProperty(owner, key, new Proxy(original, { apply }));
 }
 
-/** Forbids only the forms that read the current time. `new Date(0)` is plain arithmetic. */
-function createGuardedDate(original: DateConstructor): DateConstructor {
+/** A node may clear a timer that was set before the run. */
+function isRealTimer(timer: unknown): boolean {
+  return typeof timer === "object" && !(timer instanceof SimulatedTimer);
+}
+
+function redirectDate(original: DateConstructor): DateConstructor {
+  return new Proxy(original, {
+    apply: () => new original(original.now()).toString(),
+    construct: (target, args, newTarget) =>
+      Reflect.construct(target, args.length === 0 ? [original.now()] : args, newTarget),
+  });
+}
+
+/** An exit would end all nodes, and the simulator with them. */
+function forbidExit(method: "exit" | "abort"): Undo {
   const apply: Trap = (target, self, args) => {
-    throwIfInNode("Date()", WALL_TIME_ADVICE, apply);
-    return Reflect.apply(target, self, args);
+    const node = currentNode();
+    if (node === undefined) return Reflect.apply(target, self, args);
+    // The advice comes first, because reports truncate long errors.
+    throw new Error(
+      `Throw an error, not process.${method}: ${node.name} runs in virtual time (${locateCaller(apply)})`,
+    );
   };
-  const construct = (target: DateConstructor, args: unknown[], newTarget: CallableFunction): object => {
-    if (args.length === 0) throwIfInNode("new Date()", WALL_TIME_ADVICE, construct);
-    return Reflect.construct(target, args, newTarget);
-  };
-  return new Proxy<DateConstructor>(original, { apply, construct });
+  return overrideProperty(process, method, new Proxy<CallableFunction>(process[method], { apply }));
 }
 
 type Trap = (target: CallableFunction, self: unknown, args: unknown[]) => unknown;
@@ -122,14 +134,6 @@ function overrideProperty(owner: object, key: string, value: unknown): () => voi
     if (before === undefined) Reflect.deleteProperty(owner, key);
     else Object.defineProperty(owner, key, before);
   };
-}
-
-/** @param trap - the proxy trap that was entered; the error names its caller */
-function throwIfInNode(call: string, advice: string, trap: CallableFunction): void {
-  const node = currentNode();
-  if (node === undefined) return;
-  // The advice comes first, because reports truncate long errors.
-  throw new Error(`${advice}, not ${call}: ${node} runs in virtual time (${locateCaller(trap)})`);
 }
 
 /**

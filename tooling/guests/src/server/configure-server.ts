@@ -15,24 +15,25 @@ import { readArguments, readOptions, UsageError } from "@gossip-glomers/protocol
 const OPTION_TYPES: ReadonlySet<unknown> = new Set(["string", "number", "boolean", "choice"]);
 
 /**
+ * Checks the exports of one instance of the module, and parses the arguments.
+ *
  * @param args - the arguments after `--`
+ * @returns a function that gets the server from the exports of any instance
  * @throws {InvalidValue} if an export is missing or an argument is invalid
  */
-export async function createModuleServer(
+export async function configureServer(
   exports: unknown,
   args: readonly string[],
   env: Subject["env"] = {},
-): Promise<Server> {
-  const { server, options, createServer }: Readonly<Record<string, unknown>> = Object(exports);
-  const takesVariables =
-    Object.keys(env).length > 0 && isOptionTable(options) && isServerFactory(createServer);
-  if (args.length === 0 && !takesVariables) {
-    if (isServer(server)) return server;
-    throw new InvalidValue(
-      "Must export a function `server` that takes a Node: export function server(node) { … }",
-    );
+): Promise<(exports: unknown) => Server> {
+  const { options, createServer }: Readonly<Record<string, unknown>> = Object(exports);
+  const isConfigurable = isOptionTable(options) && isServerFactory(createServer);
+  const isConfigured = args.length > 0 || (isConfigurable && Object.keys(env).length > 0);
+  if (!isConfigured) {
+    getDefaultServer(exports);
+    return getDefaultServer;
   }
-  if (!isOptionTable(options) || !isServerFactory(createServer)) {
+  if (!isConfigurable) {
     throw new InvalidValue(
       `Must export \`options\` and \`createServer\` to accept ${args.join(" ")} after --`,
     );
@@ -45,12 +46,27 @@ export async function createModuleServer(
       );
     }
     // Inherited variables are ignored, so that a command gives the same run on every machine.
-    const configured = createServer(readOptions(options, parsed.flags, env));
-    if (isServer(configured)) return configured;
+    const values = readOptions(options, parsed.flags, env);
+    createConfiguredServer(exports, values);
+    return (instance) => createConfiguredServer(instance, values);
   } catch (error) {
     if (error instanceof UsageError) throw new InvalidValue(`Must have valid options: ${error.message}`);
     throw error;
   }
+}
+
+function getDefaultServer(exports: unknown): Server {
+  const server: unknown = Object(exports).server;
+  if (isServer(server)) return server;
+  throw new InvalidValue(
+    "Must export a function `server` that takes a Node: export function server(node) { … }",
+  );
+}
+
+function createConfiguredServer(exports: unknown, values: object): Server {
+  const createServer: unknown = Object(exports).createServer;
+  const server = isServerFactory(createServer) ? createServer({ ...values }) : null;
+  if (isServer(server)) return server;
   throw new InvalidValue(
     "Must export a function `createServer` that returns a server: export function createServer(values) { … }",
   );

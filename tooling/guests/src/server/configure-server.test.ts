@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createModuleServer } from "./module-server.ts";
+import { configureServer } from "./configure-server.ts";
 
 const options = {
   profile: { type: "choice", choices: ["quick", "frugal"], default: "quick", description: "" },
@@ -16,11 +16,12 @@ const module = {
 };
 
 test("without arguments, the exported server is used", async () => {
-  expect(await createModuleServer(module, [])).toBe(module.server);
+  const getServer = await configureServer(module, []);
+  expect(getServer(module)).toBe(module.server);
 });
 
 test("arguments are parsed as the bin would, and passed to createServer", async () => {
-  await createModuleServer(module, ["--profile", "frugal"]);
+  await configureServer(module, ["--profile", "frugal"]);
   expect(receivedValues.at(-1)).toEqual({ profile: "frugal", batchInterval: 50 });
 });
 
@@ -38,5 +39,5 @@ test.each<[exports: unknown, args: readonly string[], message: RegExp]>([
   [module, ["--nonsense"], /Unknown option '--nonsense'/],
   [module, ["--help"], /--help is an option of the program/],
 ])("%o with %o is rejected", async (exports, args, message) => {
-  await expect(createModuleServer(exports, args)).rejects.toThrow(message);
+  await expect(configureServer(exports, args)).rejects.toThrow(message);
 });

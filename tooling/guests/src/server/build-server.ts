@@ -1,0 +1,130 @@
+/**
+ * Builds a module that exports `server`. Nothing is run.
+ *
+ * Node.js evaluates a module only once, and never frees it. So the author's modules are compiled to functions, like
+ * those of a whole program, and each node calls these. Packages are left to Node.js: they may be large or native, and
+ * their classes keep one identity.
+ */
+import { readFileSync, realpathSync } from "node:fs";
+import { isBuiltin } from "node:module";
+import { join, relative, sep } from "node:path";
+import { pathToFileURL } from "node:url";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import { parse } from "acorn";
+import { ImportType } from "es-module-lexer";
+import { readSource } from "../files.ts";
+import { buildModules, ModuleGraph } from "../javascript/build/build.ts";
+import { listExportedDeclarations } from "../javascript/build/hoist-exports.ts";
+import { findProgramFolder } from "../javascript/build/program-folder.ts";
+import { resolveSpecifier } from "../javascript/build/resolve.ts";
+import { isTypeScript, type SourceFile } from "../javascript/build/source-file.ts";
+import type { CompiledModule } from "../javascript/run/program.ts";
+import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
+import { isAuthorsFile } from "./sender-locator.ts";
+
+/** The packages that contain our library. A workspace links them, so they need not be in `node_modules`. */
+const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
+  "glomers",
+  "@gossip-glomers/protocol",
+  "@gossip-glomers/kv-client",
+]);
+
+/** @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or imports what does not exist */
+export async function buildServerProgram(
+  path: string,
+  args: readonly string[],
+  directory: string,
+): Promise<ServerProgram> {
+  const entry = realpathSync(path);
+  const folder = findProgramFolder(entry);
+  const graph = new ModuleGraph(entry, (file) => isPackageFile(file, folder));
+  const hasSource = (file: string): boolean => isAuthorsFile(entry, folder) && isAuthorsFile(file, folder);
+  const modules = (await buildModules(graph, directory)).map((module): CompiledModule => {
+    const file = join(folder, module.path);
+    // Node.js takes any file with `import` or `export` for an ES module.
+    const format = module.format === "transpiled" ? "module" : module.format;
+    return { ...module, path: file, format, isDependency: !hasSource(file) };
+  });
+  const packageImports: PackageImport[] = [];
+  for (const module of modules) {
+    assertOwnExports(module, graph);
+    packageImports.push(...(await listPackageImports(module, graph)));
+  }
+  const sourcePaths = graph.files.filter(hasSource);
+  const sources = new Map(sourcePaths.map((file) => [file, readSource(file, directory)]));
+  return { language: "server", modules, packageImports, args, sources, root: { folder, directory } };
+}
+
+/** @param programFolder - the folder of the entry point's package */
+function isPackageFile(file: string, programFolder: string): boolean {
+  const packageFolder = findProgramFolder(file);
+  // Node.js runs no TypeScript in `node_modules`.
+  if (packageFolder === programFolder || isTypeScript(file)) return false;
+  if (file.split(sep).includes("node_modules")) return true;
+  const isBuilt = relative(packageFolder, file).startsWith(`dist${sep}`);
+  return isBuilt && LIBRARY_PACKAGES.has(readPackageName(packageFolder));
+}
+
+function readPackageName(folder: string): unknown {
+  try {
+    return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).name;
+  } catch {
+    return undefined;
+  }
+}
+
+async function listPackageImports(module: CompiledModule, graph: ModuleGraph): Promise<PackageImport[]> {
+  const source = graph.sources.get(module.path);
+  if (source === undefined) return [];
+  const imports: PackageImport[] = [];
+  for (const specifier of new Set(source.imports.map(({ n }) => n))) {
+    if (specifier === undefined || module.imports.has(specifier)) continue;
+    const url = await resolveUrl(module.path, specifier);
+    const names = module.staticImports.includes(specifier) ? listImportedNames(source, specifier) : null;
+    if (url !== null) imports.push({ importer: module.path, specifier, url, names });
+  }
+  return imports;
+}
+
+async function resolveUrl(importer: string, specifier: string): Promise<string | null> {
+  if (isBuiltin(specifier) || URL.canParse(specifier)) return specifier;
+  const file = await resolveSpecifier(importer, specifier, "import");
+  return file === null ? null : pathToFileURL(file).href;
+}
+
+/** Compiled code would take a misspelled import for `undefined`, and fail obscurely later. */
+function assertOwnExports(module: CompiledModule, graph: ModuleGraph): void {
+  const source = graph.sources.get(module.path);
+  for (const [specifier, index] of module.imports) {
+    const target = graph.sources.get(graph.files[index] ?? "");
+    if (source === undefined || target === undefined) continue;
+    const missing = listImportedNames(source, specifier).find((name) => !mayExport(target, name));
+    if (missing === undefined) continue;
+    const problem = `${module.userPath} cannot: ${describeMissingExport(specifier, missing)}`;
+    throw new InvalidValue(`Must import only names that exist, and ${problem}`);
+  }
+}
+
+function mayExport({ hasEsSyntax, exportedNames, code }: SourceFile, name: string): boolean {
+  if (!hasEsSyntax || exportedNames.includes(name) || /\bexport\s*\*/.test(code)) return true;
+  // The lexer overlooks `b` in `export const a = 1, b = 2`.
+  return listExportedDeclarations(code)
+    .flatMap(({ names }) => names)
+    .includes(name);
+}
+
+/** Lists the names in the braces of the module's `import` statements for this specifier. */
+function listImportedNames({ code, imports }: SourceFile, specifier: string): string[] {
+  const names: string[] = [];
+  for (const { t: type, n: name, ss: start, se: end } of imports) {
+    if (type !== ImportType.Static || name !== specifier) continue;
+    const [statement] = parse(code.slice(start, end), { ecmaVersion: "latest", sourceType: "module" }).body;
+    if (statement?.type !== "ImportDeclaration") continue;
+    for (const binding of statement.specifiers) {
+      if (binding.type === "ImportSpecifier" && binding.imported.type === "Identifier") {
+        names.push(binding.imported.name);
+      }
+    }
+  }
+  return names;
+}

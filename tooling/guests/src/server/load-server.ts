@@ -1,0 +1,170 @@
+/**
+ * Runs a module that exports `server`. The simulator's `InProcessHost` calls its handlers directly, which is several
+ * times as fast as a whole program with its stdin and stdout.
+ *
+ * The author's modules are compiled once, and evaluated for each start of a node.
+ */
+import type { Script } from "node:vm";
+import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import type { Node } from "@gossip-glomers/protocol";
+import {
+  type NodeGuard,
+  type RunningNode,
+  type ServerModule,
+  type SimulatedGlobals,
+  simulatedGlobals,
+} from "@gossip-glomers/simulator";
+import { nodeGuard } from "@gossip-glomers/simulator/node";
+import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "../javascript/record/hooks.ts";
+import { compileModule, ModuleLoader, type Packages } from "../javascript/run/module-loader.ts";
+import type { CompiledModule } from "../javascript/run/program.ts";
+import { SourceLocator } from "../javascript/run/source-locator.ts";
+import type { Recorder } from "../record/recorder.ts";
+import { configureServer } from "./configure-server.ts";
+import { createNodeScope, SCOPED_GLOBALS } from "./node-scope.ts";
+import { importPackages } from "./packages.ts";
+import type { ServerProgram } from "./program.ts";
+import { createSenderLocator } from "./sender-locator.ts";
+
+const MAX_PRINTED_FRAMES = 10;
+
+/** Is called whenever a node is about to run. */
+type OnStep = (node: string) => void;
+
+export interface LoadedServer {
+  createEnvironment(onStep: OnStep, omitsSourceLines: boolean): CreateEnvironment;
+  /** Instruments the modules, which no other run pays for. */
+  prepareRecording(recorder: Recorder): Promise<(onStep: OnStep) => CreateEnvironment>;
+}
+
+/** A promise would mistake exports with a `then` for another promise, so they come in a box. */
+type Evaluate = (
+  globals: SimulatedGlobals,
+  recordingHooks?: object,
+) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
+
+/**
+ * Evaluates the module once, to check its exports and to parse its arguments.
+ *
+ * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
+ */
+export async function loadServer(program: ServerProgram): Promise<LoadedServer> {
+  Object.assign(process.env, program.env);
+  const explainError = (error: unknown): never => {
+    throw describeImportError(program, error);
+  };
+  const packages = await importPackages(program.packageImports).catch(explainError);
+  const evaluate = compileModules(program.modules, packages);
+  const { exports } = await evaluateOutsideRun(evaluate).catch(explainError);
+  const getServer = await configureServer(exports, program.args, program.env);
+
+  function instantiate(instance: ReturnType<Evaluate>): Server | Promise<Server> {
+    if (instance instanceof Promise) return instance.then((loaded) => getServer(loaded.exports));
+    return getServer(instance.exports);
+  }
+  const createLocator = (node: Node) => createSenderLocator(node, program.root);
+
+  return {
+    createEnvironment: (onStep, omitsSourceLines) =>
+      inVirtualTime(
+        { instantiate: ({ globals }) => instantiate(evaluate(globals)) },
+        { guard: observeSteps(({ name }) => onStep(name)), ...(!omitsSourceLines && { createLocator }) },
+      ),
+
+    async prepareRecording(recorder) {
+      const { instrumentProgram } = await import("../javascript/record/instrument-program.ts");
+      const evaluateInstrumented = compileModules(await instrumentProgram(program), packages);
+      return (onStep) => (environmentOptions) => {
+        const processes = new Map<RunningNode, ScriptRecorder>();
+        const module: ServerModule = {
+          instantiate(running) {
+            const system = { node: running.name, now: () => environment.clock.now() };
+            const process = recorder.addProcess(system, (log) => new ScriptRecorder(log));
+            processes.set(running, process);
+            const hooks = createHooks(() => process);
+            const server = instantiate(evaluateInstrumented(running.globals, hooks));
+            if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
+            return recordInput(server, process);
+          },
+        };
+        const guard = observeSteps((running) => {
+          onStep(running.name);
+          processes.get(running)?.beginTurn();
+        });
+        const environment = inVirtualTime(module, { guard, createLocator })(environmentOptions);
+        return environment;
+      };
+    },
+  };
+}
+
+/** Formats the program's frames on the current stack, innermost first. */
+export function describeServerStack({ modules }: ServerProgram): readonly string[] {
+  return new SourceLocator(modules).formatFrames().slice(0, MAX_PRINTED_FRAMES);
+}
+
+function compileModules(modules: readonly CompiledModule[], packages: Packages): Evaluate {
+  const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
+  // All instances come from the same functions, so V8 optimizes their code only once.
+  const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
+  return (globals, recordingHooks) => {
+    const scope = createNodeScope(globals, (from) => loader.createRequire(from));
+    const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
+    const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
+    const loader: ModuleLoader = new ModuleLoader(scripts, { realm, getBuiltin: scope.getBuiltin, packages });
+    return loader.importEntryPoint();
+  };
+}
+
+/** The module gets the real time, and its timers end when it has loaded. */
+async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly exports: unknown }> {
+  const timers: NodeJS.Timeout[] = [];
+  const globals = simulatedGlobals({
+    now: () => performance.now(),
+    wallTime: Date.now,
+    random: Math.random,
+    setTimer(delayMs, callback) {
+      const timer = setTimeout(callback, delayMs);
+      timers.push(timer);
+      return { cancel: () => clearTimeout(timer) };
+    },
+    log() {},
+  });
+  try {
+    return await evaluate(globals);
+  } finally {
+    for (const timer of timers) clearTimeout(timer);
+  }
+}
+
+function describeImportError({ modules: [entry] }: ServerProgram, error: unknown): InvalidValue {
+  const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  return new InvalidValue(
+    adviseOnImport(stack) ??
+      `Must be a module that can be imported, but importing ${entry?.path} threw\n${stack}`,
+  );
+}
+
+function observeSteps(onStep: (node: RunningNode) => void): NodeGuard {
+  return {
+    enter: nodeGuard.enter,
+    runAsNode(node, work, claimError) {
+      onStep(node);
+      return nodeGuard.runAsNode(node, work, claimError);
+    },
+  };
+}
+
+/** Tells the recorder which message the server's code is running for. */
+function recordInput(server: Server, process: ScriptRecorder): Server {
+  return (node) => {
+    const receive = node.receive.bind(node);
+    node.receive = (message, ...rest) => {
+      process.noteInput(Number(Object(message).id));
+      process.noteDecoded(message);
+      return receive(message, ...rest);
+    };
+    server(node);
+  };
+}

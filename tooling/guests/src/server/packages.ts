@@ -1,0 +1,39 @@
+/** Gives a server's modules what its build has left to Node.js: packages, and whatever a computed specifier names. */
+import { createRequire } from "node:module";
+import { pathToFileURL } from "node:url";
+import { type Packages, toEsExports } from "../javascript/run/module-loader.ts";
+import { describeMissingExport, type PackageImport } from "./program.ts";
+
+/** Imports the packages in advance, because a node that waited for the disk would lose virtual time. */
+export async function importPackages(imports: readonly PackageImport[]): Promise<Packages> {
+  const imported = new Map<string, object>();
+  for (const { importer, specifier, url, names } of imports) {
+    const namespace = names === null ? await import(url).catch(() => null) : await import(url);
+    if (namespace === null) continue;
+    const missing = names?.find((name) => !(name in namespace));
+    if (missing !== undefined) throw new SyntaxError(describeMissingExport(specifier, missing));
+    imported.set(`${importer} ${specifier}`, toEsExports(namespace));
+  }
+
+  const findImported = (importer: string, specifier: string) => imported.get(`${importer} ${specifier}`);
+  return {
+    createRequire,
+    resolve,
+    getImported(importer, specifier) {
+      const exports = findImported(importer, specifier);
+      if (exports === undefined)
+        throw new Error(`Cannot find package '${specifier}' imported from ${importer}`);
+      return exports;
+    },
+    importDynamically: async (importer, specifier) =>
+      findImported(importer, specifier) ?? import(resolve(importer, specifier)),
+  };
+
+  /** Implements `import.meta.resolve`. */
+  function resolve(importer: string, specifier: string): string {
+    if (/^[./]/.test(specifier) || URL.canParse(specifier))
+      return new URL(specifier, pathToFileURL(importer)).href;
+    const known = imports.find((each) => each.importer === importer && each.specifier === specifier);
+    return known?.url ?? pathToFileURL(createRequire(importer).resolve(specifier)).href;
+  }
+}

@@ -1,0 +1,31 @@
+/** A module that exports `server`, as its builder hands it over. */
+import type { SourceFile } from "@gossip-glomers/history";
+import type { CompiledModule } from "../javascript/run/program.ts";
+import type { SourceRoot } from "./sender-locator.ts";
+
+export interface ServerProgram {
+  readonly language: "server";
+  /** The modules of which each node gets its own instance, the entry point first. Their paths are absolute. */
+  readonly modules: readonly CompiledModule[];
+  /** The imports that Node.js loads itself, once for all nodes of a thread. */
+  readonly packageImports: readonly PackageImport[];
+  readonly args: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
+  /** The author's files, by their modules' paths. There are none if the entry point is a bundle. */
+  readonly sources: ReadonlyMap<string, SourceFile>;
+  readonly root: SourceRoot;
+}
+
+export interface PackageImport {
+  /** The path of the importing module. */
+  readonly importer: string;
+  readonly specifier: string;
+  readonly url: string;
+  /** The names that are imported from it. Null for a call of `import()`, which may fail. */
+  readonly names: readonly string[] | null;
+}
+
+/** The wording is that of Node.js, which `adviseOnImport` recognises. */
+export function describeMissingExport(specifier: string, name: string): string {
+  return `The requested module '${specifier}' does not provide an export named '${name}'`;
+}

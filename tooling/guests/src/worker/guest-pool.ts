@@ -1,0 +1,104 @@
+/** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
+import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
+import type { GuestProgram } from "../guest-program.ts";
+import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
+import type { JobResult, TestCase } from "./worker-protocol.ts";
+
+/** A worker is kept this long for the next job, whose code it has already compiled and optimized. */
+const IDLE_TIMEOUT_MS = 10_000;
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface PoolOptions extends WorkerOptions {
+  readonly program: GuestProgram;
+}
+
+class IdleWorkers {
+  readonly #timers = new Map<GuestWorker, NodeJS.Timeout>();
+
+  add(worker: GuestWorker): void {
+    const retire = (): void => {
+      this.#timers.delete(worker);
+      worker.end();
+    };
+    this.#timers.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
+  }
+
+  take(): GuestWorker | null {
+    for (const [worker, timer] of this.#timers) {
+      clearTimeout(timer);
+      this.#timers.delete(worker);
+      if (!worker.hasEnded) return worker;
+    }
+    return null;
+  }
+}
+
+/** One thread can run many servers in turn, so `challenges` warms up the simulator once, and not for every row. */
+const serverWorkers = new Map<string, IdleWorkers>();
+
+/** A package keeps the variables that it has read, so servers share a worker only if they have the same. */
+function getServerWorkers({ directory, limits }: WorkerOptions, env: Variables = {}): IdleWorkers {
+  return getOrAdd(serverWorkers, JSON.stringify([directory, limits, env]), () => new IdleWorkers());
+}
+
+/** Returns an idle worker that can load a server with these variables, if there is one. */
+export function takeServerWorker(options: WorkerOptions, env: Variables): GuestWorker | null {
+  return getServerWorkers(options, env).take();
+}
+
+/** The workers of one program. Each job in progress has its own, so the callers decide how many there are. */
+export class GuestPool {
+  readonly #options: PoolOptions;
+  readonly #idle: IdleWorkers;
+
+  /**
+   * @param firstWorker - a worker that has been starting while the program was built
+   * @throws {InvalidValue} if a server's module throws, or lacks an export
+   */
+  static async create(
+    options: PoolOptions,
+    firstWorker: GuestWorker = new GuestWorker(options),
+  ): Promise<GuestPool> {
+    const pool = new GuestPool(options);
+    await firstWorker.load(options.program);
+    pool.#idle.add(firstWorker);
+    return pool;
+  }
+
+  private constructor(options: PoolOptions) {
+    const { program } = options;
+    this.#options = options;
+    this.#idle = program.language === "server" ? getServerWorkers(options, program.env) : new IdleWorkers();
+  }
+
+  get program(): GuestProgram {
+    return this.#options.program;
+  }
+
+  /** The author's files, as they were built. */
+  get sources(): readonly SourceFile[] {
+    return [...this.program.sources.values()];
+  }
+
+  get language(): GuestProgram["language"] {
+    return this.program.language;
+  }
+
+  async perform<Note, Summary>(
+    job: TestCase,
+    listener: JobListener<Note>,
+    signal?: AbortSignal,
+  ): Promise<JobResult<Summary>> {
+    const worker = this.#idle.take() ?? new GuestWorker(this.#options);
+    await worker.load(this.program);
+    const result = await worker.perform<Note, Summary>(job, listener, signal);
+    if (!worker.hasEnded) this.#idle.add(worker);
+    return result;
+  }
+
+  /** Removes a worker from the pool. The caller may load another program into it. */
+  takeIdleWorker(): GuestWorker | null {
+    return this.#idle.take();
+  }
+}
