@@ -6,7 +6,7 @@
  */
 import { escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 
-type Write = (text: string, ...rest: unknown[]) => boolean;
+type Write = (text: string, ...rest: never[]) => boolean;
 
 /** Returns a function that writes a workflow command of our own, such as `::error::…`. */
 export function guardStream(stream: { write: Write }): (command: string) => void {

@@ -40,7 +40,7 @@ export async function runAndReport(
   }
 }
 
-function withoutStdout({ columns, printError }: Output): Output {
+function withoutStdout({ columns, printError, printWorkflowCommand }: Output): Output {
   const ignore = (): void => {};
   return {
     interactive: false,
@@ -48,6 +48,7 @@ function withoutStdout({ columns, printError }: Output): Output {
     colours: false,
     print: ignore,
     printError,
+    printWorkflowCommand,
     clearScreen: ignore,
     status: ignore,
   };

@@ -52,6 +52,7 @@ function muteWhenInterrupted({ output, interruption }: Context): Output {
     print: (text) => (isMuted() ? output.status(null) : output.print(text)),
     printError: (text) => (isMuted() ? output.status(null) : output.printError(text)),
     status: (text) => output.status(isMuted() ? null : text),
+    printWorkflowCommand: output.printWorkflowCommand,
     clearScreen: output.clearScreen,
   };
 }
