@@ -19,8 +19,11 @@ const RUN = "test -w echo --node-count 2 --concurrency 20 --rate 100 --time-limi
   " ",
 );
 
-/** Makes the measured process print its CPU time, which includes that of its threads. */
-const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.cpuUsage())))`;
+/**
+ * Makes the measured process print its CPU time, and that of its main thread. The main thread stores and judges,
+ * which it does in real time too, so only the rest counts.
+ */
+const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify([process.cpuUsage(), process.threadCpuUsage()])))`;
 
 /** For each echo, a node writes and reads a map of short lists in lin-kv. */
 interface Load {
@@ -54,10 +57,10 @@ function measure(program: readonly string[]) {
   const args = ["--import", PRINT_USAGE, glomers, ...RUN, "--store", folder, "--module", ...program];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   if (status !== 0) throw new Error(`${program.join(" ")} exited with ${status}:\n${stdout}${stderr}`);
-  const { user, system }: NodeJS.CpuUsage = JSON.parse(stderr.trim().split("\n").at(-1) ?? "");
+  const [all, main]: [NodeJS.CpuUsage, NodeJS.CpuUsage] = JSON.parse(stderr.trim().split("\n").at(-1) ?? "");
   const { measures } = JSON.parse(stdout).tests[0];
   return {
-    seconds: (user + system) / 1e6,
+    seconds: (all.user + all.system - main.user - main.system) / 1e6,
     messages: Number(measures["server messages"]),
     megabytes: Number(measures["server bytes"]) / 2 ** 20,
   };

@@ -69,7 +69,8 @@ export function createTwoClockRunner({ virtual, openRealTime, directory, signal,
     if (runner === null) return null;
     const trial = await runner.execute(planned, { earlier, isTrial: true });
     const hasFailed = trial.evidence.problem !== null;
-    if (trial.hasCrashed || (hasFailed && wasStopped(attempt)) || signal.aborted) {
+    const mayHaveHung = hasFailed && trial.evidence.isProven !== true;
+    if (trial.hasCrashed || (wasStopped(attempt) && mayHaveHung) || signal.aborted) {
       trial.close();
       return null;
     }

@@ -93,7 +93,7 @@ export const challenges = defineCommand({
       flags: "--solutions",
       description: "run this project's solutions, whatever is in this folder",
     }),
-    virtual: flag({ flags: "--virtual", description: "run each solution in virtual time" }),
+    virtual: flag({ flags: "--virtual", description: "use only virtual time: no run moves to real time" }),
     official: flag({
       flags: "--official",
       description: "make only Maelstrom's own run, without the hard runs and the final phase",
