@@ -1,23 +1,14 @@
 /** The README's bounds on time, each after a random history of partitions and restarts. */
 import { checkAfterRandomFaults, type Subject } from "@gossip-glomers/config/random-faults";
-import { broadcast, type Json } from "@gossip-glomers/protocol";
-import { type Cluster, cluster, type SentMessage } from "@gossip-glomers/protocol/testing";
+import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
+import { read, write } from "../test/line.ts";
 import { createServer } from "./index.ts";
 
 /** The time after which a cluster without faults has one hub again, and nothing left to repair. */
 const SETTLE_MS = 15_000;
 
 const VALUE = "the last value";
-
-function write({ node }: Cluster, nodeId: string, message: Json): Promise<unknown> {
-  return node(nodeId).request("c1", broadcast.broadcast, { message });
-}
-
-async function read({ node }: Cluster, nodeId: string): Promise<readonly Json[]> {
-  const { messages } = await node(nodeId).request("c1", broadcast.read, {});
-  return messages ?? [];
-}
 
 describe.each([
   { profile: "quick", spreadMs: 400 },
@@ -58,19 +49,4 @@ describe.each([
       expect(new Set(await read(cluster, nodeId))).toEqual(new Set(values));
     });
   });
-});
-
-test("a node that takes over serves a peer that missed an earlier partition's values at once", async () => {
-  let cutOff: readonly string[] = [];
-  const loses = ({ src, dest }: SentMessage): boolean =>
-    dest.startsWith("n") && cutOff.includes(src) !== cutOff.includes(dest);
-  const nodes = await cluster(createServer(), { nodes: 5, latencyMs: 100, loses });
-  await nodes.advance(2_200);
-  cutOff = ["n1", "n2", "n3"];
-  await write(nodes, "n4", 1);
-  await nodes.advance(2_500);
-  cutOff = ["n0"];
-  await write(nodes, "n4", 7);
-  await nodes.advance(2_000);
-  expect(await read(nodes, "n2")).toEqual([1, 7]);
 });

@@ -3,7 +3,7 @@ import { broadcast, completeOptions, type Node, type ValuesOf } from "@gossip-gl
 import { deprecatedOptions } from "./deprecated.ts";
 import { serverOptions } from "./options.ts";
 import { partOption, parts } from "./parts/index.ts";
-import { createFinalServer } from "./server.ts";
+import { createFinalServer, PROFILES } from "./server.ts";
 
 type Options = { readonly part: typeof partOption } & typeof serverOptions & typeof deprecatedOptions;
 
@@ -20,7 +20,7 @@ export type BroadcastOptions = Omit<Values, "part"> & Partial<Pick<Values, "part
  */
 export function createServer(overrides: Partial<BroadcastOptions> = {}): (node: Node) => void {
   const { part, profile } = completeOptions("createServer", options, overrides);
-  const serve = part === "final" ? createFinalServer(profile) : parts[part];
+  const serve = part === "final" ? createFinalServer(PROFILES[profile]) : parts[part];
   return (node) => {
     node.refuseRoundedNumbers(broadcast);
     serve(node);

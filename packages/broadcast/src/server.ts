@@ -6,6 +6,7 @@
  * Nodes keep track of each other's version vectors, from which they see what to send or resend.
  * If the hub is unreachable, another node takes over.
  *
+ * `parts/anti-entropy.ts` has the idea in one file.
  * Challenges 5 and 6 need the same algorithm, so it lives in `GossipLog`; start reading at
  * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
  * chooses the trade-off between latency and messages.
@@ -18,7 +19,7 @@ import type { Profile } from "./options.ts";
  * The times below are the longest that a value travels, with 100 ms of latency and no faults. Maelstrom's
  * stable latency is lower: it ends at the last read that misses the value, not at the value's arrival.
  */
-const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
+export const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
   // Challenge 3d allows 600 ms. A value goes to the hub immediately (100 ms), waits for its batch (200 ms)
   // and goes out to all nodes (100 ms), which leaves 200 ms for a busy machine. Acknowledgements are not
   // urgent: they travel with the node's next value, or in the next round.
@@ -29,8 +30,8 @@ const PROFILES: Readonly<Record<Profile, GossipLogOptions>> = {
   frugal: { intervalMs: 1_300 },
 };
 
-export function createFinalServer(profile: Profile): (node: Node) => void {
-  return (node) => node.onInit(() => serveBroadcast(node, PROFILES[profile]));
+export function createFinalServer(logOptions: GossipLogOptions): (node: Node) => void {
+  return (node) => node.onInit(() => serveBroadcast(node, logOptions));
 }
 
 function serveBroadcast(node: Node, logOptions: GossipLogOptions): void {

@@ -5,10 +5,11 @@ import { server as part3b } from "./3b.ts";
 import { server as part3c } from "./3c.ts";
 import { server as part3d } from "./3d.ts";
 import { server as part3e } from "./3e.ts";
+import { server as antiEntropy } from "./anti-entropy.ts";
 
 export const partOption = {
   type: "choice",
-  choices: ["final", "3a", "3b", "3c", "3d", "3e"],
+  choices: ["final", "3a", "3b", "3c", "3d", "3e", "anti-entropy"],
   default: "final",
   description: "The solution to run. That of a single part ignores the other options.",
 } as const;
@@ -21,4 +22,5 @@ export const parts: Record<Part, (node: Node) => void> = {
   "3c": part3c,
   "3d": part3d,
   "3e": part3e,
+  "anti-entropy": antiEntropy,
 };

@@ -1,0 +1,66 @@
+import { TestRuntime } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import { createLine, type Line, read, write } from "../test/line.ts";
+import { createServer, server } from "./index.ts";
+
+const VALUES = Array.from({ length: 200 }, (_, index) => index);
+
+/** Gives the nodes 20 values a second, in turn. */
+async function writeAll(line: Line): Promise<void> {
+  for (const value of VALUES) {
+    await write(line, `n${value % line.nodes.length}`, value);
+    await line.advance(50);
+  }
+}
+
+test("a node that is cut off from all others accepts a value, and reads it at once", async () => {
+  const line = await createLine(server);
+  line.cutOff("n3");
+  await write(line, "n3", 7);
+  expect(await read(line, "n3")).toEqual([7]);
+  expect(line.world.now).toBe(0);
+});
+
+test.each(["quick", "frugal"] as const)(
+  "%s: every node reads every value once, although a fifth of the messages are lost",
+  async (profile) => {
+    const dice = new TestRuntime({ seed: 1 });
+    const line = await createLine(createServer({ profile }), () => dice.random() < 0.2);
+    await writeAll(line);
+    await line.advance(15_000);
+    for (const { id } of line.nodes) {
+      expect((await read(line, id)).toSorted(), id).toEqual(VALUES.toSorted());
+    }
+  },
+);
+
+test.each(["quick", "frugal"] as const)(
+  "%s: without faults, a value reaches each node once",
+  async (profile) => {
+    const line = await createLine(createServer({ profile }));
+    await writeAll(line);
+    await line.advance(5_000);
+    const entries = line.listServerMessages().flatMap(({ body }) => body.entries ?? []);
+    expect(entries).toHaveLength(VALUES.length * (line.nodes.length - 1));
+  },
+);
+
+test("frugal sends less than a quarter of quick's messages", async () => {
+  const quick = await createLine(createServer({ profile: "quick" }));
+  const frugal = await createLine(createServer({ profile: "frugal" }));
+  await writeAll(quick);
+  await writeAll(frugal);
+  expect(frugal.listServerMessages().length).toBeLessThan(quick.listServerMessages().length / 4);
+});
+
+test("a node that takes over brings a peer up to date at once, if that missed earlier values", async () => {
+  const line = await createLine(server);
+  await line.advance(2_200);
+  line.cutOff("n1", "n2", "n3");
+  await write(line, "n4", 1);
+  await line.advance(2_500);
+  line.cutOff("n0");
+  await write(line, "n4", 7);
+  await line.advance(2_000);
+  expect(await read(line, "n2")).toEqual([1, 7]);
+});
