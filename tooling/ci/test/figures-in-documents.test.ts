@@ -5,8 +5,9 @@ import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 import { BROADCAST, COMPARISONS, formatRow } from "./figures/designs.ts";
+import { drawFailover } from "./figures/failover.ts";
 import { runOnce } from "./figures/run.ts";
-import { drawFailover, drawStaleRead, drawWatermark } from "./figures/stories.ts";
+import { drawStaleRead, drawWatermark } from "./figures/stories.ts";
 import { drawTradeOff } from "./figures/trade-off.ts";
 
 const TABLE_TIMEOUT_MS = 600_000;
@@ -24,12 +25,12 @@ test.each(COMPARISONS)(
       expect(index, `the row of ${design.name}`).not.toBe(-1);
       const prose = lines[index]?.split("|").at(-2);
       const run = await runOnce(design.server, comparison.load);
-      lines[index] = `${formatRow(comparison, design, run)}${prose}|`;
+      lines[index] = `${await formatRow(comparison, design, run)}${prose}|`;
       runs.set(design.name, run);
     }
     await expect(lines.join("\n")).toMatchFileSnapshot(file);
     if (comparison !== BROADCAST) return;
-    await expect(drawTradeOff(runs)).toMatchFileSnapshot(locate("broadcast/docs/designs.svg"));
+    await expect(await drawTradeOff(runs)).toMatchFileSnapshot(locate("broadcast/docs/designs.svg"));
   },
   TABLE_TIMEOUT_MS,
 );

@@ -5,6 +5,7 @@ import { createServer as createKafka } from "@gossip-glomers/kafka";
 import { createServer as createTxn } from "@gossip-glomers/txn";
 import type { Server, SimulatedRun, SimulateOptions } from "@gossip-glomers/workbench/simulate";
 import { countServerBytes, findBackwardShare, findCounterLagMs, findRegisterLagMs } from "./measures.ts";
+import { runOnce } from "./run.ts";
 
 export interface Design {
   /** The first cell of its row. */
@@ -17,7 +18,7 @@ export interface Comparison {
   readonly load: SimulateOptions;
   readonly designs: readonly Design[];
   /** The cells after those of messages and bytes. */
-  listOwnCells(run: SimulatedRun): readonly string[];
+  listOwnCells(run: SimulatedRun, server: Server): readonly string[] | Promise<readonly string[]>;
 }
 
 const formatCount = (count: number): string => Math.round(count).toLocaleString("en");
@@ -30,11 +31,27 @@ export const BROADCAST: Comparison = {
     { name: "retries, `--part 3c`", server: createBroadcast({ part: "3c" }) },
     { name: "a star, `--part 3d`", server: createBroadcast({ part: "3d" }) },
     { name: "batches, `--part 3e`", server: createBroadcast({ part: "3e" }) },
+    { name: "version vectors, `--part anti-entropy`", server: createBroadcast({ part: "anti-entropy" }) },
     { name: "final", server: createBroadcast() },
     { name: "final, `--profile frugal`", server: createBroadcast({ profile: "frugal" }) },
   ],
-  listOwnCells: ({ latency }) => [formatCount(latency.median), formatCount(latency.max)],
+  async listOwnCells({ latency }, server) {
+    return [formatCount(latency.median), formatCount(latency.max), await describeUnderLoss(server)];
+  },
 };
+
+/** Returns broadcast's four figures for a network that loses 5 % of the messages. */
+async function describeUnderLoss(server: Server): Promise<string> {
+  const { load } = BROADCAST;
+  try {
+    const run = await runOnce(server, { ...load, options: `${load.options} --loss 0.05` });
+    const { median, max } = run.latency;
+    return [...formatCosts(run), formatCount(median), formatCount(max)].join(" / ");
+  } catch (error) {
+    if (error instanceof Error && error.name === "SimulationError") return "invalid";
+    throw error;
+  }
+}
 
 // The latencies below are the defaults of `glomers test` at these rates.
 const TWO_BUSY_NODES = { nodes: 2, latency: 0.2, rate: 1_000 } as const;
@@ -90,9 +107,13 @@ export const COMPARISONS: readonly Comparison[] = [
   },
 ];
 
+/** Returns the messages per operation, and the megabytes. */
+function formatCosts(run: SimulatedRun): string[] {
+  return [run.messagesPerOperation.toPrecision(3), (countServerBytes(run) / 1e6).toFixed(2)];
+}
+
 /** Returns a design's row, up to the last cell, which is prose. */
-export function formatRow(comparison: Comparison, design: Design, run: SimulatedRun): string {
-  const messages = run.messagesPerOperation.toPrecision(3);
-  const megabytes = (countServerBytes(run) / 1e6).toFixed(2);
-  return `| ${[design.name, messages, megabytes, ...comparison.listOwnCells(run)].join(" | ")} |`;
+export async function formatRow(comparison: Comparison, design: Design, run: SimulatedRun): Promise<string> {
+  const ownCells = await comparison.listOwnCells(run, design.server);
+  return `| ${[design.name, ...formatCosts(run), ...ownCells].join(" | ")} |`;
 }

@@ -24,8 +24,6 @@ export interface SpaceTime {
   readonly fromMs: number;
   readonly toMs: number;
   readonly tickMs: number;
-  /** Headings above the first line. */
-  readonly notes?: readonly { readonly at: number; readonly text: string }[];
   labelMessage(message: SimulatedMessage): Label;
   labelOperation(operation: SimulatedOperation): OperationLabel | undefined;
 }
@@ -53,9 +51,6 @@ export function drawSpaceTime(diagram: SpaceTime): string[] {
   for (let ms = 0; ms < toMs; ms += tickMs) {
     const { x, y } = locate(lanes.at(-1) ?? "", origin + ms);
     shapes.push(drawText({ x, y: y + 46 }, `${ms.toLocaleString("en")} ms`, "muted"));
-  }
-  for (const { at, text } of diagram.notes ?? []) {
-    shapes.push(drawText({ x: locate("", at).x, y: topPx - 12 }, text, "plain"));
   }
   for (const message of listServerMessages(run)) {
     if (!isShown(message.sentAt) || !isShown(message.receivedAt ?? message.sentAt)) continue;

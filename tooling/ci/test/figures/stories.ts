@@ -1,5 +1,4 @@
-/** The three pictures that show one scripted run each. Every arrow and number comes from that run. */
-import { server as broadcast } from "@gossip-glomers/broadcast";
+/** The space-time diagrams of scripted runs. Every arrow and number comes from its run. */
 import { createServer as createCounter } from "@gossip-glomers/g-counter";
 import { server as kafka } from "@gossip-glomers/kafka";
 import type { Server, SimulatedMessage, SimulatedOperation } from "@gossip-glomers/workbench/simulate";
@@ -9,41 +8,6 @@ import { drawSpaceTime, type Label, type OperationLabel } from "./space-time.ts"
 import { drawPicture, drawText } from "./svg.ts";
 
 const drawCaption = (y: number, text: string): string => drawText({ x: 16, y }, text, "plain", "start");
-
-export async function drawFailover(): Promise<string> {
-  const script = ["1-8s cut n0", "2s n3 broadcast 7", "4.4s n2 read", "7.2s n3 broadcast 8"];
-  const run = await runOnce(broadcast, { workload: "broadcast", nodes: 4, latency: 100, script });
-  /** Only a hub sends values to a node that it does not follow. */
-  function noteRelay(from: string, to: string, value: number, text: string): { at: number; text: string } {
-    const message = run.messages.find(
-      ({ src, dest, body }) => src === from && dest === to && readPath(body, "entries", 0, 2) === value,
-    );
-    if (message === undefined) throw new Error(`${from} has not sent ${value} to ${to}`);
-    return { at: message.sentAt, text };
-  }
-  const diagram = drawSpaceTime({
-    run,
-    lanes: ["n0", "n1", "n2", "n3"],
-    notes: [
-      noteRelay("n3", "n2", 7, "n3 takes over"),
-      noteRelay("n1", "n2", 7, "n1 takes over, and the others follow"),
-      noteRelay("n1", "n2", 8, "n1 relays"),
-    ],
-    topPx: 72,
-    laneGapPx: 64,
-    fromMs: -200,
-    toMs: 5_800,
-    tickMs: 1_000,
-    labelMessage: ({ body }) => ({ tone: listAtPath(body, "entries").length > 0 ? "accent" : "muted" }),
-    labelOperation({ f, request, response }) {
-      if (f === "broadcast") return { text: `broadcast ${request}`, tone: "plain" };
-      return f === "read" ? { text: `read: ${JSON.stringify(response)}`, tone: "plain" } : undefined;
-    },
-  });
-  const caption =
-    "The hub n0 is cut off. Blue messages carry values, grey ones only acknowledge or probe, and ✕ marks a loss.";
-  return drawPicture("The hub's failover", 326, [drawCaption(26, caption), ...diagram]);
-}
 
 export async function drawWatermark(): Promise<string> {
   const script = [

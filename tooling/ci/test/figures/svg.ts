@@ -54,9 +54,10 @@ export function drawText(
 
 export const isText = (shape: string): boolean => shape.startsWith("<text");
 
-export function drawLine(points: readonly Point[], tone: Tone): string {
+export function drawLine(points: readonly Point[], tone: Tone, style: "solid" | "dashed" = "solid"): string {
   const coordinates = points.map(({ x, y }) => `${x.toFixed(1)},${y.toFixed(1)}`);
-  return `<polyline class="${tone}" points="${coordinates.join(" ")}"/>`;
+  const dashes = style === "dashed" ? ' stroke-dasharray="5 4"' : "";
+  return `<polyline class="${tone}"${dashes} points="${coordinates.join(" ")}"/>`;
 }
 
 export function drawArrow(from: Point, to: Point, tone: Tone): string {
@@ -73,6 +74,11 @@ export function drawArrow(from: Point, to: Point, tone: Tone): string {
 
 export function drawDot({ x, y }: Point, tone: Tone): string {
   return `<circle class="${tone}" cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="4.5"/>`;
+}
+
+export function drawRing({ x, y }: Point, radiusPx: number, tone: Tone): string {
+  const style = "fill: none; stroke: currentColor; stroke-width: 1.5";
+  return `<circle class="${tone}" style="${style}" cx="${x.toFixed(1)}" cy="${y.toFixed(1)}" r="${radiusPx}"/>`;
 }
 
 export function drawArea(topLeft: Point, bottomRight: Point, tone: Tone): string {

@@ -1,6 +1,12 @@
-/** Plots broadcast's designs: messages per operation against latency, over the limits of 3d and 3e. */
+/**
+ * Plots messages per operation against latency, over the limits of 3d and 3e: a dot for each part of broadcast,
+ * and a curve for each of the final solution's two ways to batch.
+ */
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
-import { drawArea, drawDot, drawLine, drawPicture, drawText, type Point } from "./svg.ts";
+import { createFinalServer, PROFILES } from "../../../../packages/broadcast/src/server.ts";
+import { BROADCAST } from "./designs.ts";
+import { runOnce } from "./run.ts";
+import { drawArea, drawDot, drawLine, drawPicture, drawRing, drawText, type Point } from "./svg.ts";
 
 const MAX_LATENCY_MS = 2_100;
 const MIN_MESSAGES = 0.2;
@@ -11,25 +17,74 @@ const LIMITS = [
   { part: "3e", messages: 20, latencyMs: 2_000 },
 ];
 
-function locate(latencyMs: number, messages: number): Point {
-  const height = Math.log(messages / MIN_MESSAGES) / Math.log(MAX_MESSAGES / MIN_MESSAGES);
-  return { x: 56 + (720 * latencyMs) / MAX_LATENCY_MS, y: 364 - 320 * height };
+/** A profile of the final solution, with other values for one of its options. */
+interface Curve {
+  readonly profile: keyof typeof PROFILES;
+  readonly option: "batchDelayMs" | "intervalMs";
+  readonly intervalsMs: readonly number[];
+  readonly title: string;
+  /** Where the title begins, relative to the profile's own point. */
+  readonly titleOffset: Point;
 }
 
-export function drawTradeOff(runsByDesign: ReadonlyMap<string, SimulatedRun>): string {
+const CURVES: readonly Curve[] = [
+  {
+    profile: "quick",
+    option: "batchDelayMs",
+    intervalsMs: [50, 100, 200, 300, 450],
+    title: "quick: the hub's delay",
+    titleOffset: { x: -92, y: 64 },
+  },
+  {
+    profile: "frugal",
+    option: "intervalMs",
+    intervalsMs: [500, 700, 1_000, 1_300, 1_700],
+    title: "frugal: the length of a round",
+    titleOffset: { x: -60, y: -22 },
+  },
+];
+
+function locate(latencyMs: number, messages: number): Point {
+  const height = Math.log(messages / MIN_MESSAGES) / Math.log(MAX_MESSAGES / MIN_MESSAGES);
+  return { x: 56 + (720 * latencyMs) / MAX_LATENCY_MS, y: 424 - 380 * height };
+}
+
+const locateRun = (run: SimulatedRun): Point => locate(run.latency.max, run.messagesPerOperation);
+
+export async function drawTradeOff(runsByDesign: ReadonlyMap<string, SimulatedRun>): Promise<string> {
   const shapes = drawAxes();
   for (const { part, messages, latencyMs } of LIMITS) {
     const corner = locate(latencyMs, MIN_MESSAGES);
     shapes.push(drawArea(locate(0, messages), corner, "muted"));
-    shapes.push(drawText({ x: corner.x - 8, y: corner.y - 10 }, `limits of ${part}`, "muted", "end"));
+    const { x, y } = locate(latencyMs, messages);
+    shapes.push(drawText({ x: x - 6, y: y + 14 }, `limits of ${part}`, "muted", "end"));
   }
-  for (const [name, { latency, messagesPerOperation }] of runsByDesign) {
-    const { x, y } = locate(latency.max, messagesPerOperation);
-    const tone = name.startsWith("final") ? "accent" : "plain";
-    shapes.push(drawDot({ x, y }, tone));
-    shapes.push(drawText({ x: x + 10, y: y + 4 }, name.replace(/`|--/g, ""), tone, "start"));
+  for (const [name, run] of runsByDesign) {
+    if (name.startsWith("final")) continue;
+    const { x, y } = locateRun(run);
+    shapes.push(drawDot({ x, y }, "plain"));
+    shapes.push(drawText({ x: x + 7, y: y - 3 }, name.replace(/.*`--part (.*)`/, "$1"), "plain", "start"));
   }
-  return drawPicture("Messages against latency for the designs of broadcast", 420, shapes);
+  for (const curve of CURVES) shapes.push(...(await drawCurve(curve)));
+  return drawPicture("Messages against latency for the designs of broadcast", 480, shapes);
+}
+
+async function drawCurve({ profile, option, intervalsMs, title, titleOffset }: Curve): Promise<string[]> {
+  const points: Point[] = [];
+  const marks: string[] = [];
+  for (const intervalMs of intervalsMs) {
+    const server = createFinalServer({ ...PROFILES[profile], [option]: intervalMs });
+    const point = locateRun(await runOnce(server, BROADCAST.load));
+    points.push(point);
+    marks.push(drawDot(point, "accent"));
+    marks.push(drawText({ x: point.x - 5, y: point.y + 20 }, intervalMs.toLocaleString("en"), "accent"));
+    if (intervalMs !== PROFILES[profile][option]) continue;
+    marks.push(drawRing(point, 8, "accent"));
+    marks.push(
+      drawText({ x: point.x + titleOffset.x, y: point.y + titleOffset.y }, title, "accent", "start"),
+    );
+  }
+  return [drawLine(points, "accent"), ...marks];
 }
 
 function drawAxes(): string[] {
