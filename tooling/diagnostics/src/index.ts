@@ -55,6 +55,7 @@ export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, triage } from "./triage/triage.ts";
 export { compareNodeNames } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
+export type { HeadlinePhrase } from "./wording/headline.ts";
 export {
   type HistoryValue,
   historyValue,

@@ -14,6 +14,8 @@ function twoReads(): Script {
 
 const quote = (text: string) => phrase("detail-error-message", { text });
 
+const createHeadline = (n: number) => phrase("model-error", { problem: `of anomaly ${n}` });
+
 const run = runOfEvents(twoReads().events);
 
 function buildFinding(...cases: readonly FindingCase[]) {
@@ -22,38 +24,43 @@ function buildFinding(...cases: readonly FindingCase[]) {
 
 describe("a finding", () => {
   test("derives its messages and its node from its operations", () => {
-    expect(buildFinding({ headline: quote("So."), operations: [0, 1] })).toMatchObject({
+    expect(buildFinding({ headline: createHeadline(0), operations: [0, 1] })).toMatchObject({
       node: "n0",
       messages: [0, 1],
     });
   });
 
   test("has no node if its operations went to different nodes", () => {
-    const both = buildFinding({ headline: quote("So."), operations: [1, 3] });
+    const both = buildFinding({ headline: createHeadline(0), operations: [1, 3] });
     expect(both).toMatchObject({ messages: [0, 1, 2, 3] });
     expect(both).not.toHaveProperty("node");
   });
 
   test("prefers the node and the messages that the case specifies", () => {
-    const built = buildFinding({ headline: quote("So."), operations: [1], messages: [9], node: "n7" });
+    const built = buildFinding({ headline: createHeadline(0), operations: [1], messages: [9], node: "n7" });
     expect(built).toMatchObject({ node: "n7", messages: [9] });
-    expect(buildFinding({ headline: quote("So."), operations: [1], node: null })).not.toHaveProperty("node");
+    expect(buildFinding({ headline: createHeadline(0), operations: [1], node: null })).not.toHaveProperty(
+      "node",
+    );
   });
 
   test("has only operations if the run has no trace", () => {
     const [built] = buildFindings(runOfHistory(run.history), "undecided", "error", [
-      { headline: quote("So."), operations: [1] },
+      { headline: createHeadline(0), operations: [1] },
     ]);
     expect(built).toMatchObject({ operations: [1], messages: [] });
     expect(built).not.toHaveProperty("node");
   });
 
   test("explains the first case, labels the next three, and counts all", () => {
-    const many = [1, 2, 3, 4, 5, 6].map((n) => ({ headline: quote(`Anomaly ${n}.`), label: quote(`${n}`) }));
+    const many = [1, 2, 3, 4, 5, 6].map((n) => ({ headline: createHeadline(n), label: quote(`${n}`) }));
     expect(
       buildFindings(run, "undecided", "error", many, { advice: quote("Do better."), omittedCount: 10 }),
     ).toMatchObject([
-      { summary: "Anomaly 1. There are 15 more findings. Do better.", details: ["2", "3", "4"] },
+      {
+        summary: "There is no verdict, because of anomaly 1. There are 15 more findings. Do better.",
+        details: ["2", "3", "4"],
+      },
     ]);
   });
 
@@ -61,12 +68,12 @@ describe("a finding", () => {
     const computed: number[] = [];
     const many = [0, 1, 2, 3, 4, 5].map((n) => () => {
       computed.push(n);
-      return { headline: quote(`Anomaly ${n}.`), because: [quote("It is late.")] };
+      return { headline: createHeadline(n), because: [quote("It is late.")] };
     });
     const story = buildFindings(run, "undecided", "error", many)[0]?.story;
     expect(computed).toStrictEqual([0]);
     expect(story?.others.map(({ headline }) => headline)).toStrictEqual(
-      [1, 2, 3, 4, 5].map((n) => `Anomaly ${n}.`),
+      [1, 2, 3, 4, 5].map((n) => `There is no verdict, because of anomaly ${n}.`),
     );
     expect(computed).toStrictEqual([0, 1, 2, 3, 4, 5]);
   });
@@ -74,11 +81,11 @@ describe("a finding", () => {
   test("keeps the other cases if explaining one throws", () => {
     const many = [0, 1, 2, 3, 4, 5].map((n) => () => {
       if (n === 4) throw new Error("a bug");
-      return { headline: quote(`Anomaly ${n}.`) };
+      return { headline: createHeadline(n) };
     });
     const [, , , broken, last] = buildFindings(run, "undecided", "error", many)[0]?.story.others ?? [];
     expect(broken).toMatchObject({ headline: "This case could not be explained.", because: "Error: a bug" });
-    expect(last).toMatchObject({ headline: "Anomaly 5." });
+    expect(last).toMatchObject({ headline: "There is no verdict, because of anomaly 5." });
   });
 
   test("is not built if there are no cases", () => {
@@ -89,7 +96,7 @@ describe("a finding", () => {
 test("buildFindingsByNode builds one finding for each node", () => {
   const nodeOf = (index: number) => run.operationEvents.get(index)?.node;
   const built = buildFindingsByNode(run, "undecided", "warning", [1, 3, 0], nodeOf, (index) => {
-    return { headline: quote(`Operation ${index}.`), operations: [index] };
+    return { headline: createHeadline(index), operations: [index] };
   });
   expect(built).toMatchObject([
     { node: "n0", operations: [1, 0] },

@@ -14,6 +14,7 @@ import type { Step, StoryCase } from "../finding/story.ts";
 import { renderStep } from "../finding/story.ts";
 import type { OwnTraits } from "../finding/traits.ts";
 import { type CompletedStory, completeStory } from "../steps/complete-story.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
@@ -21,7 +22,7 @@ import { fitWordLimit } from "../wording/word-limit.ts";
 /** The explanation of one anomaly. */
 export interface FindingCase {
   /** The symptom, as a sentence that can stand alone. */
-  readonly headline: Phrase;
+  readonly headline: HeadlinePhrase;
   readonly because?: readonly Phrase[];
   readonly steps?: readonly Step[];
   /** Messages about other keys are not added to the steps. The default is the key that the headline names. */

@@ -72,7 +72,7 @@ function adviseOnRace(race: DataRace): readonly Phrase[] {
   // Under a read lock, a copy would race with the write just as much.
   if (isReadByLibrary && !writesUnderReadLock) return [phrase("advice-copy-under-lock")];
 
-  const advice = [phrase("advice-lock-both-lines")];
+  const advice: Phrase[] = [phrase("advice-lock-both-lines")];
   if (writesUnderReadLock) advice.push(phrase("advice-write-needs-lock"));
   if (race.isMap) advice.push(phrase("advice-maps-need-lock"));
   return advice;

@@ -2,13 +2,15 @@
  * Finds violations of monotonic reads (Terry et al. 1994) at one node: a grow-only value that goes down.
  * Eventual consistency allows that, but a replica that merges correctly never does it, unless it was killed.
  */
+
 import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type LazyCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
 import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 import { nameReader } from "./final-reads.ts";
 
 interface Read {
@@ -25,7 +27,7 @@ interface Read {
 export function warnOfNonmonotonicReads<T extends Read>(
   run: Run,
   reads: readonly T[],
-  describeLoss: (earlier: T, later: T, node: string) => Phrase | undefined,
+  describeLoss: (earlier: T, later: T, node: string) => HeadlinePhrase | undefined,
 ): readonly Finding[] {
   const cases: LazyCase[] = [];
   for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameReader(run, completion))) {

@@ -29,6 +29,7 @@ import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
 import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
@@ -156,7 +157,7 @@ function findLastLine({ stderr }: Exit): string | undefined {
   return stderr.findLast((line) => line.trim() !== "" && !line.startsWith("Node.js v"));
 }
 
-function describeExit(node: string, exit: Exit, error: LoggedError | null): Phrase {
+function describeExit(node: string, exit: Exit, error: LoggedError | null): HeadlinePhrase {
   if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
   if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
   const status = exit.code ?? 0;
@@ -170,7 +171,7 @@ function isFromPeerWithoutType(message: SendEvent): boolean {
   return !isClient(message.src) && typeOf(message) === "";
 }
 
-function describeMissingHandler(node: string, message: SendEvent): Phrase {
+function describeMissingHandler(node: string, message: SendEvent): HeadlinePhrase {
   return phrase("exited-without-handler", { node, type: typeOf(message) });
 }
 

@@ -16,6 +16,7 @@ import type { Step } from "../finding/story.ts";
 import { listAcknowledged } from "../kafka/exchanges.ts";
 import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
@@ -44,7 +45,11 @@ export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): reado
 function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const { node, first, last, attemptCount, omission } = question;
   const duration = last.completion.time - first.invocation.time;
-  const describe = (headline: Phrase, earlier: readonly Step[], wrong: StepOverrides = {}): FindingCase => {
+  const describe = (
+    headline: HeadlinePhrase,
+    earlier: readonly Step[],
+    wrong: StepOverrides = {},
+  ): FindingCase => {
     const steps = [...earlier, ...listCallSteps(run, last, { ...wrong, isWrong: true })];
     return {
       headline,

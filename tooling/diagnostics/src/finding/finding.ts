@@ -1,5 +1,7 @@
 /** The output of this package. cases/build-findings.ts builds findings that have evidence. */
+
 import type { Nanoseconds } from "@gossip-glomers/history";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import type { FindingKind } from "./kinds.ts";
@@ -39,7 +41,7 @@ export interface Finding {
 }
 
 export interface PlainContent extends Partial<Pick<Finding, "node" | "messages">> {
-  readonly headline: Phrase;
+  readonly headline: HeadlinePhrase;
   readonly because?: readonly Phrase[];
   readonly details?: readonly Phrase[];
 }

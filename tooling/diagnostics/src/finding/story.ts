@@ -12,7 +12,9 @@
  * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
  * `type` because TypeScript does not accept an `interface` where JSON is expected.
  */
+
 import type { Nanoseconds, Run, Visit } from "@gossip-glomers/history";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 
@@ -35,7 +37,7 @@ export type Story = {
   readonly count: number;
   /** The data from which `headline`, `because` and `quotes` were rendered. */
   readonly phrases: {
-    readonly headline: Phrase;
+    readonly headline: HeadlinePhrase;
     readonly because: readonly Phrase[];
     readonly quotes: readonly Quote[];
   };
@@ -53,11 +55,10 @@ export type StoryCase = {
   readonly because: string;
   readonly steps: readonly StoryStep[];
   /** The data from which `label`, `headline` and `because` were rendered. */
-  readonly phrases: {
-    readonly label: Phrase;
-    readonly headline: Phrase | null;
-    readonly because: readonly Phrase[];
-  };
+  readonly phrases: { readonly because: readonly Phrase[] } & (
+    | { readonly label: Phrase; readonly headline: HeadlinePhrase }
+    | { readonly label: HeadlinePhrase; readonly headline: null }
+  );
 };
 
 /** The role decides how a step is drawn. `--json` and stored runs contain these names, so they are fixed. */
@@ -127,7 +128,7 @@ export type StoryStep = {
 export type Step = Omit<StoryStep, "sentence">;
 
 /** Builds a story without steps. */
-export function plainStory(headline: Phrase, because: readonly Phrase[] = []): Story {
+export function plainStory(headline: HeadlinePhrase, because: readonly Phrase[] = []): Story {
   const phrases = { headline, because, quotes: [] };
   return { headline: render(headline), because: render(because), steps: [], others: [], count: 1, phrases };
 }

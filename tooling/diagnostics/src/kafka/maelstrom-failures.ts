@@ -11,6 +11,7 @@
  * Maelstrom throws on the first four, which the checker detects; `REPORTS` has their severities. A huge
  * offset only makes Maelstrom slow, so the checker ignores it, and this file looks for it.
  */
+
 import {
   findObserver,
   type LogAnalysis,
@@ -21,6 +22,7 @@ import {
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleInput } from "../causes/missed-write.ts";
 import type { Finding } from "../finding/finding.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";
@@ -89,7 +91,7 @@ function describeFailure(
   kind: MaelstromFailureKind,
   { offsets = [], operations }: LogCase,
   record: LogRecord,
-): Phrase {
+): HeadlinePhrase {
   switch (kind) {
     case "phantom":
       return phrase("unsent-record-polled", {

@@ -8,6 +8,7 @@
  * reported once. This file finds the poll to show, and ../causes/missed-write.ts finds out why it lacks the
  * record.
  */
+
 import {
   type CasesByType,
   datumOf,
@@ -21,7 +22,8 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 import { findPoll, listAcknowledged, listPolls, readOffset } from "./exchanges.ts";
 import { nameClient, nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";
@@ -173,7 +175,7 @@ function explainRecordWithoutPoll(analysis: LogAnalysis, record: DueRecord): Fin
 }
 
 /** A client commits what it has polled in the same operation. If the commit fails, the history lacks the records. */
-function describeUnpolled(run: Run, record: DueRecord): Phrase {
+function describeUnpolled(run: Run, record: DueRecord): HeadlinePhrase {
   const pairs = listAcknowledged(run, "poll", String(record.key)).flatMap((poll) => poll.pairs);
   const wasReturned = pairs.some((pair) => isExactList(pair) && pair[1] === record.value);
   const id = wasReturned ? "record-polled-only-by-failed-polls" : "record-never-polled";

@@ -2,12 +2,14 @@
  * Explains operations that contradict the order of a log, or the outcome of a send. Most of these anomalies
  * have no recognisers, because their steps already show the mistake.
  */
+
 import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 import { findPoll, readOffset } from "./exchanges.ts";
 import { nameClient, nameReplier } from "./log-steps.ts";
 import { buildRecordCase, labelRecord } from "./record-case.ts";
@@ -112,7 +114,7 @@ export function explainDependencyGraph(analysis: LogAnalysis, anomalies: CasesBy
   return buildFindings(analysis.run, type, "error", [findingCase], { omittedCount: cases.length - 1 });
 }
 
-function describeGraph(type: LogAnomalyName): Phrase {
+function describeGraph(type: LogAnomalyName): HeadlinePhrase {
   if (type === "empty-transaction-graph") return phrase("no-sent-record-polled");
   // A cycle that needs no order in time consists of transactions that both send and poll.
   return type === "G1c" ? phrase("transactions-polled-each-other") : phrase("record-polled-before-send");

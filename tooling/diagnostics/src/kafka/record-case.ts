@@ -1,4 +1,5 @@
 /** Builds the case of an anomaly that concerns one record: its sends and polls, and the messages of its cause. */
+
 import type { LogAnalysis } from "@gossip-glomers/checkers";
 import type { Nanoseconds, Operation } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -6,12 +7,13 @@ import type { FindingCase } from "../cases/build-findings.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeOperation, type Focus } from "./log-steps.ts";
 import { keyParam, type LogRecord, recordParams } from "./records.ts";
 
 interface RecordAnomaly {
-  readonly headline: Phrase;
+  readonly headline: HeadlinePhrase;
   /** Its value is null if the anomaly concerns a whole key, and its key too if it concerns the whole run. */
   readonly record: Focus;
   /** The operations that contradict each other. The last one reveals the anomaly, and is marked as wrong. */

@@ -15,14 +15,16 @@
  *     write 3, and then cas 3 to 4 gets error 22                         register-matching-cas-rejected
  *     anything else                                                      register-reply-fits-no-order
  */
+
 import { type DescribedOutcome, formatValue, isSameDatum, readErrorName } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 import type { RegisterResult } from "../wording/phrases/linearizability.ts";
 import { type Conflict, type RegisterCall, summarizeCall } from "./operations.ts";
 
-export function chooseHeadline(run: Run, conflict: Conflict): Phrase {
+export function chooseHeadline(run: Run, conflict: Conflict): HeadlinePhrase {
   const { partners, unlinearizable } = conflict;
   const result = describeResult(run, unlinearizable);
   if ([...partners, unlinearizable].some(isObservation)) return nameObservation(conflict, result);
@@ -51,7 +53,7 @@ export function chooseHeadline(run: Run, conflict: Conflict): Phrase {
   return phrase("register-results-conflict", { ...result, count: partners.length + 1 });
 }
 
-function nameObservation(conflict: Conflict, result: RegisterResult): Phrase {
+function nameObservation(conflict: Conflict, result: RegisterResult): HeadlinePhrase {
   const { end, expected, outcome } = conflict.unlinearizable;
   const earlier = findSoleEarlierPartner(conflict);
   if (earlier === undefined || isObservation(earlier)) return phrase("register-reply-fits-no-order", result);

@@ -2,6 +2,7 @@
  * Explains a history that contradicts a model or an invariant. Nothing here knows what the model means: the
  * checker supplies the states, what they allow, and a few operations that contradict each other.
  */
+
 import type {
   Counterexample,
   DeadEnd,
@@ -20,6 +21,7 @@ import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Quote } from "../finding/story.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
@@ -172,7 +174,7 @@ function buildHeadline(
   blocked: DescribedCall,
   allowed: readonly DescribedOutcome[] | null,
   abbreviate: OutcomeAbbreviator,
-): Phrase {
+): HeadlinePhrase {
   const observed = { call: abbreviateCall(blocked), outcome: abbreviate(blocked.outcome) };
   if (allowed === null) return phrase("model-forbids", observed);
   return phrase("model-allows-only", { ...observed, allowed: allowed.map(abbreviate) });

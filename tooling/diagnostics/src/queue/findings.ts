@@ -1,4 +1,5 @@
 /** Explains the violations of a queue's delivery guarantees. */
+
 import {
   abbreviate,
   type DescribedCall,
@@ -15,7 +16,8 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { describeCall } from "../model/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A longer element is abbreviated in a sentence. */
 const MAX_ELEMENT_CHARS = 20;
@@ -50,7 +52,7 @@ function explainUnexpectedElement(run: Run, element: UnexpectedElement): Finding
 
 function buildQueueCase(
   run: Run,
-  headline: Phrase,
+  headline: HeadlinePhrase,
   value: Datum,
   wrong: Call,
   related: Call | undefined,

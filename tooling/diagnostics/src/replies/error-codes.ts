@@ -4,6 +4,7 @@
  * The outcome of such an operation is indeterminate (MAELSTROM.md 7.3). If a node rejects every second cas
  * with `"code": "22"`, its history allows almost anything, and the verdict says little.
  */
+
 import {
   bodyField,
   isClient,
@@ -17,7 +18,8 @@ import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.t
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** The codes that Maelstrom's protocol defines. */
 const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
@@ -64,7 +66,7 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
   });
 }
 
-function describeCode(reply: SendEvent): Phrase {
+function describeCode(reply: SendEvent): HeadlinePhrase {
   const node = reply.src;
   const code = bodyField(reply, "code");
   if (code === undefined) return phrase("error-code-missing", { node });

@@ -2,6 +2,7 @@
  * Says what is wrong with each reply that no client could match: its `src` or `dest`, or else its
  * `in_reply_to`.
  */
+
 import {
   bodyField,
   findUnmatchedReplies,
@@ -15,7 +16,8 @@ import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.t
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { bodyValue, phrase } from "../wording/phrase.ts";
 
 type Mismatch = Pick<CaseDraft, "headline" | "facts" | "advice">;
 
@@ -76,7 +78,7 @@ function describeWrongInReplyTo(unmatched: UnmatchedReply): Mismatch {
   };
 }
 
-function classifyInReplyTo({ request, reply, msgId }: UnmatchedReply): Phrase {
+function classifyInReplyTo({ request, reply, msgId }: UnmatchedReply): HeadlinePhrase {
   const exchange = { node: request.dest, type: typeOf(request) };
   const inReplyTo = bodyField(reply, "in_reply_to");
   if (inReplyTo === undefined) return phrase("in-reply-to-missing", exchange);

@@ -4,6 +4,7 @@
  * There are two kinds of problem: a value that is missing from a node's last read (missing-value-case.ts),
  * and a value that should not be in a read (unexpected-values.ts).
  */
+
 import { type ElementOutcome, identityOf, type SetAnalysis, type SetRead } from "@gossip-glomers/checkers";
 import type { Datum, Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -11,7 +12,8 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import type { Finding } from "../finding/finding.ts";
-import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
@@ -55,7 +57,7 @@ function warnOfUnchecked(run: Run, { outcomes, convergence }: SetAnalysis): read
   return buildFindings(run, "never-read", "warning", [buildCase({ headline, steps: [] })]);
 }
 
-function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): Phrase | undefined {
+function describeVanishedValue(earlier: SetRead, later: SetRead, node: string): HeadlinePhrase | undefined {
   const value = findVanishedValue(earlier.values, later.values);
   return value === undefined ? undefined : phrase("value-vanished", { node, value: historyValue(value) });
 }

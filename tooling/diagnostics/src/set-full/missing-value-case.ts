@@ -1,4 +1,5 @@
 /** Builds the case of a value that some nodes lack in the end: headline, cause and steps. */
+
 import { abbreviate, type ElementTimeline, type SetRead } from "@gossip-glomers/checkers";
 import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -9,7 +10,8 @@ import { stateCause } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
 import { sortSteps } from "../steps/arrange.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 import { type Absence, MAX_ELEMENT_CHARS } from "../wording/phrases/set-full.ts";
 import { findCause } from "./causes/find-cause.ts";
 import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
@@ -80,7 +82,7 @@ function explainFromTrace(
 }
 
 /** A node that adds a whole list to its set does show the value, but inside that list. */
-function describeNesting({ lackingNodes, readsAt, value }: MissingValue): Phrase | undefined {
+function describeNesting({ lackingNodes, readsAt, value }: MissingValue): HeadlinePhrase | undefined {
   for (const node of lackingNodes) {
     const elements = readsAt(node).at(-1)?.values ?? [];
     const collection = elements.find(

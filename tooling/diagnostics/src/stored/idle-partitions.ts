@@ -12,6 +12,7 @@ import {
   wasAttempted,
 } from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding/finding.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run: Run): readonly Finding[] {
@@ -35,6 +36,6 @@ export function findIdlePartitions({ journal, arguments: argv }: StoredRun, run:
   return warn(phrase("partitions-without-effect", counts), phrase("advice-run-longer"));
 }
 
-function warn(headline: Phrase, advice: Phrase): readonly Finding[] {
+function warn(headline: HeadlinePhrase, advice: Phrase): readonly Finding[] {
   return [plainFinding("idle-partitions", "warning", { headline, because: [advice] })];
 }

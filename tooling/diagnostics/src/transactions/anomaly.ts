@@ -1,12 +1,14 @@
 /** An anomaly as the history shows it, before anything is known about its cause. */
+
 import type { Cycle, MicroOperation, MissedWrite, Transaction } from "@gossip-glomers/checkers";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Phenomenon } from "../wording/phenomena.ts";
-import type { Advice, Phrase } from "../wording/phrase.ts";
+import type { Advice } from "../wording/phrase.ts";
 
 export interface Anomaly {
   /** Null if the literature has no name for it. */
   readonly phenomenon: Phenomenon | null;
-  readonly headline: Phrase;
+  readonly headline: HeadlinePhrase;
   /** Set for a cycle that can only be described by its dependencies. */
   readonly isUnnamed?: boolean;
   /** The rule of the protocol that a reply breaks. */

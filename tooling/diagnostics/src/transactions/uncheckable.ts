@@ -1,4 +1,5 @@
 /** Explains why a history of transactions, or a consistency model, was not checked or not decided. */
+
 import {
   formatValue,
   isSameDatum,
@@ -12,6 +13,7 @@ import { listItems } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Elle has names for more models than it has anomalies, and calls every history valid under the others. */
@@ -69,7 +71,7 @@ export function explainUncheckable(run: Run, reason: UncheckableReason): readonl
 export function describeUncheckable(
   run: Run,
   reason: UncheckableReason,
-): { readonly headline: Phrase; readonly because: readonly Phrase[] } {
+): { readonly headline: HeadlinePhrase; readonly because: readonly Phrase[] } {
   if (reason.kind === "unknown-consistency-model") {
     return {
       headline: phrase("models-unknown", { models: reason.models }),

@@ -8,6 +8,7 @@
  * Resending comes from a retry loop. If a call of that loop is refused or lost, the story shows it. Otherwise
  * either the pause or the check for the acknowledgement is broken.
  */
+
 import {
   bodyField,
   findOutcome,
@@ -24,6 +25,7 @@ import { buildFindings } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingTraits } from "../finding/traits.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MIN_REPEATS } from "./endless-exchange.ts";
 import { findStorm, isCirculating, type Repetition, type Storm } from "./storm.ts";
@@ -57,7 +59,7 @@ function findReach({ repetition, timeouts }: Storm): FindingTraits["reach"] {
   return timeouts === 0 ? null : "delays";
 }
 
-function describeVolume({ messageCount, operationCount, standstillCount }: Storm): Phrase {
+function describeVolume({ messageCount, operationCount, standstillCount }: Storm): HeadlinePhrase {
   if (standstillCount > 0) return phrase("standstill-storm", { count: standstillCount });
   return phrase("message-storm", { count: Math.round(messageCount / operationCount) });
 }

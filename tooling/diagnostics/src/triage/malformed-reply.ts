@@ -27,6 +27,7 @@ import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-vio
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /** A node may use any text as a field's name, but it must fit into a headline. */
@@ -84,7 +85,11 @@ function identifyViolation(request: SendEvent, { violation }: InvalidReply): str
   return `${typeOf(request)} ${violation.problem} ${"field" in violation ? violation.field : ""}`;
 }
 
-function describeViolation(request: SendEvent, reply: SendEvent, { violation }: InvalidReply): Phrase {
+function describeViolation(
+  request: SendEvent,
+  reply: SendEvent,
+  { violation }: InvalidReply,
+): HeadlinePhrase {
   const subject = { node: reply.src, type: typeOf(request) };
   if (violation.problem === "wrong-type") {
     return phrase("reply-has-wrong-type", { ...subject, found: bodyValue(bodyField(reply, "type")) });

@@ -27,15 +27,16 @@ import { cause } from "../finding/cause.ts";
 import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { Silence } from "./unanswered-requests.ts";
 
 export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
   /** Set if the evidence says more than that a reply is missing. That then becomes the first fact. */
-  readonly headline?: Phrase;
+  readonly headline?: HeadlinePhrase;
   /** Set if it would be unjust to say that the reply never came. */
-  readonly replacesPattern?: Phrase;
+  readonly replacesPattern?: HeadlinePhrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
   /** The messages that show it. */

@@ -28,6 +28,7 @@ import { quoteLastStderrLines } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import {
@@ -121,7 +122,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   });
 }
 
-function describeSilence({ node, lastReply, first, requests }: Silence): Phrase {
+function describeSilence({ node, lastReply, first, requests }: Silence): HeadlinePhrase {
   // If no later request came, the node may well have been able to serve one.
   if (requests.length === 1) {
     const { src: client } = first.request;
@@ -160,7 +161,7 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   });
 }
 
-function describeSkip(run: Run, { node, request, at }: ClientRequest): Phrase {
+function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlinePhrase {
   const type = typeOf(request);
   const isTypeServedLater = clientRequests(run).some(
     (other) =>
@@ -171,7 +172,7 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): Phrase {
 
 /** The missing reply is the headline, unless the evidence has a better one. */
 function arrangeFacts(
-  missingReply: Phrase,
+  missingReply: HeadlinePhrase,
   evidence: Evidence,
   context: readonly Phrase[],
 ): Pick<CaseDraft, "headline" | "facts"> {

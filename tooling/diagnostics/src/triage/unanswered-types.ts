@@ -20,6 +20,7 @@ import {
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
+import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 
@@ -27,7 +28,7 @@ import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 const MIN_REQUESTS_OF_TYPE = 2;
 
 /** Returns a headline, or null unless the request is of such a type. */
-export function findTypePattern(run: Run, { node, request }: ClientRequest): Phrase | null {
+export function findTypePattern(run: Run, { node, request }: ClientRequest): HeadlinePhrase | null {
   const type = typeOf(request);
   const tally = tallyRequests(run).get(type);
   if (tally === undefined || tally.answered > 0) return null;
@@ -48,7 +49,7 @@ export function isTypeNeverAnswered(run: Run, request: SendEvent): boolean {
 }
 
 /** Recognises that the requests of one type timed out, while all of another type were answered. */
-function findOnlyUnansweredType(run: Run, type: string, tally: Tally): Phrase | null {
+function findOnlyUnansweredType(run: Run, type: string, tally: Tally): HeadlinePhrase | null {
   if (tally.timedOut < MIN_REQUESTS_OF_TYPE) return null;
   const otherTypes = [...tallyRequests(run)].filter(([name]) => name !== type && name !== "init");
   const workingTypes = otherTypes.filter(([, { answered }]) => answered > 0);
@@ -64,7 +65,7 @@ function findOnlyUnansweredType(run: Run, type: string, tally: Tally): Phrase | 
  * Recognises a node that replied to `init` and to nothing else. Echo and unique-ids have no other type for
  * contrast. The node may also be written for another workload.
  */
-function findOnlyInitAnswered(run: Run, node: string, type: string): Phrase | null {
+function findOnlyInitAnswered(run: Run, node: string, type: string): HeadlinePhrase | null {
   const replies = Journal.of(run)
     .sentBy(node)
     .filter(({ dest }) => isClient(dest));

@@ -39,7 +39,7 @@ export type Phrase = PhraseOf<PhraseId>;
 type ParamsArgument<Id extends PhraseId> = [keyof Params[Id]] extends [never] ? [] : [params: Params[Id]];
 
 /** `phrase("step-confirms", { node: "n0" })` renders as "n0 confirms it". */
-export function phrase<Id extends PhraseId>(id: Id, ...params: ParamsArgument<Id>): Phrase;
+export function phrase<Id extends PhraseId>(id: Id, ...params: ParamsArgument<Id>): PhraseOf<Id>;
 export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; params: unknown } {
   return { id, params };
 }

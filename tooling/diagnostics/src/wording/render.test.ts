@@ -52,18 +52,18 @@ test("an override also applies to nested phrases", () => {
 
 test("an empty override leaves a phrase out of all text of a finding", () => {
   const finding = plainFinding("undecided", "warning", {
-    headline: phrase("was-down", { node: "n0" }),
+    headline: phrase("run-incomplete"),
     because: [phrase("advice-maelstrom-does-not-notice"), phrase("advice-close-other-programs")],
   });
   expect(renderFinding(finding, { overrides: { "advice-maelstrom-does-not-notice": "" } })).toMatchObject({
-    summary: "n0 was down. Close other programs and run it again.",
+    summary: "The run is incomplete. Close other programs and run it again.",
     story: { because: "Close other programs and run it again." },
   });
 });
 
 test("an empty override leaves no empty line in details or quotes", () => {
   const finding = plainFinding("undecided", "warning", {
-    headline: phrase("was-down", { node: "n0" }),
+    headline: phrase("run-incomplete"),
     details: [phrase("detail-output", { stream: "stdout", line: "hello" })],
   });
   const { details, story } = renderFinding(finding, { overrides: { "detail-output": "" } });

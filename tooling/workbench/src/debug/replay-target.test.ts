@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { findBlamedNode, findFindingFor } from "../store/blame.ts";
 import { findReplayTarget } from "./replay-target.ts";
 
-const phrase = { id: "detail-error-message", params: { text: "" } } as const;
+const phrase = { id: "run-incomplete", params: {} } as const;
 
 const nodes = ["n0", "n1"];
 

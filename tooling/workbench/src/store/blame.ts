@@ -60,7 +60,7 @@ export function findFindingFor(
       // wrongly.
       const caseNode = firstCaseNode && otherCase.steps.find(({ isWrong }) => isWrong === true)?.node;
       const { headline, label, because } = otherCase.phrases;
-      const phrases = { ...finding.story.phrases, headline: headline ?? label, because };
+      const phrases = { ...finding.story.phrases, headline: headline === null ? label : headline, because };
       const story = { ...finding.story, ...otherCase, phrases };
       const variant = { ...findingWithoutNode, ...(caseNode && { node: caseNode }), story };
       if (findBlamedNode([variant], nodes) === node) return variant;
