@@ -17,17 +17,18 @@ import { buildCheckCommand } from "../run/print-run.ts";
 import { getGoal, getWorkload, listNodes } from "./challenge-options.ts";
 import type { DecidedRow } from "./challenge-result.ts";
 import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
-import type { OwnProgram } from "./own-program.ts";
+import type { Program } from "../program/program.ts";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import { isInWorkspace } from "./solutions.ts";
 
 /** Returns the last lines after rows that have all passed. The very last is the next command. */
 export function concludePass(
-  program: OwnProgram,
+  program: Program,
   results: readonly RowResult[],
   sharedWords: SharedWords,
   context: Context,
 ): readonly string[] {
-  const { subject, isGo } = program;
+  const { subject, path } = program;
   const rows = results.map(({ row }) => row);
   const last = rows.at(-1);
   if (last === undefined) return [];
@@ -36,7 +37,7 @@ export function concludePass(
   if (subject.kind === "module" && limited !== undefined) {
     lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
   }
-  if (isGo) {
+  if (subject.kind === "module" && isGoProgram(path)) {
     const isSingleNode = listNodes(last).length === 1;
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
@@ -48,19 +49,19 @@ export function concludePass(
 /** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
 function listRealTimeCommand(
   { id }: Challenge,
-  { subject, file, isGo }: OwnProgram,
+  { subject, path }: Program,
   { directory }: Context,
 ): readonly string[] {
   const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
     `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
-  if (statSync(file).isFile())
-    return readHead(file, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(file, directory) })] : [];
-  if (!isGo) return [];
+  if (statSync(path).isFile())
+    return readHead(path, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(path, directory) })] : [];
+  if (!isGoProgram(path)) return [];
   // The command is remembered. Without its build, later runs would test an old executable.
   const build =
     subject.file === "."
       ? "go build -o node ."
-      : `cd ${shellQuote(displayPath(file, directory))} && go build -o node .`;
+      : `cd ${shellQuote(displayPath(path, directory))} && go build -o node .`;
   return [formatRun({ file: join(subject.file, "node"), build })];
 }
 
@@ -79,7 +80,7 @@ interface Failure {
 
 /** Returns the last lines after a row that has not passed: its verdict, and the command that repeats it. */
 export async function concludeFailure(
-  program: OwnProgram,
+  program: Program,
   { result, test: { verdict, findings }, decided, isBrief, isExplained, seed, sharedWords }: Failure,
   context: Context,
 ): Promise<readonly string[]> {
@@ -127,7 +128,7 @@ export function describeBypassedProgram(rows: readonly Challenge[], context: Con
   const folder = new Folder(context);
   for (const row of rows) {
     const choice = chooseProgram(NO_FLAGS, getGoal(row), folder);
-    const options = "subject" in choice ? choice.options : choice.contenders[0]?.candidate.launch.options;
+    const options = "subject" in choice ? choice.entry : choice.contenders[0]?.candidate.launch.options;
     if (options === undefined) continue;
     const command = formatCommand(
       { args: [], ...options },

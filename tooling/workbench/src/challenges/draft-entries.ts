@@ -62,7 +62,7 @@ export function listDrafts(
 
 function proposeContenders({ contenders }: NoChoice): readonly Proposal[] {
   return contenders.map(({ candidate, args, evidence }) => ({
-    options: applyFlags(candidate.launch, args, NO_FLAGS).options,
+    options: applyFlags(candidate.launch, args, NO_FLAGS).entry,
     reason: describeEvidence(evidence),
   }));
 }

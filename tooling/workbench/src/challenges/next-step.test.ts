@@ -13,8 +13,8 @@ function planAfter(id: string) {
   const row = CHALLENGES.find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`there is no row ${id}`);
   const context = { directory, entryPoint: "", env: {}, output: createRecordedOutput() };
-  const options = { kind: "module", file: "old.mjs", args: [] } as const;
-  const program = { options, origin: "named", file: join(directory, "old.mjs") } as const;
+  const entry = { kind: "module", file: "old.mjs", args: [] } as const;
+  const program = { entry, origin: "named", path: join(directory, "old.mjs") } as const;
   return planNextStep(row, program, { store: [], args: [] }, context);
 }
 

@@ -12,6 +12,7 @@ import { detectCliName, getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../program/choose-program.ts";
 import { Folder } from "../program/folder.ts";
+import type { Program } from "../program/program.ts";
 import { findRepository } from "../program/project-files.ts";
 import { getGoal, getWorkload } from "./challenge-options.ts";
 import { findTemplateLanguage, identifyProgram } from "./folder-node.ts";
@@ -72,12 +73,9 @@ export interface SharedWords {
   readonly args: readonly string[];
 }
 
-/** A program that has passed, with its absolute path. */
-type PassedProgram = Pick<ChosenProgram, "options" | "origin"> & { readonly file: string };
-
 export function planNextStep(
   passed: Challenge,
-  program: PassedProgram,
+  program: Pick<Program, "entry" | "origin" | "path">,
   shared: SharedWords,
   context: Surroundings,
 ): NextStep {
@@ -90,7 +88,7 @@ export function planNextStep(
   }
   const text = lines.join("\n");
   const words = listNextWords(passed, next, program, shared, context);
-  if (words === null) return { text, command: buildStartCommand(next, program.file, context) };
+  if (words === null) return { text, command: buildStartCommand(next, program.path, context) };
   const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
   return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
 }
@@ -114,18 +112,18 @@ export function findNextRow(row: Challenge): Challenge | undefined {
 function listNextWords(
   passed: Challenge,
   next: Challenge,
-  { options, origin }: PassedProgram,
+  { entry, origin }: Pick<Program, "entry" | "origin">,
   { store, args }: SharedWords,
   context: Surroundings,
 ): readonly string[] | null {
   const own = findOwnProgram(next, context);
-  const isSameProgram = own !== null && own !== "unclear" && own.options.file === options.file;
+  const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
   const needsOptions = origin === "named" || own === null;
-  const finalArgs = needsOptions ? options.args : args;
+  const finalArgs = needsOptions ? entry.args : args;
   return [
-    ...(needsOptions ? toSubjectArguments(options) : []),
+    ...(needsOptions ? toSubjectArguments(entry) : []),
     ...store,
     ...(finalArgs.length > 0 ? ["--", ...finalArgs] : []),
   ];

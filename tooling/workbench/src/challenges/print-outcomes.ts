@@ -32,7 +32,7 @@ import { describeChallenge } from "./describe-challenge.ts";
 import { findNextRow } from "./next-step.ts";
 import { type Headline, renderHeadlines } from "./render-headlines.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
-import type { ProgramOutcome, TestedProgram } from "./run-rows.ts";
+import { hasStarted, type ProgramOutcome } from "./run-rows.ts";
 import { isSolutionTable } from "./solutions.ts";
 import { addUnsolvedRows, exitCodeForResults, sortByRow } from "./tabulate.ts";
 
@@ -193,10 +193,6 @@ function listRowOutcomes(outcomes: readonly ProgramOutcome[]): readonly RowOutco
 function listResults(outcome: ProgramOutcome): readonly RowResult[] {
   if (!("error" in outcome)) return outcome.results;
   return outcome.rows.map((row) => ({ row, outcome: "failed", reason: outcome.error.message }));
-}
-
-function hasStarted(outcome: ProgramOutcome): outcome is TestedProgram {
-  return !("error" in outcome) && outcome.falseStart === null;
 }
 
 function findAttempt({ result, outcome }: RowOutcome): TimedResult | undefined {

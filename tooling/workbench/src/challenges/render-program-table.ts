@@ -53,7 +53,7 @@ export function renderProgramTable(
 
 function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<TableLine, "mark"> {
   if ("subject" in choice)
-    return { ids: [id], program: formatSubject(choice.options), reason: explainChoice(choice) };
+    return { ids: [id], program: formatSubject(choice.entry), reason: explainChoice(choice) };
   const { contenders } = choice;
   if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
   if (contenders.length === 0) return { ids: [id], program: "none", reason: offerNamesake(choice) };

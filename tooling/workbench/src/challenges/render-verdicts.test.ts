@@ -5,7 +5,7 @@ import { getChallenge } from "./results.fixture.ts";
 
 it("lists the parts whose program an interruption has kept from starting", () => {
   const subject = { kind: "bin", file: "node", args: [] } as const;
-  const program: ChosenProgram = { subject, options: subject, build: null, origin: "named", guess: null };
+  const program: ChosenProgram = { subject, entry: subject, build: null, origin: "named", guess: null };
   const table = new Map(["1", "2", "4"].map((id) => [getChallenge(id), program]));
   const results = [
     { row: getChallenge("1"), outcome: "failed", reason: "invalid" },

@@ -10,7 +10,7 @@ import { runChallengeInChild } from "./child-process.ts";
 import type { ChallengesOptions } from "./command-options.ts";
 import type { Company } from "./execute-plan.ts";
 import { FailureOrder } from "./failure-order.ts";
-import type { OwnProgram } from "./own-program.ts";
+import type { Program } from "../program/program.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
 import { scheduleRows } from "./schedule-rows.ts";
@@ -21,7 +21,7 @@ const JOBS_PER_CORE = 1.5;
 
 interface RowJob {
   readonly row: Challenge;
-  readonly program: OwnProgram;
+  readonly program: Program;
 }
 
 interface RunOptions
@@ -77,7 +77,7 @@ export async function runBatch(
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await getsScreen(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
-      return await runHere(task, rowContext, listener, { built: program.built, postpone });
+      return await runHere(task, rowContext, listener, { load: program.load, postpone });
     } finally {
       recordOutcome(false);
     }
@@ -120,11 +120,11 @@ async function runHere(
 
 function describeTask(
   row: Challenge,
-  { subject, file, origin }: OwnProgram,
+  { subject, path, origin }: Program,
   { seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {
-  const name = isCommandLine(subject, directory) ? subject.file : relative(directory, file) || ".";
+  const name = isCommandLine(subject, directory) ? subject.file : relative(directory, path) || ".";
   return {
     row,
     subject: { ...subject, file: name },

@@ -1,6 +1,7 @@
 /** Runs one challenge in this process: plan, execute, decide, explain. */
 import { decide, findRealTimeNeed, planRuns, type Subject } from "@gossip-glomers/engine";
 import { displayPath } from "../files.ts";
+import type { Program } from "../program/program.ts";
 import { buildForRealTime } from "../program/real-time-form.ts";
 import { resolveSubject } from "../program/resolve-subject.ts";
 import type { TestSubject } from "../program/resolved-subject.ts";
@@ -16,8 +17,8 @@ import { createTwoClockRunner, moveAllRuns } from "./two-clocks.ts";
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 export interface LocalOptions {
-  /** The task's program, if the caller has it already. */
-  readonly built?: TestSubject | null | undefined;
+  /** Loads the task's program once for all rows in this process. */
+  readonly load?: Program["load"];
   /** Takes the explanation of a failure, to be made later. The result's report is then empty. */
   readonly postpone?: ((explain: Explain) => void) | undefined;
 }
@@ -27,11 +28,12 @@ export async function runChallenge(
   task: ChallengeTask,
   context: RowContext,
   onProgress: ProgressListener,
-  { built, postpone }: LocalOptions = {},
+  { load, postpone }: LocalOptions = {},
 ): Promise<ChallengeResult> {
   const { row, isOfficialOnly } = task;
   const { signal } = context.interruption;
-  const runner = await openRunner(task, built ?? null, context, onProgress);
+  const loadHere = () => resolveSubject(task.subject, context.directory, context.watch);
+  const runner = await openRunner(task, load ?? loadHere, context, onProgress);
   const runs = await executePlan(planRuns(row, { isOfficialOnly }), runner, signal);
   if (signal.aborted) {
     for (const run of runs) run.close();
@@ -62,12 +64,12 @@ export async function runChallenge(
 /** @throws {OptionError} if the program or module cannot be started */
 async function openRunner(
   task: ChallengeTask,
-  built: TestSubject | null,
+  load: Program["load"],
   context: RowContext,
   onProgress: ProgressListener,
 ): Promise<Runner> {
   const { row, isOfficialOnly } = task;
-  const { directory, watch, interruption } = context;
+  const { directory, interruption } = context;
   const notify = (notice: string) => onProgress({ notice, text: "" });
 
   function createRunnerFor(subject: Subject, resolved: TestSubject): Runner {
@@ -84,7 +86,7 @@ async function openRunner(
   try {
     const runner = createRunnerFor(
       task.subject,
-      built ?? (await resolveSubject(task.subject, directory, watch)),
+      await load(),
     );
     if (!mayMove) return runner;
     return createTwoClockRunner({

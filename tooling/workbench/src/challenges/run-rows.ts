@@ -10,26 +10,23 @@ import { type FalseStart, findOtherWay } from "../program/wrong-guess.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "./assign-programs.ts";
 import type { ChallengeResults } from "./challenge-result.ts";
 import type { ChallengesOptions } from "./command-options.ts";
-import { type OwnProgram, prepareOwnProgram } from "./own-program.ts";
+import { prepareProgram } from "./prepare-program.ts";
+import type { Program } from "../program/program.ts";
 import { recordResults } from "./passed-rows.ts";
 import { runBatch } from "./run-batch.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 import { sortByRow, tabulateRows } from "./tabulate.ts";
 
-/** A program that could not be built or started. */
-interface UnbuiltProgram extends Assignment {
-  readonly error: OptionError;
-}
-
 export interface TestedProgram extends Assignment {
-  readonly program: OwnProgram;
+  readonly program: Program;
   readonly results: readonly RowResult[];
   readonly attempts: ChallengeResults;
   /** Set if the program was our guess, and its results say nothing about a solution. */
   readonly falseStart: FalseStart | null;
 }
 
-export type ProgramOutcome = UnbuiltProgram | TestedProgram;
+/** An outcome with an error is that of a program which could not be built. */
+export type ProgramOutcome = TestedProgram | (Assignment & { readonly error: OptionError });
 
 type Options = ChallengesOptions & {
   readonly seed: number;
@@ -64,9 +61,14 @@ function omitTargets({ program, rows }: Assignment): Assignment {
   return { program, rows: program.origin === "solutions" ? rows : rows.map(withoutTargets) };
 }
 
-function listFailedIds(program: ProgramOutcome): readonly string[] {
-  if ("error" in program || program.falseStart !== null) return [];
-  return program.results.filter(({ outcome }) => outcome === "failed").map(({ row }) => row.id);
+/** Whether the program was built, and has run as a node. */
+export function hasStarted(outcome: ProgramOutcome): outcome is TestedProgram {
+  return !("error" in outcome) && outcome.falseStart === null;
+}
+
+function listFailedIds(outcome: ProgramOutcome): readonly string[] {
+  if (!hasStarted(outcome)) return [];
+  return outcome.results.filter((result) => result.outcome === "failed").map(({ row }) => row.id);
 }
 
 /**
@@ -99,13 +101,13 @@ async function buildAndRun(
   context: Context,
 ): Promise<readonly ProgramOutcome[]> {
   const store = resolve(context.directory, options.store);
-  const unbuilt: UnbuiltProgram[] = [];
+  const unbuilt: ProgramOutcome[] = [];
   const prepared: Pick<TestedProgram, "program" | "rows">[] = [];
   for (const assignment of batch) {
     try {
       prepared.push({
         ...assignment,
-        program: await prepareOwnProgram(assignment, { store, isVirtualOnly: options.virtual }, context),
+        program: await prepareProgram(assignment, { store, isVirtualOnly: options.virtual }, context),
       });
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
@@ -136,9 +138,9 @@ function tabulateProgram(
   return { ...assignment, results, attempts, falseStart };
 }
 
-/** A template's program is a node, as is one that has started in any row. A node's failure to start is its own. */
+/** Returns null if the program is known to be a node: it is a template's, or has started in some row. */
 function findFalseStart(
-  { guess }: OwnProgram,
+  { guess }: Program,
   results: readonly RowResult[],
   attempts: ChallengeResults,
 ): FalseStart | null {
@@ -151,8 +153,8 @@ function findFalseStart(
 }
 
 /**
- * A program that we meant to start with Deno or Bun may run in virtual time instead. Returns null unless that helps:
- * if neither way starts, the first explains it best.
+ * A program that we meant to start with Deno or Bun may run in virtual time instead. Returns null unless it starts
+ * there, because the first error is then the clearer one.
  */
 async function tryOtherWay(
   outcome: ProgramOutcome,
@@ -164,9 +166,9 @@ async function tryOtherWay(
   const program = findOtherWay(outcome.program);
   if (program === null || context.interruption.cause !== null) return null;
   printChoice(
-    `${formatSubject(outcome.program.options)} does not start. Trying ${formatSubject(program.options)}`,
+    `${formatSubject(outcome.program.entry)} does not start. Trying ${formatSubject(program.entry)}`,
     context,
   );
   const [second] = await buildAndRun([{ program, rows: outcome.rows }], options, context);
-  return second === undefined || "error" in second || second.falseStart !== null ? null : second;
+  return second !== undefined && hasStarted(second) ? second : null;
 }

@@ -61,7 +61,7 @@ export function saveTable(request: ProgramRequest, context: Context): ExitCode {
 function formatEntries(table: ProgramTable, context: Context): readonly string[] {
   const programs = new Map<string, Subject>();
   for (const [{ id }, choice] of table) {
-    if ("subject" in choice) programs.set(id, toPortable(choice.options, context));
+    if ("subject" in choice) programs.set(id, toPortable(choice.entry, context));
   }
   const entries = new Set<string>();
   for (const [id, options] of programs) {

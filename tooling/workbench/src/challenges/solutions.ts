@@ -84,7 +84,7 @@ export async function findSolutions(
       continue;
     }
     const subject = { kind, file: displayPath(file, directory), args };
-    const program = { subject, options: subject, build: null, origin: "solutions", guess: null } as const;
+    const program = { subject, entry: subject, build: null, origin: "solutions", guess: null } as const;
     table.set(isDeclared ? row : omitByteTargets(row), program);
   }
   if (hasProgram) return table;

@@ -16,7 +16,7 @@ import {
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { defineCommand } from "../cli/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
-import { buildProgram } from "../program/build-program.ts";
+import { resolveProgram } from "../program/program.ts";
 import type { ChosenProgram } from "../program/choose-program.ts";
 import { announceProgram } from "../program/describe-program.ts";
 import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
@@ -187,8 +187,8 @@ Exit codes:
   async run({ program, ...options }, context) {
     announceProgram(program, context);
     noteIgnoredArguments(options.workload, options.testArguments, context);
-    const subject = await buildProgram(program, context);
-    return runSweep({ ...options, subject }, nameProgram(program, context));
+    const { subject, load } = await resolveProgram(program, null, context);
+    return runSweep({ ...options, subject }, load, nameProgram(program, context));
   },
 });
 

@@ -27,11 +27,10 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
 import { prepareStore } from "../files.ts";
-import { buildProgram } from "../program/build-program.ts";
 import type { ChosenProgram } from "../program/choose-program.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
-import { resolveSubject } from "../program/resolve-subject.ts";
+import { resolveProgram } from "../program/program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/wrong-guess.ts";
 import { describeTest } from "../result/describe-run.ts";
@@ -134,13 +133,15 @@ async function testSeeds(
     context.results?.setProgram(toResultProgram(given.subject, program.origin));
   else announceProgram(program, context);
   const invariants = await loadInvariants(given.invariantsFile, directory);
-  const options = { ...given, subject: await buildProgram(program, context) };
-  const subject = await resolveSubject(options.subject, directory, context.watch).catch((error: unknown) => {
+  function addAdvice(error: unknown): never {
     if (!(error instanceof OptionError)) throw error;
-    throw new OptionError(
-      [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
-    );
-  });
+    throw new OptionError([error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"));
+  }
+  const resolving = resolveProgram(program, null, context);
+  // A failed build is a mistake in the user's code, whoever chose the program.
+  const built = await (program.subject.build === undefined ? resolving.catch(addAdvice) : resolving);
+  const options = { ...given, subject: built.subject };
+  const subject = await built.load().catch(addAdvice);
   const workload = selectWorkload(options.workload, loadedWorkload);
   prepareStore(resolve(directory, options.store), options.store);
   const notes = [...options.notes, ...noteIgnoredPreemption(options.preemptMs !== null, subject)];

@@ -26,7 +26,7 @@ function examineTable(folder: Folder, directory: string): readonly Finding[] {
   const rows = CHALLENGES.filter(({ limit }) => limit !== null);
   const table = chooseForRows(rows, { flags: NO_FLAGS, hasRows: false }, folder);
   const findings = listAssignments(table).map(({ program, rows: own }) => {
-    const error = program.options.build === undefined ? findPathError(program, directory) : null;
+    const error = program.entry.build === undefined ? findPathError(program, directory) : null;
     if (error !== null) return failed("program", { what: error.message });
     return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`);
   });

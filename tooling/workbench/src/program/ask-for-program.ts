@@ -32,10 +32,10 @@ export async function pickProgram(
   const offered = listOffers(choice).slice(0, MAX_LISTED_PROGRAMS);
   if (select === undefined || offered.length === 0) return null;
   const programs = offered.map(({ candidate, args }) => applyFlags(candidate.launch, args, flags));
-  const labels = programs.map(({ options }, index) => {
+  const labels = programs.map(({ entry }, index) => {
     const evidence = offered[index]?.evidence ?? null;
     return escapeControls(
-      formatSubject(options) + (evidence === null ? "" : `   (${describeEvidence(evidence)})`),
+      formatSubject(entry) + (evidence === null ? "" : `   (${describeEvidence(evidence)})`),
     );
   });
   const program = programs[await select(question, [...labels, "none of these"])];
@@ -67,9 +67,9 @@ export function createNoChoiceError(problem: string, choice: NoChoice, command: 
 /** Returns the indented line of `glomers.json` for the likeliest program, or else an example. */
 export function suggestEntry(key: string, choice: NoChoice): string {
   const best = listOffers(choice).find(({ evidence }) => evidence !== null);
-  const options =
-    best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).options;
-  return `  ${formatEntry(key, options)},`;
+  const entry =
+    best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).entry;
+  return `  ${formatEntry(key, entry)},`;
 }
 
 /** A file with only the new line would switch off the guesses that were right, so `--save` comes first. */

@@ -27,7 +27,7 @@ function choose(
   }
   const choice = chooseProgram(NO_FLAGS, toGoal(row), new Folder(place));
   return "subject" in choice
-    ? formatSubject(choice.options)
+    ? formatSubject(choice.entry)
     : choice.contenders.map(({ candidate }) => candidate.entry);
 }
 

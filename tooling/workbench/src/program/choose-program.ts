@@ -49,11 +49,12 @@ export interface ProgramFlags {
 
 export const NO_FLAGS: ProgramFlags = { named: null, build: null, args: [] };
 
+/** A program as it was found, before its build. */
 export interface ChosenProgram {
   /** The program to start, with its build as a shell command. */
   readonly subject: Subject;
-  /** The options by which the user names it. */
-  readonly options: Subject;
+  /** The program as the user names it: with options, or in `glomers.json`. */
+  readonly entry: Subject;
   /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
   readonly build: Build | null;
   readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
@@ -227,17 +228,17 @@ export function applyFlags(
   launch: Launch,
   ownArgs: readonly string[],
   flags: ProgramFlags,
-): Pick<ChosenProgram, "subject" | "options" | "build"> {
+): Pick<ChosenProgram, "subject" | "entry" | "build"> {
   const args = flags.args.length > 0 ? flags.args : ownArgs;
   const env = { ...launch.options.env, ...flags.env };
   const settings = { args, ...(Object.keys(env).length > 0 && { env }) };
   if (flags.build !== null) {
     const subject = { ...launch.start, ...settings, build: flags.build };
-    return { subject, options: subject, build: null };
+    return { subject, entry: subject, build: null };
   }
   const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
   const subject = { ...launch.start, ...settings, ...(build !== undefined && { build }) };
-  return { subject, options: { ...launch.options, ...settings }, build: launch.build };
+  return { subject, entry: { ...launch.options, ...settings }, build: launch.build };
 }
 
 /** Returns the build as a user would type it. */

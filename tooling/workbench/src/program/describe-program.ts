@@ -35,20 +35,20 @@ export function describeEvidence(evidence: Evidence | null): string {
 }
 
 /** Returns why the program was chosen, and each tool that its options do not show. May be empty. */
-export function explainChoice({ origin, configLine, guess, options, subject, build }: ChosenProgram): string {
+export function explainChoice({ origin, configLine, guess, entry, subject, build }: ChosenProgram): string {
   const notes: string[] = [];
   if (configLine !== undefined) notes.push(`${CONFIG_FILE}:${configLine}`);
   if (origin === "remembered") notes.push("remembered for this folder");
   if (guess?.isTemplate) notes.push(describeEvidence(guess.evidence ?? { kind: "template", rival: null }));
   else if (guess !== null) notes.push(describeEvidence(guess.evidence));
-  if (build !== null && options.build === undefined) notes.push(`built with ${build.words[0]}`);
-  else if (options.file !== subject.file) notes.push(`run with ${subject.file.split(" ")[0]}`);
+  if (build !== null && entry.build === undefined) notes.push(`built with ${build.words[0]}`);
+  else if (entry.file !== subject.file) notes.push(`run with ${subject.file.split(" ")[0]}`);
   return notes.join("; ");
 }
 
 export function describeProgram(program: ChosenProgram): string {
   const explanation = explainChoice(program);
-  return formatSubject(program.options) + (explanation === "" ? "" : `   (${explanation})`);
+  return formatSubject(program.entry) + (explanation === "" ? "" : `   (${explanation})`);
 }
 
 export function toResultProgram(

@@ -59,11 +59,11 @@ export async function requireProgram(
 }
 
 /** Adds the program to the command line, so that a command which repeats a run does not choose again. */
-export function nameProgram({ options }: ChosenProgram, context: Context): Context {
+export function nameProgram({ entry }: ChosenProgram, context: Context): Context {
   if (context.argv.some((word) => /^--(bin|module)(=|$)/.test(word))) return context;
   const argv = [
     ...withoutOptions(context.argv, [clusterOptions.build, clusterOptions.env]),
-    ...toSubjectArguments(options),
+    ...toSubjectArguments(entry),
   ];
-  return { ...context, argv, programArgs: options.args };
+  return { ...context, argv, programArgs: entry.args };
 }

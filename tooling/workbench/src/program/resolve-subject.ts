@@ -18,7 +18,7 @@ import {
   takeServerWorker,
 } from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import { resolveProgram } from "@gossip-glomers/simulator/node";
+import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
 import type { WatchSession } from "../cli/watch-session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
@@ -109,7 +109,7 @@ export async function resolveExecutable(
     return { file: await resolveBin(file, directory), args, ...(env && { env }) };
   try {
     const command = parseCommandLine(file, directory);
-    await resolveProgram(command.file);
+    await checkExecutable(command.file);
     return { file: command.file, args: [...command.args, ...args], cwd: directory, ...(env && { env }) };
   } catch (error) {
     throw invalidOptionError("--bin", file, error instanceof Error ? error.message : String(error));
@@ -126,7 +126,7 @@ export async function resolveBin(file: string, directory: string): Promise<strin
   const localPath = resolve(directory, file);
   try {
     const installedPath = existsSync(localPath) ? null : findInstalledSolution(file, directory);
-    const program = await resolveProgram(installedPath ?? localPath);
+    const program = await checkExecutable(installedPath ?? localPath);
     return program.path;
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);

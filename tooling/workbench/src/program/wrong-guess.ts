@@ -46,7 +46,7 @@ export function adviseOnFalseStart(
   command: Command,
   context: Pick<Context, "directory" | "env">,
 ): readonly string[] {
-  const { guess, options, configLine } = program;
+  const { guess, configLine } = program;
   if (configLine !== undefined && falseStart === "needs real time") {
     return [
       `To run it as a process, replace "module" in ${CONFIG_FILE}:${configLine} with "bin", and its command.`,
@@ -54,16 +54,16 @@ export function adviseOnFalseStart(
   }
   if (guess === null) return [];
   const { entry, readsArguments } = guess.candidate;
-  if (falseStart === "exited before init" && readsArguments && options.args.length === 0) {
+  if (falseStart === "exited before init" && readsArguments && program.entry.args.length === 0) {
     return [
       `${entry} reads its arguments, and got none. Give them after --:`,
-      `  ${formatCommand({ ...options, args: ["ARGUMENTS"] }, command)}`,
+      `  ${formatCommand({ ...program.entry, args: ["ARGUMENTS"] }, command)}`,
     ];
   }
   const otherWay = falseStart === "needs real time" ? findOtherWay(program) : null;
   if (otherWay !== null) {
     const argv = command.argv.filter((word) => word !== "--virtual");
-    return ["This runs it as a process:", `  ${formatCommand(otherWay.options, { ...command, argv })}`];
+    return ["This runs it as a process:", `  ${formatCommand(otherWay.entry, { ...command, argv })}`];
   }
   if (guess.isTemplate) return [];
 

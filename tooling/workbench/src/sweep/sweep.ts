@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import type { ExitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
-import { resolveSubject } from "../program/resolve-subject.ts";
+import type { Program } from "../program/program.ts";
 import { offerVirtualTime } from "../program/virtual-time-advice.ts";
 import { failureCause, nameFailure } from "../run/cause.ts";
 import { throttleProgress } from "../run/progress.ts";
@@ -51,13 +51,13 @@ export interface SweepOptions extends SweepRange {
  * @returns the exit code of the worst run, or that of the interruption
  * @throws {OptionError} if the subject does not exist, or a forwarded option is invalid
  */
-export async function runSweep(options: SweepOptions, context: Context): Promise<ExitCode> {
+export async function runSweep(options: SweepOptions, load: Program["load"], context: Context): Promise<ExitCode> {
   const { output, interruption, directory } = context;
   const workload = await resolveWorkload(options.workload, directory);
   const code = {
     workload,
     invariants: await loadInvariants(options.invariantsFile, directory),
-    subject: await resolveSubject(options.subject, directory),
+    subject: await load(),
   };
   for (const note of noteIgnoredPreemption(options.testArguments.includes("--preempt"), code.subject))
     output.printError(`note: ${note}`);

@@ -8,11 +8,11 @@ import { listEntries } from "../project-files.ts";
 import { createConfigError, findNearestWord } from "./config.ts";
 
 /** Call this after the program's build. */
-export function findPathError({ options, configLine }: ChosenProgram, directory: string): OptionError | null {
-  const { kind, file, build } = options;
+export function findPathError({ entry, configLine }: ChosenProgram, directory: string): OptionError | null {
+  const { kind, file, build } = entry;
   if (configLine === undefined || existsSync(resolve(directory, file))) return null;
   const isCommand =
-    isCommandLine(options, directory) || (kind === "bin" && findOnPath(file, directory) !== null);
+    isCommandLine(entry, directory) || (kind === "bin" && findOnPath(file, directory) !== null);
   if (isCommand) return null;
   const problem = `${JSON.stringify(file)} does not exist${build === undefined ? "" : " after the build"}.`;
   if (/^[a-z]:\//i.test(file))
