@@ -2,6 +2,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../cli/cli-name.ts";
 import { labelCommand, layOutCommand } from "../cli/command-layout.ts";
@@ -12,18 +13,18 @@ import { formatCommand } from "../program/ask-for-program.ts";
 import { chooseProgram, NO_FLAGS } from "../program/choose-program.ts";
 import { formatSubject } from "../program/describe-program.ts";
 import { Folder } from "../program/folder.ts";
+import type { Program } from "../program/program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../run/print-run.ts";
 import { getGoal, getWorkload, listNodes } from "./challenge-options.ts";
-import type { DecidedRow } from "./challenge-result.ts";
+import type { ChallengeResult, DecidedRow } from "./challenge-result.ts";
 import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
-import type { Program } from "../program/program.ts";
-import { isGoProgram } from "@gossip-glomers/guests/node";
+import type { TestedProgram } from "./run-rows.ts";
 import { isInWorkspace } from "./solutions.ts";
 
 /** Returns the last lines after rows that have all passed. The very last is the next command. */
 export function concludePass(
-  program: Program,
+  { program, attempts }: TestedProgram,
   results: readonly RowResult[],
   sharedWords: SharedWords,
   context: Context,
@@ -34,7 +35,7 @@ export function concludePass(
   if (last === undefined) return [];
   const lines: string[] = [];
   const limited = rows.findLast(({ limit }) => limit !== null && limit.length > 0);
-  if (subject.kind === "module" && limited !== undefined) {
+  if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
     lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
   }
   if (subject.kind === "module" && isGoProgram(path)) {
@@ -44,6 +45,10 @@ export function concludePass(
   }
   const { text, command } = planNextStep(last, program, sharedWords, context);
   return [...lines, "", text, ...(command === null ? [] : [layOutCommand(command, context.output)])];
+}
+
+function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
+  return attempt?.kind === "decided" && (attempt.movedRuns ?? []).some(({ run }) => run === "official");
 }
 
 /** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */

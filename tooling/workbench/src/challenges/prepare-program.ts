@@ -25,7 +25,8 @@ export async function prepareProgram(
 ): Promise<Program> {
   const program = await resolveProgram(chosen, store, context);
   const { origin, subject, path, inputs } = program;
-  const passes = inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(rows, inputs.scope)];
+  const passes =
+    inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(rows, inputs.scope)];
   const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
 
   // Loaded now, a guest that does not compile is a bad argument. Loaded by its rows, it fails each of them.

@@ -5,12 +5,12 @@ import { relative } from "node:path";
 import { type Challenge, OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { isCommandLine } from "../program/command-line.ts";
+import type { Program } from "../program/program.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "./challenge-result.ts";
 import { runChallengeInChild } from "./child-process.ts";
 import type { ChallengesOptions } from "./command-options.ts";
 import type { Company } from "./execute-plan.ts";
 import { FailureOrder } from "./failure-order.ts";
-import type { Program } from "../program/program.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
 import { scheduleRows } from "./schedule-rows.ts";
@@ -57,6 +57,8 @@ export async function runBatch(
   const scheduling = {
     jobs,
     isRealTime,
+    // A row in virtual time may move to real time, where only `--jobs 1` limits it to one cluster.
+    mayOverlapRuns: options.jobs !== 1,
     isSlow: storesPasses,
     defersFailures,
     hasOtherRows: options.hasOtherRows,

@@ -84,10 +84,7 @@ async function openRunner(
 
   const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
   try {
-    const runner = createRunnerFor(
-      task.subject,
-      await load(),
-    );
+    const runner = createRunnerFor(task.subject, await load());
     if (!mayMove) return runner;
     return createTwoClockRunner({
       virtual: runner,

@@ -37,6 +37,8 @@ interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
   readonly jobs: number;
   readonly isRealTime: boolean;
+  /** Whether a row may overlap its runs in real time. By default it may if there are several jobs. */
+  readonly mayOverlapRuns?: boolean;
   /** Whether a challenge may take many seconds. The default is that it does in real time. */
   readonly isSlow?: boolean;
   /** Leaves it to the caller to explain a failure, once all challenges have ended. */
@@ -47,7 +49,14 @@ interface SchedulingOptions {
 
 export async function scheduleRows<Task extends { readonly row: Challenge }>(
   tasks: readonly Task[],
-  { jobs, isRealTime, isSlow = isRealTime, defersFailures = false, hasOtherRows = false }: SchedulingOptions,
+  {
+    jobs,
+    isRealTime,
+    mayOverlapRuns = jobs > 1,
+    isSlow = isRealTime,
+    defersFailures = false,
+    hasOtherRows = false,
+  }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
   run: (task: Task, onProgress: ProgressListener, company: Company) => Promise<ChallengeResult>,
 ): Promise<ChallengeResults> {
@@ -118,7 +127,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
   }
 
   function runGroup(group: readonly Task[], concurrency: number): Promise<void> {
-    let company: Company = jobs > 1 ? "own runs" : "none";
+    let company: Company = mayOverlapRuns ? "own runs" : "none";
     if (concurrency > 1 && group.length > 1) company = "other rows";
     return forEachConcurrently(group, concurrency, isInterrupted, async (task) => {
       await runAttempt(task, company);
