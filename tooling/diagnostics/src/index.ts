@@ -53,7 +53,7 @@ export { explainStorm } from "./triage/explain-storm.ts";
 export { describeLoggedErrors } from "./triage/logged-errors.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, triage } from "./triage/triage.ts";
-export { compareNodeNames } from "./wording/english.ts";
+export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";
 export {

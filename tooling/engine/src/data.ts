@@ -4,6 +4,7 @@
  */
 
 export type { MachineLoad } from "@gossip-glomers/history";
+export { shellQuote, splitShellWords } from "@gossip-glomers/history";
 export { type Breach, findBreach } from "./challenges/breach.ts";
 export * from "./challenges/challenges.ts";
 export { type Doubt, decide, findNextRun, type Verdict } from "./challenges/decide.ts";
@@ -37,7 +38,6 @@ export { noteOtherWorkloadsOptions, usesRecovery } from "./options/ineffective-o
 export * from "./options/option.ts";
 export * from "./options/parsers.ts";
 export * from "./options/read-options.ts";
-export * from "./options/shell.ts";
 export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
 export { adviseOnImport } from "./run/import-advice.ts";

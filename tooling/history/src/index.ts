@@ -115,7 +115,7 @@ export type {
   OperationType,
   Process,
 } from "./operation.ts";
-export { flagValue, splitShellWords } from "./run-store/argv.ts";
+export { flagValue, shellQuote, splitShellWords } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";

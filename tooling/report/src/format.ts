@@ -1,30 +1,17 @@
 /** Formats numbers, durations and lists. Shared by the terminal and the page. */
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 
+export { capitalize, joinWithAnd, pluralize } from "@gossip-glomers/diagnostics";
+
 export const NS_PER_MS = 1e6;
 export const NS_PER_SECOND = 1e9;
 export const MS_PER_SECOND = 1e3;
 
 const THIN_SPACE = "\u2009";
 
-/** `1 node`, `2 nodes` */
-export function pluralize(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
-/** `n0, n1 and n2` */
-export function joinWithAnd(items: readonly string[]): string {
-  if (items.length < 2) return items.join("");
-  return `${items.slice(0, -1).join(", ")} and ${items.at(-1)}`;
-}
-
 /** `main.go:41` */
 export function formatSource({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
-}
-
-export function capitalize(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** Shortens a text to at most `maxLength` characters, including the ellipsis. */

@@ -2,8 +2,8 @@
  * Explains the runs of the g-counter and pn-counter workloads.
  *
  * A run is invalid if a read returns a total that the adds cannot make. Unlike the values of a set,
- * sums repeat, so no add can be followed through the messages. The cause is sought by design instead: the
- * nodes keep the counter in a key-value service (stored-counter.ts), or among themselves
+ * sums repeat, so no add can be followed through the messages. The search for a cause depends on where the
+ * nodes keep the counter: in a key-value service (stored-counter.ts), or among themselves
  * (replicated-counter.ts).
  */
 import {

@@ -1,4 +1,6 @@
 /** Builds `glomers test` commands that can be pasted into a shell, and parses the arguments of `test`. */
+
+import { shellQuote } from "@gossip-glomers/history";
 import type { Workload } from "../workloads/workload.ts";
 import {
   getLongFlag,
@@ -9,7 +11,6 @@ import {
   toAttributeName,
 } from "./option.ts";
 import { readTestOptions, type TestOptions } from "./read-options.ts";
-import { shellQuote } from "./shell.ts";
 import { type ReadFile, runOptions, testOptions } from "./test-options.ts";
 import { toTestArguments } from "./write-options.ts";
 

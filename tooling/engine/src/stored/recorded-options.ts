@@ -4,10 +4,9 @@
  * They are the arguments of `glomers test`, because every later release accepts those. Unlike the
  * command that the user typed, they need no other file: a script is spelled out in them.
  */
-import { type Files, joinPath } from "@gossip-glomers/history";
+import { type Files, joinPath, shellQuote, splitShellWords } from "@gossip-glomers/history";
 import { splitOperands } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
-import { shellQuote, splitShellWords } from "../options/shell.ts";
 import { runOptions } from "../options/test-options.ts";
 import { toTestArguments } from "../options/write-options.ts";
 import { isWorkloadFile } from "../workloads/registry.ts";

@@ -6,7 +6,8 @@
  * file", whether the program or its interpreter is missing.
  */
 import { basename, isAbsolute, resolve } from "node:path";
-import { type Finding, failed, ok, onAnySystem, shellQuote, warning } from "./finding.ts";
+import { shellQuote } from "@gossip-glomers/history";
+import { type Finding, failed, ok, onAnySystem, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 
 /** Source files that `chmod +x` does not fix, unless a shebang names a runner such as `rust-script`. */

@@ -1,17 +1,10 @@
 /** The doctor's checks, in the order in which a user should fix their findings. */
+
+import { shellQuote } from "@gossip-glomers/history";
 import { type Installation, installationVariable } from "../install/locate.ts";
 import { defaultRelease, releaseNamed } from "../release.ts";
 import { checkBin } from "./bin.ts";
-import {
-  detectSystem,
-  type Finding,
-  failed,
-  ok,
-  onAnySystem,
-  type Remedy,
-  shellQuote,
-  warning,
-} from "./finding.ts";
+import { detectSystem, type Finding, failed, ok, onAnySystem, type Remedy, warning } from "./finding.ts";
 import type { Machine } from "./machine.ts";
 import { checkTools } from "./tools.ts";
 

@@ -38,11 +38,6 @@ export function onAnySystem(command: string): readonly Remedy[] {
   return [{ system: null, command }];
 }
 
-/** Quotes a path for a POSIX shell, unless it has no special characters. */
-export function shellQuote(path: string): string {
-  return /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;
-}
-
 /** The command that installs a package, by system. */
 const INSTALL_COMMANDS = {
   Debian: "sudo apt-get install",

@@ -21,8 +21,8 @@ import {
   type ProgramTable,
 } from "../challenges/assign-programs.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
-import { rememberProgram } from "../challenges/prepare-program.ts";
 import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
+import { rememberProgram } from "../challenges/prepare-program.ts";
 import { printOutcomes } from "../challenges/print-outcomes.ts";
 import { renderList } from "../challenges/render-list.ts";
 import { renderProgramTable } from "../challenges/render-program-table.ts";

@@ -11,7 +11,6 @@ import { applyCliName } from "../cli/cli-name.ts";
 import type { Command, CommandLine, Invocation } from "../cli/command.ts";
 import type { Context, Output } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
-import { globalOptions } from "../cli/global-options.ts";
 import {
   helpHint,
   readProgramOperands,
@@ -20,6 +19,9 @@ import {
   suggestCommand,
 } from "../cli/operands.ts";
 import { type CommandEntry, commands, LAST_HEADING, programDescription, programHelp } from "./index.ts";
+
+/** Every command accepts this option, before or after its name. It affects the output, never a run. */
+const NO_COLOR = { flags: "--no-color", description: "disable colours, like NO_COLOR=1 in the environment" };
 
 type SplitArguments = Pick<CommandLine, "argv" | "programArgs">;
 
@@ -99,7 +101,7 @@ function createRootCommand(output: Output, version: string): Commander {
     })
     .configureHelp({ minWidthToWrap: 20 })
     .showHelpAfterError(helpHint());
-  for (const { flags, description } of globalOptions) program.option(flags, description);
+  program.option(NO_COLOR.flags, NO_COLOR.description);
   return program;
 }
 
@@ -113,7 +115,7 @@ async function addCommands(
   for (const entry of entries) {
     const parser = parent.command(entry.name, { hidden: entry.summary === "" }).summary(entry.summary);
     if (entry.heading !== undefined) parser.helpGroup(entry.heading);
-    for (const { flags } of globalOptions) parser.addOption(new Option(flags).hideHelp());
+    parser.addOption(new Option(NO_COLOR.flags).hideHelp());
     // Load only the commands that the command line names, so that `check` starts quickly.
     if (!args.argv.includes(entry.name)) continue;
     if ("load" in entry) {

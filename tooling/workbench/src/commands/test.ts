@@ -29,8 +29,8 @@ import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts
 import { prepareStore } from "../files.ts";
 import type { ChosenProgram } from "../program/choose-program.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
-import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { resolveProgram } from "../program/program.ts";
+import { nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/wrong-guess.ts";
 import { describeTest } from "../result/describe-run.ts";
@@ -135,7 +135,9 @@ async function testSeeds(
   const invariants = await loadInvariants(given.invariantsFile, directory);
   function addAdvice(error: unknown): never {
     if (!(error instanceof OptionError)) throw error;
-    throw new OptionError([error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"));
+    throw new OptionError(
+      [error.message, ...advise(needsRealTime(error) ? "needs real time" : null)].join("\n"),
+    );
   }
   const resolving = resolveProgram(program, null, context);
   // A failed build is a mistake in the user's code, whoever chose the program.

@@ -67,8 +67,7 @@ export function createNoChoiceError(problem: string, choice: NoChoice, command: 
 /** Returns the indented line of `glomers.json` for the likeliest program, or else an example. */
 export function suggestEntry(key: string, choice: NoChoice): string {
   const best = listOffers(choice).find(({ evidence }) => evidence !== null);
-  const entry =
-    best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).entry;
+  const entry = best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).entry;
   return `  ${formatEntry(key, entry)},`;
 }
 

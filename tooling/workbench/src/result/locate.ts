@@ -1,8 +1,8 @@
 /** Finds the file that a trace, a stack trace or a compiler names. */
 import { statSync } from "node:fs";
-import { dirname, isAbsolute, join, resolve } from "node:path";
+import { isAbsolute, join, resolve } from "node:path";
 import type { ResolveLocation } from "@gossip-glomers/report/terminal";
-import { displayPath } from "../files.ts";
+import { displayPath, listAncestors } from "../files.ts";
 
 const JVM_SOURCE = /\.(java|kt|scala)$/;
 
@@ -30,12 +30,6 @@ export function createLocationResolver(program: string, directory: string): Reso
     }
     return null;
   };
-}
-
-/** Begins with the path itself. */
-function listAncestors(path: string): readonly string[] {
-  const parent = dirname(path);
-  return parent === path ? [path] : [path, ...listAncestors(parent)];
 }
 
 /** A node wrote the name, so it may be too long or otherwise no path at all. */

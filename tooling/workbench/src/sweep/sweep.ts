@@ -51,7 +51,11 @@ export interface SweepOptions extends SweepRange {
  * @returns the exit code of the worst run, or that of the interruption
  * @throws {OptionError} if the subject does not exist, or a forwarded option is invalid
  */
-export async function runSweep(options: SweepOptions, load: Program["load"], context: Context): Promise<ExitCode> {
+export async function runSweep(
+  options: SweepOptions,
+  load: Program["load"],
+  context: Context,
+): Promise<ExitCode> {
   const { output, interruption, directory } = context;
   const workload = await resolveWorkload(options.workload, directory);
   const code = {

@@ -37,8 +37,8 @@ const MAX_PAIRS = 3;
 const MAX_DRAWS = 200;
 
 /**
- * Draws a pair of operations for each type of request that `generate` makes without earlier results. Both of
- * a pair get the same random numbers, and all have the same key, so that they conflict.
+ * Draws a pair of operations for each type of request that `generate` makes without earlier results. The two
+ * operations of a pair share a seed, and all pairs have the same key, so that they conflict.
  */
 export function listConflictingOperations(definition: Definition, nodeCount: number): readonly string[] {
   const pairs = new Map<string, readonly OpSpec[]>();

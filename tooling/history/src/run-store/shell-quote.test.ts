@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { shellQuote, splitShellWords } from "./shell.ts";
+import { shellQuote, splitShellWords } from "./argv.ts";
 
 test("any words survive the round trip through quoting and splitting", () => {
   const character = fc.constantFrom("a", "x", "0", " ", "'", '"', "$", "\\", "=", "\n", "\u001b", "ä");
