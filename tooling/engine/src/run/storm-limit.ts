@@ -76,6 +76,11 @@ export class StormLimit implements TraceSink {
   #lastSentAt: Nanoseconds = 0;
   #burstStart: Nanoseconds = 0;
   #messagesInBurst = 0;
+  /**
+   * The burst's latest calls of services, which are compared only once they could reach a limit. A correct node
+   * may make tens of thousands at one instant, to read a long log.
+   */
+  #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
@@ -133,22 +138,35 @@ export class StormLimit implements TraceSink {
     this.#messagesInBurst += 1;
     if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
 
+    const maxRepeats = Math.max(MIN_REPEATS, this.#countBacklogMessages());
+    const mayReachLimit = this.#messagesInBurst > maxRepeats || this.#messages > MAX_MESSAGES;
+    if (!mayReachLimit && involvesService(event)) {
+      this.#postponed.push(event);
+      return;
+    }
+    for (const earlier of this.#postponed.splice(0)) this.#countRepeat(earlier);
+    const isRepeatedPoll = this.#countRepeat(event);
+    if (isRepeatedPoll) this.#limitSize(event);
+
+    const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
+    if (repeats > maxRepeats) {
+      const pace = event.at === this.#burstStart ? "at one instant" : "without a pause";
+      this.stop(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
+    }
+  }
+
+  /** Compares a message with the earlier ones of its burst. Returns whether it repeats a poll. */
+  #countRepeat(event: SendEvent): boolean {
     const content = printWithoutIds(event);
     const fingerprint = `${event.src} ${event.dest} ${content}`;
     const isRepeat = this.#fingerprintsInBurst.has(fingerprint);
     this.#fingerprintsInBurst.add(fingerprint);
     const isPoll = this.#polls.noteMessage(event, content);
     this.#repeats.add(isRepeat, isPoll);
-    const isBetweenNodes = !isService(event.src) && !isService(event.dest);
+    const isBetweenNodes = !involvesService(event);
     if (isBetweenNodes) this.#repeatsBetweenNodes.add(isRepeat, isPoll);
     if (isBetweenNodes && isRepeat && !isPoll) this.#circulating += 1;
-    if (isPoll && isRepeat) this.#limitSize(event);
-
-    const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
-    if (repeats > Math.max(MIN_REPEATS, this.#countBacklogMessages())) {
-      const pace = event.at === this.#burstStart ? "at one instant" : "without a pause";
-      this.stop(`stopped by a storm of ${this.#messagesInBurst} messages ${pace}`);
-    }
+    return isPoll && isRepeat;
   }
 
   /** Even without latency, the round trips of a long wait take some time. */
@@ -172,6 +190,7 @@ export class StormLimit implements TraceSink {
 
   #beginBurst(at: Nanoseconds): void {
     if (this.#messagesInBurst > UNCOMPARED_MESSAGES) {
+      this.#postponed = [];
       this.#fingerprintsInBurst.clear();
       this.#repeats = new Repeats();
       this.#repeatsBetweenNodes = new Repeats();
@@ -180,6 +199,10 @@ export class StormLimit implements TraceSink {
     this.#burstStart = at;
     this.#messagesInBurst = 0;
   }
+}
+
+function involvesService({ src, dest }: SendEvent): boolean {
+  return isService(src) || isService(dest);
 }
 
 function isReply({ body }: SendEvent): boolean {
