@@ -1,8 +1,8 @@
-/** A failure of a node on our library names the lines of its author. */
+/** A report names the lines of the author, although most runs take no stacks. */
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { simulate } from "../src/simulate/simulate.ts";
 import { glomers, glomersInChild, type TempDirectory, useTempDirectories } from "./glomers.ts";
 
@@ -128,4 +128,62 @@ test("a run that passes is not repeated, and a failure of simulate names the lin
   const line = lines.findIndex((text) => text.endsWith("// tells")) + 1;
   const failing = simulate(server, { workload: "broadcast", nodes: 3, faults: ["partition"] });
   await expect(failing).rejects.toThrow(`test/source-lines.test.ts:${line})`);
+});
+
+describe("a program in JavaScript", () => {
+  /** An echo node with the given handlers, each on a line of its own. */
+  function createEcho(onInit: string, onEcho: string): TempDirectory {
+    const lines = [
+      'import { createInterface } from "node:readline";',
+      "for await (const line of createInterface({ input: process.stdin })) {",
+      "  const { src, dest, body } = JSON.parse(line);",
+      "  const reply = (fields) => console.log(JSON.stringify({ src: dest, dest: src, body: { in_reply_to: body.msg_id, ...fields } }));",
+      `  if (body.type === "init") { ${onInit} }`,
+      `  if (body.type === "echo") { ${onEcho} }`,
+      "}",
+    ];
+    return createProject("echo.mjs", lines.join("\n"));
+  }
+
+  const INIT_OK = 'reply({ type: "init_ok" });';
+  const ECHO_OK = 'reply({ type: "echo_ok", echo: body.echo });';
+  const WRONG_ECHO = 'reply({ type: "echo_ok", echo: "wrong" });';
+  const BOTH_LINES = new Set(["init_ok echo.mjs:5", "echo_ok echo.mjs:6"]);
+  const CHALLENGE = "challenges 1 --module echo.mjs --seed 1".split(" ");
+
+  test("takes no stacks for a challenge that it passes", async () => {
+    const directory = createEcho(INIT_OK, ECHO_OK);
+    expect((await glomers(directory.path, ...CHALLENGE)).code).toBe(0);
+    expect(directory.readCurrentRun("trace.jsonl")).not.toContain('"source"');
+  });
+
+  test("has its lines in a pass of glomers test", async () => {
+    const directory = createEcho(INIT_OK, ECHO_OK);
+    const args = "test -w echo --module echo.mjs --time-limit 2 --seed 1".split(" ");
+    expect((await glomers(directory.path, ...args)).code).toBe(0);
+    expect(listSenders(directory)).toEqual(BOTH_LINES);
+  });
+
+  test.each([
+    ["a failure", WRONG_ECHO, 1],
+    ["a warning", ECHO_OK + ECHO_OK, 0],
+  ])("has its lines for %s in a challenge", async (_, onEcho, exitCode) => {
+    const directory = createEcho(INIT_OK, onEcho);
+    const { code, out } = await glomers(directory.path, ...CHALLENGE, "--json");
+    expect(code).toBe(exitCode);
+    expect(out).toMatch(/"file": ?"echo.mjs",\s*"line": ?6\b/);
+    expect(listSenders(directory)).toEqual(BOTH_LINES);
+  });
+
+  test("has its lines for a failed setup in a challenge", async () => {
+    const directory = createEcho('reply({ type: "ready" });', ECHO_OK);
+    await glomers(directory.path, ...CHALLENGE, "--virtual");
+    expect(listSenders(directory)).toEqual(new Set(["ready echo.mjs:5"]));
+  });
+
+  test("has its lines for a failure in a sweep", async () => {
+    const directory = createEcho(INIT_OK, WRONG_ECHO);
+    await glomers(directory.path, ..."sweep -w echo --module echo.mjs --seeds 1 --budget 0".split(" "));
+    expect(listSenders(directory)).toEqual(BOTH_LINES);
+  });
 });

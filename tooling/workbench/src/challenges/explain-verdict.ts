@@ -11,7 +11,7 @@ import { displayPath } from "../files.ts";
 import { describeRun } from "../result/describe-run.ts";
 import { withExperiments } from "../run/experiments.ts";
 import { renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../run/progress.ts";
-import { withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, repeatForSourceLines, withSourceLines } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { shrinkForReport } from "../shrink/shrink-for-report.ts";
 import { writePage } from "../store/write-page.ts";
@@ -42,7 +42,7 @@ export async function explainVerdict(
   for (const other of others) other.close();
   if (shown.evidence.problem === null && verdict.missed.length === 0)
     return addWarning(
-      describeValidRuns(shown, others, task, directory),
+      await describeValidRuns(shown, others, task, directory, signal),
       describeNarrowPass(verdict.narrowPass),
     );
 
@@ -51,7 +51,7 @@ export async function explainVerdict(
       ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.shortfalls.join("; ")}`)
       : null;
   onProgress({ known, text: SEEKING_CAUSE });
-  const run = await withExperiments(await withSourceLines(shown.run, { signal }), signal);
+  const run = await withExperiments(await addLinesToFailure(shown, signal), signal);
   const folder = shown.save(run);
   await saveCode(run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
@@ -76,6 +76,13 @@ export async function explainVerdict(
   return { ...result, ...rendered, findings, notes: [] };
 }
 
+/** A run that has only missed a limit has no findings, but its page shows which lines send so much. */
+function addLinesToFailure({ run, planned }: ExecutedRun, signal: AbortSignal): Promise<CompletedRun> {
+  const controls = { signal, maxMessages: planned.budget?.maxMessages };
+  const addLines = run.outcome.kind === "judged" ? repeatForSourceLines : withSourceLines;
+  return addLines(run, controls);
+}
+
 function isRace({ kind }: ResultFinding): boolean {
   return kind === "data-race";
 }
@@ -97,21 +104,23 @@ function describeObjection(verdict: Verdict, runs: readonly ExecutedRun[]): Resu
 }
 
 /** Describes the official run, with each kind of warning of the other runs too. */
-function describeValidRuns(
+async function describeValidRuns(
   official: ExecutedRun,
   others: readonly ExecutedRun[],
   { row, storesPasses }: ChallengeTask,
   directory: string,
-): Report {
-  const { run } = official;
-  const folder = storesPasses ? official.save() : null;
+  signal: AbortSignal,
+): Promise<Report> {
+  const run = await withSourceLines(official.run, { signal });
+  const folder = storesPasses ? official.save(run) : null;
   const pageUrl =
     folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
   const result = describeRun(run, folder, directory);
-  const validResults = others
-    .filter(({ evidence }) => evidence.status === "valid")
-    .map((other) => describeRun(other.run, null, directory));
-  const warnings = [result, ...validResults].flatMap(({ findings }) => findings);
+  const warnings = [...result.findings];
+  for (const other of others.filter(({ evidence }) => evidence.status === "valid")) {
+    const otherRun = await withSourceLines(other.run, { signal });
+    warnings.push(...describeRun(otherRun, null, directory).findings);
+  }
   const findings = warnings.filter(
     (warning) => warning === warnings.find(({ kind }) => kind === warning.kind),
   );

@@ -6,7 +6,7 @@ import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { prepareStore } from "../files.ts";
 import { withExperiments } from "./experiments.ts";
-import { type CompletedRun, type RunControls, runTrial, withSourceLines } from "./run-test.ts";
+import { type CompletedRun, isServer, type RunControls, runTrial, withSourceLines } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
 
 export interface StoreConfig {
@@ -45,7 +45,8 @@ export async function runAndStore(
   { onJudged, ...config }: RunAndStoreConfig,
   storeConfig: StoreConfig,
 ): Promise<StoredRun> {
-  const unsaved = await runIntoStore(test, config, storeConfig);
+  const controls = { ...config, omitsSourceLines: isServer(test.subject) };
+  const unsaved = await runIntoStore(test, controls, storeConfig);
   try {
     onJudged?.(unsaved.run);
     const run = await withExperiments(await withSourceLines(unsaved.run, config), config.signal);

@@ -35,7 +35,7 @@ import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
 export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /** Whether messages go without the lines that sent them. The default is `getsLinesFromRepeat`. */
+  /** Whether messages go without the lines that sent them. In `runTrial`, the default is `hasCostlyLines`. */
   readonly omitsSourceLines?: boolean;
   /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
   readonly mutesOutput?: boolean;
@@ -55,48 +55,83 @@ export interface CompletedRun extends Test {
   readonly files: readonly SavedFile[];
   /** The logs that the trace has only in part. */
   readonly longLogs?: SpooledLogs;
+  /** Set if only a repeat can tell which lines sent the messages. */
+  readonly omitsSourceLines?: boolean;
 }
 
 export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
-/** Runs and judges a test. Stores nothing. */
+/** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
-  return withSourceLines(await runTrial(test, controls), controls);
+  const run = await runTrial(test, { ...controls, omitsSourceLines: isServer(test.subject) });
+  return withSourceLines(run, controls);
 }
 
-/** Like `runTest`, for a run that nobody may read: a failure is not repeated for its source lines. */
+/** Like `runTest`, for one of many runs, which nobody may read. It is spared the source lines if they are costly. */
 export async function runTrial(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
+  const omitsSourceLines = hasCostlyLines(test.subject) && controls.omitsSourceLines !== false;
   const longLogs = new SpooledLogs();
   const execution = await execute(test, {
     ...controls,
     again,
-    omitsSourceLines: controls.omitsSourceLines ?? getsLinesFromRepeat(test.subject),
+    omitsSourceLines,
     writeLogFile: longLogs.append.bind(longLogs),
   });
-  return { ...test, again, longLogs, ...execution };
+  return { ...test, again, longLogs, omitsSourceLines, ...execution };
 }
 
-/** Whether the subject's runs take no stacks, which cost more than the rest of a message, until one has failed. */
-export function getsLinesFromRepeat(subject: TestSubject): boolean {
+/**
+ * Whether the subject's runs can go without source lines, and are much faster then. In JavaScript, a stack for each
+ * message is a sixth of a program's run, and more of a server's. Go's stacks cost far less than a repeat would.
+ */
+export function hasCostlyLines(subject: TestSubject): boolean {
+  if (isServer(subject)) return true;
+  if (subject.kind !== "guest") return false;
+  const { program } = subject.pool;
+  // A process with a thread of its own always takes its stacks.
+  return program.language === "javascript" && !program.mayBlock;
+}
+
+/**
+ * Even a server's single run begins without source lines. That of a program has them from the start, so that they
+ * are on the page of a pass, and in the trace of a run that an interruption or a limit has ended.
+ */
+export function isServer(subject: TestSubject): boolean {
   return subject.kind === "function" || (subject.kind === "guest" && subject.pool.language === "server");
 }
 
-/** Repeats a failed run, and finds the line that sent each message. */
-export async function withSourceLines(
+/** Adds the source lines if the run's report can cite any. */
+export async function withSourceLines(run: CompletedRun, controls: RunControls): Promise<CompletedRun> {
+  const needsRepeat = run.omitsSourceLines === true && mayCiteLines(run.outcome);
+  return needsRepeat ? repeatForSourceLines(run, controls) : run;
+}
+
+function mayCiteLines(outcome: RunOutcome): boolean {
+  // Any other crash is reported without its messages, and may be a limit that the repeat would use up again.
+  if (outcome.kind === "crashed") return outcome.hasSetupFailed === true;
+  if (hasFailed(getStatus(outcome)) || isStoppedByStorm(outcome)) return true;
+  return outcome.judged.findings.some(({ story }) => story.steps.length > 0);
+}
+
+/**
+ * Repeats a run that has no source lines, and finds the line that sent each message.
+ *
+ * @param controls - must end the repeat where they ended the run
+ */
+export async function repeatForSourceLines(
   run: CompletedRun,
   { trace: _trace, observer: _observer, ...controls }: RunControls,
 ): Promise<CompletedRun> {
   const { subject, again, outcome } = run;
-  if (!getsLinesFromRepeat(subject) || !hasSource(subject) || outcome.kind === "crashed") return run;
-  if (!hasFailed(getStatus(outcome)) && !isStoppedByStorm(outcome)) return run;
+  if (run.omitsSourceLines !== true || !hasSource(subject) || controls.signal?.aborted === true) return run;
   const repeatControls = { ...controls, again, omitsSourceLines: false, mutesOutput: true };
   const repeated = await execute(vary(run, {}), repeatControls);
   // The repeat differs if it was interrupted, or if state has outlived the first run, as in `globalThis`.
   const isSame =
     getStatus(repeated.outcome) === getStatus(outcome) && isSameRun(outcome.events, repeated.outcome.events);
-  return isSame ? { ...run, ...repeated } : run;
+  return isSame ? { ...run, ...repeated, omitsSourceLines: false } : run;
 }
 
 function hasSource(subject: TestSubject): boolean {

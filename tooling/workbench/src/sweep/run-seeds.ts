@@ -1,14 +1,14 @@
 /** Runs the seeds of a sweep, with as many at a time as suits the kind of subject. */
 import { availableParallelism } from "node:os";
-import { buildTestCommand } from "@gossip-glomers/engine";
+import { buildTestCommand, getStatus } from "@gossip-glomers/engine";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
-import { isStoppedByStorm, sweepFailureCause } from "../run/cause.ts";
+import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
 import { screenGuests } from "../run/run-guests.ts";
-import { type CompletedRun, getsLinesFromRepeat, runTrial, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, hasCostlyLines, runTrial, withSourceLines } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 
 /** Processes in real time are mostly idle. */
@@ -45,7 +45,7 @@ export async function runSeeds(
     return;
   }
 
-  const omitsSourceLines = getsLinesFromRepeat(subject);
+  const omitsSourceLines = hasCostlyLines(subject);
   const screen = async ({ options, seed }: TestCase, cancellation: AbortSignal): Promise<SeedResult> => {
     const again = buildTestCommand(options, seed, getCliName());
     const test = withSubjectDefaults({ ...code, options, seed });
@@ -57,10 +57,10 @@ export async function runSeeds(
       longLogs.discard();
       return { options, seed, ...result, again };
     }
-    const run = { ...test, ...result, again, longLogs };
+    const run = { ...test, ...result, again, longLogs, omitsSourceLines };
     // An invalid run that its faults excuse is not worth a repeat.
-    const isReported = sweepFailureCause(run.outcome) !== null || isStoppedByStorm(run.outcome);
-    return isReported ? withSourceLines(run, controls) : run;
+    const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
+    return mayBeReported ? withSourceLines(run, controls) : run;
   };
   // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
   let start = 0;

@@ -9,7 +9,7 @@ import { offerVirtualTime } from "../program/virtual-time-advice.ts";
 import { failureCause, nameFailure } from "../run/cause.ts";
 import { throttleProgress } from "../run/progress.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
-import type { CompletedRun } from "../run/run-test.ts";
+import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
 import { isPreemptible, noteIgnoredPreemption, type TestCase } from "../run/test.ts";
 import { getRun } from "../shrink/extract-script.ts";
@@ -126,7 +126,8 @@ export async function runSweep(
   output.status(null);
   const unavailable = results.settleUnavailableRuns();
   if (unavailable !== null) {
-    const { first, otherSeeds } = unavailable;
+    const { otherSeeds } = unavailable;
+    const first = await withSourceLines(unavailable.first, { signal: interruption.signal });
     const folder = storeRun(first, storage);
     writeFailureRecord(folder, { ...describeFailure(first), seed: first.seed, unstoredSeeds: otherSeeds });
     print(first, folder);
