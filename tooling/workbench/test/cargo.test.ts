@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../src/program/project.fixture.ts";
+import { createProject } from "../src/program/files/project.fixture.ts";
 import { environment, glomers } from "./glomers.ts";
 
 const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../src/program/project.fixture.ts";
+import { createProject, type Files } from "../src/program/files/project.fixture.ts";
 import { glomers, glomersInChild, glomersWithEnv, scriptOperations } from "./glomers.ts";
 
 /** Is correct as long as no variable, argument or file gives it a prefix. */

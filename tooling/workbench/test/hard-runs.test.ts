@@ -9,10 +9,10 @@ import {
   withoutTargets,
 } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
-import { createExecutor } from "../src/challenges/create-executor.ts";
-import { createRunner, type Executor, executePlan } from "../src/challenges/execute-plan.ts";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
-import type { ChallengeTask } from "../src/challenges/task.ts";
+import { createExecutor } from "../src/challenges/run/create-executor.ts";
+import { createRunner, type Executor, executePlan } from "../src/challenges/run/execute-plan.ts";
+import type { ChallengeTask } from "../src/challenges/run/task.ts";
 import { Interruption } from "../src/cli/interruption.ts";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 import { loadStoredCase } from "../src/shrink/stored-case.ts";

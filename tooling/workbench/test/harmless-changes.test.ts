@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
 import { beforeAll, describe, expect, it } from "vitest";
-import { MAX_FOLDERS } from "../src/program/project-files.ts";
+import { MAX_FOLDERS } from "../src/program/files/project-files.ts";
 import { useDebianCrates } from "./debian-crates.ts";
 import { glomers, glomersWithEnv, useTempDirectories } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";

@@ -3,9 +3,9 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { identifyProgram } from "../src/challenges/folder-node.ts";
+import { identifyProgram } from "../src/challenges/assign/folder-node.ts";
 import { languageNames } from "../src/new/project.ts";
-import { findPrograms } from "../src/program/discovery/find-programs.ts";
+import { findPrograms } from "../src/program/find/discovery/find-programs.ts";
 import { createTempDirectory, environment, glomers, glomersWithEnv, spawnGlomers } from "./glomers.ts";
 
 const directory = createTempDirectory();

@@ -4,8 +4,8 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../src/program/project.fixture.ts";
-import { MAX_FOLDERS } from "../src/program/project-files.ts";
+import { createProject, type Files } from "../src/program/files/project.fixture.ts";
+import { MAX_FOLDERS } from "../src/program/files/project-files.ts";
 import { glomers, glomersWithEnv } from "./glomers.ts";
 
 /** @param replies - the fields of the reply to each type of request */

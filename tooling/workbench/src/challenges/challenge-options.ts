@@ -1,6 +1,6 @@
 /** Reads the options of a challenge, which the table holds as a command line. */
 import { type Challenge, getOfficialOptions } from "@gossip-glomers/engine";
-import type { Goal } from "../program/discovery/name-fit.ts";
+import type { Goal } from "../program/find/discovery/name-fit.ts";
 
 /** Returns the challenge's arguments for `test`, without a `--bin`. None of them is quoted. */
 export function getTestArguments({ args }: Challenge): readonly string[] {

@@ -1,7 +1,7 @@
 /** The result of a row: its verdict, and the report on it. It must survive JSON, because a child process may send it. */
 import type { Verdict } from "@gossip-glomers/engine";
 import type { MovedRun } from "@gossip-glomers/report/terminal";
-import type { FalseStart } from "../program/wrong-guess.ts";
+import type { FalseStart } from "../program/find/wrong-guess.ts";
 import type { Result } from "../result/result.ts";
 
 export type ChallengeResult =

@@ -1,4 +1,4 @@
-import type { ProgramRequest } from "./assign-programs.ts";
+import type { ProgramRequest } from "./assign/assign-programs.ts";
 
 /** The options of `glomers challenges`. */
 export interface ChallengesOptions extends ProgramRequest {

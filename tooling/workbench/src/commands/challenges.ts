@@ -19,22 +19,22 @@ import {
   listAssignments,
   listOpenQuestions,
   type ProgramTable,
-} from "../challenges/assign-programs.ts";
-import type { ChallengesOptions } from "../challenges/command-options.ts";
-import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
-import { rememberProgram } from "../challenges/prepare-program.ts";
-import { printOutcomes } from "../challenges/print-outcomes.ts";
-import { renderList } from "../challenges/render-list.ts";
-import { renderProgramTable } from "../challenges/render-program-table.ts";
-import { runRows } from "../challenges/run-rows.ts";
-import { saveTable } from "../challenges/save-table.ts";
-import { skipUnchanged } from "../challenges/skip-unchanged.ts";
+} from "../challenges/assign/assign-programs.ts";
+import { saveTable } from "../challenges/assign/save-table.ts";
+import { skipUnchanged } from "../challenges/assign/skip-unchanged.ts";
 import {
   describeSolutions,
   findSolutions,
   isSolutionTable,
   selectChallenges,
-} from "../challenges/solutions.ts";
+} from "../challenges/assign/solutions.ts";
+import type { ChallengesOptions } from "../challenges/command-options.ts";
+import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
+import { printOutcomes } from "../challenges/print/print-outcomes.ts";
+import { renderList } from "../challenges/print/render-list.ts";
+import { renderProgramTable } from "../challenges/print/render-program-table.ts";
+import { rememberProgram } from "../challenges/run/prepare-program.ts";
+import { runRows } from "../challenges/run/run-rows.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
@@ -43,9 +43,9 @@ import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-o
 import { createProgramArgsError } from "../cli/operands.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
+import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { DiskCache } from "../program/inputs/disk-cache.ts";
 import { snapshotInputs } from "../program/inputs/snapshot.ts";
-import { envOption, readProgramFlags } from "../program/program-options.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 

@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
-import { buildLoopCommand, findFirstRow, getCliNameIn, introduceRow } from "../challenges/next-step.ts";
+import { buildLoopCommand, findFirstRow, getCliNameIn, introduceRow } from "../challenges/print/next-step.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHALLENGES, oneOf, option, readSubject, textOption } from "@gossip-glomers/engine";
+import { selectChallenges } from "../challenges/assign/solutions.ts";
 import { getTestArguments, getWorkload } from "../challenges/challenge-options.ts";
-import { selectChallenges } from "../challenges/solutions.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { portOption, serveUntilAborted } from "../serve/http.ts";

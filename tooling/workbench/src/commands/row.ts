@@ -1,5 +1,5 @@
 /** `glomers row`: the hidden command by which `glomers challenges` runs a challenge in a child process. */
-import { runChallengeForParent } from "../challenges/child-process.ts";
+import { runChallengeForParent } from "../challenges/run/child-process.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 

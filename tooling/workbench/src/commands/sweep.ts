@@ -16,10 +16,10 @@ import {
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator/vocabulary";
 import { defineCommand } from "../cli/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
-import type { ChosenProgram } from "../program/choose-program.ts";
 import { announceProgram } from "../program/describe-program.ts";
+import type { ChosenProgram } from "../program/find/choose-program.ts";
+import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
 import { resolveProgram } from "../program/program.ts";
-import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/program-options.ts";
 import { resultOptions } from "../result/options.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";

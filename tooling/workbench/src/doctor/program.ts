@@ -1,14 +1,14 @@
 /** Checks the program that the other commands would test here, without building or starting it. */
 import { CHALLENGES, OptionError } from "@gossip-glomers/engine";
 import { type Finding, failed, ok, warning } from "@gossip-glomers/maelstrom";
-import { chooseForRows, listAssignments, listOpenQuestions } from "../challenges/assign-programs.ts";
-import { isInWorkspace } from "../challenges/solutions.ts";
+import { chooseForRows, listAssignments, listOpenQuestions } from "../challenges/assign/assign-programs.ts";
+import { isInWorkspace } from "../challenges/assign/solutions.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import { NO_FLAGS } from "../program/choose-program.ts";
-import { findPathError } from "../program/config/entry-path.ts";
 import { describeProgram } from "../program/describe-program.ts";
-import { Folder } from "../program/folder.ts";
+import { NO_FLAGS } from "../program/find/choose-program.ts";
+import { findPathError } from "../program/find/config/entry-path.ts";
+import { Folder } from "../program/find/folder.ts";
 import { resolveExecutable } from "../program/resolve-subject.ts";
 
 /** Returns a finding for each program that `glomers challenges` would run, and one for the rows that are unclear. */

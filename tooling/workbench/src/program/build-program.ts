@@ -6,10 +6,10 @@ import type { Readable } from "node:stream";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
-import type { ChosenProgram } from "./choose-program.ts";
-import { findPathError } from "./config/entry-path.ts";
-import type { Build } from "./discovery/candidate.ts";
-import { findCargoExecutable } from "./discovery/cargo.ts";
+import type { ChosenProgram } from "./find/choose-program.ts";
+import { findPathError } from "./find/config/entry-path.ts";
+import type { Build } from "./find/discovery/candidate.ts";
+import { findCargoExecutable } from "./find/discovery/cargo.ts";
 
 /** A compiler prints its first error, which matters most, at the start. */
 const MAX_BUILD_OUTPUT_LENGTH = 20_000;

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { InvalidValue, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
-import { hasExecuteBit } from "./source-tree.ts";
+import { hasExecuteBit } from "./files/source-tree.ts";
 
 /**
  * A file of that name wins, as on Maelstrom. A single word is always a file: otherwise `--bin node` or `--bin echo`

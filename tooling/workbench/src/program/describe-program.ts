@@ -2,9 +2,9 @@
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import type { ResultProgram } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
-import type { ChosenProgram } from "./choose-program.ts";
-import { CONFIG_FILE } from "./config/config.ts";
-import type { Evidence } from "./discovery/rank-programs.ts";
+import type { ChosenProgram } from "./find/choose-program.ts";
+import { CONFIG_FILE } from "./find/config/config.ts";
+import type { Evidence } from "./find/discovery/rank-programs.ts";
 
 /** Returns the options that name the program, such as `--bin 'python3 main.py' -- -v`. */
 export function formatSubject(subject: Subject): string {

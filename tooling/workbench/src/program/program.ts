@@ -9,7 +9,7 @@
 import { resolve } from "node:path";
 import type { Context } from "../cli/context.ts";
 import { buildProgram } from "./build-program.ts";
-import type { ChosenProgram } from "./choose-program.ts";
+import type { ChosenProgram } from "./find/choose-program.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
 import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";

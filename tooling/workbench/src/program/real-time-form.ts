@@ -7,10 +7,10 @@ import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine"
 import { buildNativeProgram, isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../files.ts";
 import { findOnPath } from "./command-line.ts";
-import { joinWords, toOperand } from "./discovery/candidate.ts";
-import { locateBuildCache } from "./discovery/find-programs.ts";
+import { hasExecuteBit } from "./files/source-tree.ts";
+import { joinWords, toOperand } from "./find/discovery/candidate.ts";
+import { locateBuildCache } from "./find/discovery/find-programs.ts";
 import { resolveSubjectPath } from "./resolve-subject.ts";
-import { hasExecuteBit } from "./source-tree.ts";
 
 /** The bundle has the launcher beside this code. Tests run the sources, and use the bundle's launcher too. */
 const LAUNCHER = fileURLToPath(

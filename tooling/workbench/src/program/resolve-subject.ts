@@ -22,7 +22,7 @@ import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/nod
 import type { WatchSession } from "../cli/watch-session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
-import { findBin } from "./package-manifest.ts";
+import { findBin } from "./find/package-manifest.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */

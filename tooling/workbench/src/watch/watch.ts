@@ -9,7 +9,7 @@ import { type Subject, type TestOptions, usesRecovery, type Workload } from "@go
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
-import { CONFIG_FILE } from "../program/config/config.ts";
+import { CONFIG_FILE } from "../program/find/config/config.ts";
 import { InputWatcher, type WatchedState } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
 import { OwnRuns } from "./own-runs.ts";

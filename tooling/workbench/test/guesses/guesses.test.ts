@@ -5,7 +5,7 @@
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../../src/program/project.fixture.ts";
+import { createProject, type Files } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "../glomers.ts";
 import { writeFiles } from "../released/user.ts";
 

@@ -18,22 +18,22 @@ import {
   renderRows,
   resultsToJson,
 } from "@gossip-glomers/report/terminal";
-import { listAssignments } from "../../challenges/assign-programs.ts";
-import { scheduleRows } from "../../challenges/schedule-rows.ts";
+import { listAssignments } from "../../challenges/assign/assign-programs.ts";
 import {
   describeSolutions,
   findSolutions,
   selectChallenges,
   usesShippedSolutions,
-} from "../../challenges/solutions.ts";
-import { addUnsolvedRows, exitCodeForResults, tabulateRows } from "../../challenges/tabulate.ts";
+} from "../../challenges/assign/solutions.ts";
+import { scheduleRows } from "../../challenges/run/schedule-rows.ts";
+import { addUnsolvedRows, exitCodeForResults, tabulateRows } from "../../challenges/run/tabulate.ts";
 import { getCliName } from "../../cli/cli-name.ts";
 import { defineCommand } from "../../cli/command.ts";
 import { exitCode } from "../../cli/exit-code.ts";
 import { displayPath, prepareOutputFile, prepareStore, writeOutputFile } from "../../files.ts";
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import { type MaelstromTask, runChallengeOnMaelstrom } from "../../maelstrom/run-challenge.ts";
-import { findPrograms } from "../../program/discovery/find-programs.ts";
+import { findPrograms } from "../../program/find/discovery/find-programs.ts";
 import { resolveBin } from "../../program/resolve-subject.ts";
 
 export const maelstromChallenges = defineCommand({

@@ -2,11 +2,11 @@ import { createHash } from "node:crypto";
 import { readFileSync, type Stats, statSync } from "node:fs";
 import { join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
-import { listCodeFiles, selectLiveFiles } from "../code-files.ts";
-import type { Candidate } from "../discovery/candidate.ts";
-import { findCandidates } from "../discovery/find-programs.ts";
-import { listEntries, listProjectFiles } from "../project-files.ts";
-import { createSourceTree, readSource } from "../source-tree.ts";
+import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
+import { listEntries, listProjectFiles } from "../files/project-files.ts";
+import { createSourceTree, readSource } from "../files/source-tree.ts";
+import type { Candidate } from "../find/discovery/candidate.ts";
+import { findCandidates } from "../find/discovery/find-programs.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 
 /** A larger file, such as Maelstrom's jar, is identified by its size and time. */

@@ -1,7 +1,7 @@
 /** Classifies the files around a program. */
 import { basename, extname } from "node:path";
 import { readHead } from "../../files.ts";
-import { hasExecuteBit } from "../source-tree.ts";
+import { hasExecuteBit } from "../files/source-tree.ts";
 
 /** Tools look for these in a program's folder and above it, although no code names them. */
 export const SETTINGS =

@@ -6,7 +6,7 @@
  */
 import { dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { isWithin } from "../project-files.ts";
+import { isWithin } from "../files/project-files.ts";
 import { DiskCache, statIfPresent } from "./disk-cache.ts";
 import { listInputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";

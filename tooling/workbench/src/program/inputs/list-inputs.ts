@@ -10,9 +10,9 @@ import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { listAncestors } from "../../files.ts";
-import { CONFIG_FILE } from "../config/config.ts";
-import { isWithin } from "../project-files.ts";
-import { isSource } from "../source-tree.ts";
+import { isWithin } from "../files/project-files.ts";
+import { isSource } from "../files/source-tree.ts";
+import { CONFIG_FILE } from "../find/config/config.ts";
 import { type DiskCache, statIfPresent } from "./disk-cache.ts";
 import {
   isCompiled,

@@ -7,11 +7,11 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { isGoProgram, listGoWatchPaths } from "@gossip-glomers/guests/node";
-import { listCodeFiles, selectLiveFiles } from "../code-files.ts";
 import { isCommandLine, listNamedFiles } from "../command-line.ts";
-import { findCandidates } from "../discovery/find-programs.ts";
-import { listEntries, listProjectFiles, MAX_FOLDERS } from "../project-files.ts";
-import { createSourceTree } from "../source-tree.ts";
+import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
+import { listEntries, listProjectFiles, MAX_FOLDERS } from "../files/project-files.ts";
+import { createSourceTree } from "../files/source-tree.ts";
+import { findCandidates } from "../find/discovery/find-programs.ts";
 import { findCodeRoot, type InputScope, runsCommand } from "./scope.ts";
 
 interface DigestMethod {

@@ -2,8 +2,8 @@
 import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
-import { isWithin } from "../project-files.ts";
-import { isSource } from "../source-tree.ts";
+import { isWithin } from "../files/project-files.ts";
+import { isSource } from "../files/source-tree.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem } from "./file-kinds.ts";
 import type { Mentions } from "./mentions.ts";

@@ -10,8 +10,8 @@ import {
 } from "@gossip-glomers/guests/node";
 import { readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
-import { identifyTemplate } from "../discovery/template.ts";
-import { isWithin } from "../project-files.ts";
+import { isWithin } from "../files/project-files.ts";
+import { identifyTemplate } from "../find/discovery/template.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */

@@ -4,8 +4,8 @@
  */
 import { dirname } from "node:path";
 import { listNamedFiles } from "../command-line.ts";
-import { isWithin } from "../project-files.ts";
-import { createSourceTree, isManifest, isSource } from "../source-tree.ts";
+import { isWithin } from "../files/project-files.ts";
+import { createSourceTree, isManifest, isSource } from "../files/source-tree.ts";
 import { type DiskCache, statIfPresent } from "./disk-cache.ts";
 import type { Inputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";

@@ -2,7 +2,7 @@ import { appendFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../project.fixture.ts";
+import { createProject, type Files } from "../files/project.fixture.ts";
 import { snapshotInputs } from "./snapshot.ts";
 
 const PROTOCOL = '"init_ok echo_ok in_reply_to"';

@@ -6,7 +6,7 @@ import { createHash } from "node:crypto";
 import { basename, relative } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
-import { isWithin } from "../project-files.ts";
+import { isWithin } from "../files/project-files.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
 import { type Inputs, listInputs } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";

@@ -1,0 +1,105 @@
+/** `challenges --save`: writes the programs that were named, remembered or guessed into `glomers.json`, and drafts the rest. */
+import { existsSync, realpathSync } from "node:fs";
+import { isAbsolute, join, relative } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { CHALLENGES, OptionError, type Subject } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { writeOutputFile } from "../../files.ts";
+import { isWithin } from "../../program/files/project-files.ts";
+import { ENTRY_RULES, introduceEntries, suggestEntry } from "../../program/find/ask-for-program.ts";
+import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
+import { locateHome } from "../../program/find/config/expand-home.ts";
+import { parseConfig } from "../../program/find/config/parse-config.ts";
+import { getChallengeNumber } from "../../program/find/config/part-keys.ts";
+import { readConfigText } from "../../program/find/config/read-config.ts";
+import { addEntries, formatEntry } from "../../program/find/config/write-config.ts";
+import { Folder } from "../../program/find/folder.ts";
+import { draftTable, listUnassigned, type ProgramRequest, type ProgramTable } from "./assign-programs.ts";
+import { listDrafts } from "./draft-entries.ts";
+
+const SCHEMA_FILE = "glomers.schema.json";
+
+/** @throws {OptionError} if the file is invalid, or cannot be written */
+export function saveTable(request: ProgramRequest, context: Context): ExitCode {
+  const { directory, output } = context;
+  const text = readConfigText(directory);
+  const config = parseConfig(text);
+  if (config?.isSolutions) {
+    throw new OptionError(
+      `This ${CONFIG_FILE} lists a workspace's solutions. Run --save in your node's folder.`,
+    );
+  }
+  const rows = CHALLENGES.filter(({ id }) => request.ownIds.includes(id));
+  const kept = rows.filter(({ id }) => config !== null && findEntry(config, id) !== undefined);
+  const folder = new Folder(context);
+  const table = draftTable(
+    rows.filter((row) => !kept.includes(row)),
+    request,
+    folder,
+  );
+  const entries = formatEntries(table, context);
+  // A flag names every program, so the folder need not be searched.
+  const drafts = request.flags.named === null ? listDrafts(table, folder.contents, directory) : [];
+  const newDrafts = drafts.filter((draft) => !draft.entries.every((entry) => text.includes(entry)));
+  const added = [...entries, ...newDrafts.flatMap((draft) => [draft.heading, ...draft.entries])];
+  const updated = addEntries(text, added, locateSchema(context));
+  const path = join(directory, CONFIG_FILE);
+  if (updated !== text)
+    writeOutputFile({ flag: "--save", path: existsSync(path) ? realpathSync(path) : path }, updated);
+
+  const lines = added.map((line) => `  ${line}`);
+  if (added.length > 0) lines.unshift(`Added to ${CONFIG_FILE}:`);
+  else
+    lines.push(config === null ? `Created ${CONFIG_FILE}, without entries.` : `${CONFIG_FILE} is unchanged.`);
+  if (kept.length > 0) lines.push(`Kept the entries for ${kept.map(({ id }) => id).join(" ")}.`);
+  output.print([...lines, ...describeGaps(table, drafts.length > 0)].join("\n"));
+  return exitCode.valid;
+}
+
+/** A challenge whose parts all have the same program takes one line. */
+function formatEntries(table: ProgramTable, context: Context): readonly string[] {
+  const programs = new Map<string, Subject>();
+  for (const [{ id }, choice] of table) {
+    if ("subject" in choice) programs.set(id, toPortable(choice.entry, context));
+  }
+  const entries = new Set<string>();
+  for (const [id, options] of programs) {
+    const number = getChallengeNumber(id);
+    const parts = CHALLENGES.filter((row) => row.limit !== null && getChallengeNumber(row.id) === number);
+    const isShared = parts.every((part) => isDeepStrictEqual(programs.get(part.id), options));
+    entries.add(formatEntry(isShared ? number : id, options));
+  }
+  return [...entries];
+}
+
+/** The shell has expanded `--bin ~/go/bin/node`, to a path that is wrong on the next machine. */
+function toPortable(options: Subject, context: Context): Subject {
+  const { file } = options;
+  if (!isAbsolute(file)) return options;
+  if (isWithin(file, context.directory))
+    return { ...options, file: `.${file.slice(context.directory.length)}` };
+  const home = locateHome(context);
+  return file.startsWith(`${home}/`) ? { ...options, file: `~${file.slice(home.length)}` } : options;
+}
+
+function describeGaps(table: ProgramTable, hasDrafts: boolean): readonly string[] {
+  const unassigned = listUnassigned(table);
+  const [first] = unassigned;
+  if (first === undefined) return [ENTRY_RULES];
+  const [row, choice] = first;
+  const advice = hasDrafts
+    ? ['A draft does not run. Check it, fill in each "", and remove the // before its entry.']
+    : [introduceEntries(true), suggestEntry(row.id, choice)];
+  const ids = unassigned.map(([{ id }]) => id).join(" ");
+  return [`\nWithout an entry, ${ids} will not be attempted.`, ...advice, ENTRY_RULES];
+}
+
+/** The file is committed, so only a path inside the folder is of use. */
+function locateSchema({ directory, installDirectory }: Context): string | undefined {
+  const paths = [join(directory, "node_modules/glomers/dist"), installDirectory].map((folder) =>
+    join(folder, SCHEMA_FILE),
+  );
+  const path = paths.find((candidate) => isWithin(candidate, directory) && existsSync(candidate));
+  return path === undefined ? undefined : `./${relative(directory, path)}`;
+}

@@ -1,0 +1,35 @@
+/** `challenges --changed`: takes the rows with a valid pass out of the table. It builds nothing. */
+import { resolve } from "node:path";
+import type { Context } from "../../cli/context.ts";
+import { printChoice, toResultProgram } from "../../program/describe-program.ts";
+import { DiskCache } from "../../program/inputs/disk-cache.ts";
+import { snapshotInputs } from "../../program/inputs/snapshot.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { listUnchangedRows } from "../passed-rows.ts";
+import { listAssignments, type ProgramTable } from "./assign-programs.ts";
+
+/** Reports those rows as passed, and returns the others. */
+export async function skipUnchanged(
+  table: ProgramTable,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ProgramTable> {
+  // No pass is stored for a run with other options.
+  if (options.testArguments.length > 0) return table;
+  const store = resolve(context.directory, options.store);
+  const disk = new DiskCache();
+  const remaining = new Map(table);
+  for (const { program, rows } of listAssignments(table)) {
+    const inputs = await snapshotInputs(program.subject, store, context, disk);
+    const unchangedIds = inputs === null ? [] : listUnchangedRows(inputs);
+    for (const row of rows.filter(({ id }) => unchangedIds.includes(id))) {
+      remaining.delete(row);
+      context.results?.setProgram(toResultProgram(program.subject, program.origin));
+      const test = { name: row.id, findings: [], page: null, store: null, again: null };
+      context.results?.add(() => ({ ...test, verdict: "passed", unchanged: true }), 0);
+    }
+  }
+  const ids = [...table.keys()].filter((row) => !remaining.has(row)).map(({ id }) => id);
+  if (ids.length > 0) printChoice(`Passed before, and unchanged: ${ids.join(" ")}`, context);
+  return remaining;
+}

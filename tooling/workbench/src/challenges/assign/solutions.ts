@@ -1,0 +1,193 @@
+/**
+ * Selects challenges by name, and finds their solutions on disk.
+ *
+ * A solution is the package that a workspace's `glomers.json` names, or else `packages/<challenge>`, in the
+ * working directory or above it. If there is none,
+ * the solutions that ship with the `glomers` package are used. The workbench never imports a solution,
+ * so that a change to one cannot change how another is judged.
+ */
+
+import { readFileSync } from "node:fs";
+import { join, relative, resolve, sep } from "node:path";
+import { CHALLENGE_IDS, CHALLENGES, type Challenge, InvalidValue, OptionError } from "@gossip-glomers/engine";
+import { findMainModule } from "@gossip-glomers/guests/node";
+import { isFile } from "@gossip-glomers/history/store";
+import { getCliName } from "../../cli/cli-name.ts";
+import type { Context } from "../../cli/context.ts";
+import { displayPath, listAncestors } from "../../files.ts";
+import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
+import { CONFIG_FILE, findEntry } from "../../program/find/config/config.ts";
+import { readConfig } from "../../program/find/config/read-config.ts";
+import {
+  type ChallengeSettings,
+  findBin,
+  hasSeveralBins,
+  readChallengeSettings,
+} from "../../program/find/package-manifest.ts";
+
+export interface ChallengeSelection {
+  /** In the table's order. All challenges, if the user named none. */
+  readonly ids: readonly string[];
+  /** Whether the user named a challenge by its id or number, and not only packages. */
+  readonly isExplicit: boolean;
+}
+
+/** @throws {OptionError} if a name is unknown */
+export function selectChallenges(names: readonly string[]): ChallengeSelection {
+  const packages = [...new Set(CHALLENGES.map(({ challenge }) => challenge))];
+  const unknown = names.find((name) => !CHALLENGES.some((row) => matchesName(row, name)));
+  if (unknown !== undefined) {
+    throw new OptionError(
+      `Failed to validate row "${unknown}": Must be one of ${CHALLENGE_IDS.join(", ")}, or of the packages ${packages.join(", ")}`,
+    );
+  }
+  const selected = CHALLENGES.filter(
+    (row) => names.length === 0 || names.some((name) => matchesName(row, name)),
+  );
+  return { ids: selected.map(({ id }) => id), isExplicit: names.some((name) => !packages.includes(name)) };
+}
+
+/** A name is an id, a number or a package. Both `5` and `kafka` match 5a, 5b, 5c and 5c+f. */
+function matchesName({ id, challenge }: Challenge, name: string): boolean {
+  const matchesNumber = /^\d+$/.test(name) && Number.parseInt(id, 10) === Number(name);
+  return id === name || challenge === name || matchesNumber;
+}
+
+/**
+ * Returns the table from row to solution. Each row has the targets that apply to its solution.
+ *
+ * @param includeOpen - whether to run challenges that their package marks as open
+ * @throws {OptionError} if a package.json is invalid, or if no challenge has a program. The working directory
+ *   is then probably wrong, and a table of skipped challenges would exit with 0.
+ */
+export async function findSolutions(
+  rows: readonly Challenge[],
+  kind: "bin" | "module",
+  includeOpen: boolean,
+  { directory, installDirectory }: Pick<Context, "directory" | "installDirectory">,
+): Promise<ReadonlyMap<Challenge, ChosenProgram | NoChoice>> {
+  const root = usesShippedSolutions({ directory, installDirectory }) ? installDirectory : directory;
+  const table = new Map<Challenge, ChosenProgram | NoChoice>();
+  const missingReasons = new Set<string>();
+  let hasProgram = false;
+  for (const row of rows) {
+    const lookup = await findProgram(row, kind, root);
+    if ("missing" in lookup) {
+      missingReasons.add(lookup.missing);
+      table.set(row, { ranked: [], contenders: [], unsolvedReason: lookup.missing });
+      continue;
+    }
+    hasProgram = true;
+    const { file, args, open, isDeclared } = lookup;
+    if (open !== null && !includeOpen) {
+      table.set(row, { ranked: [], contenders: [], unsolvedReason: open });
+      continue;
+    }
+    const subject = { kind, file: displayPath(file, directory), args };
+    const program = { subject, entry: subject, build: null, origin: "solutions", guess: null } as const;
+    table.set(isDeclared ? row : omitByteTargets(row), program);
+  }
+  if (hasProgram) return table;
+  throw new OptionError(
+    `Nothing to run: ${[...missingReasons].join(", ")} (searched ${directory} and its parent folders).\n` +
+      `Run this in a folder with packages/<challenge>/package.json that defines a ${kind}, and build it first. ` +
+      `Or test a single program: ${getCliName()} test -w echo --bin FILE --node-count 1`,
+  );
+}
+
+/** Whether the table is of solutions. It never mixes them with the user's programs. */
+export function isSolutionTable(table: ReadonlyMap<Challenge, ChosenProgram | NoChoice>): boolean {
+  return [...table.values()].some((choice) =>
+    "subject" in choice ? choice.origin === "solutions" : choice.unsolvedReason !== undefined,
+  );
+}
+
+/** A workspace without `glomers.json` was written for a release without these targets, and must keep passing. */
+function omitByteTargets(row: Challenge): Challenge {
+  const targets = row.targets.filter((target) => !("measure" in target) || target.measure !== "server bytes");
+  return { ...row, targets };
+}
+
+/** The shipped solutions are used only if the user has none: in a mix, a pass might not be the user's own. */
+export function usesShippedSolutions({
+  directory,
+  installDirectory,
+}: Pick<Context, "directory" | "installDirectory">): boolean {
+  return findWorkspace(directory) === null && findWorkspace(installDirectory) !== null;
+}
+
+/** Returns the nearest folder, at or above this one, that has a solution in `packages/`. */
+export function findWorkspace(directory: string): string | null {
+  const hasSolution = (folder: string): boolean =>
+    CHALLENGES.some(({ challenge }) => isFile(join(folder, "packages", challenge, "package.json")));
+  return listAncestors(directory).find(hasSolution) ?? null;
+}
+
+/** A learner's folder may be inside our clone too, but not in one of its own folders. */
+export function isInWorkspace(directory: string): boolean {
+  const root = findWorkspace(directory);
+  return root !== null && ["", "packages", "tooling"].includes(relative(root, directory).split(sep)[0] ?? "");
+}
+
+/** Returns the line that says whose solutions are about to run. */
+export function describeSolutions(context: Pick<Context, "directory" | "installDirectory">): string {
+  if (usesShippedSolutions(context))
+    return "Program  the solutions that come with glomers, and no node of yours";
+  const folder = join(findWorkspace(context.directory) ?? context.directory, "packages");
+  return `Program  the solutions in ${displayPath(folder, context.directory)}`;
+}
+
+type ProgramLookup =
+  | ({ readonly file: string; readonly isDeclared: boolean } & ChallengeSettings)
+  | { readonly missing: string };
+
+async function findProgram(
+  { id, challenge }: Challenge,
+  kind: "bin" | "module",
+  root: string,
+): Promise<ProgramLookup> {
+  const workspace = findWorkspace(root) ?? root;
+  const config = readConfig(workspace);
+  const entry = config?.isSolutions ? findEntry(config, id)?.options : undefined;
+  if (config?.isSolutions && entry === undefined) return { missing: `no entry in ${CONFIG_FILE}` };
+  const name = entry?.file ?? `packages/${challenge}`;
+  const folder = findPackageFolder(name, root);
+  if (folder === null) return { missing: `no ${name}` };
+  const manifestPath = join(folder, "package.json");
+  const manifest = readManifest(manifestPath);
+  const target = kind === "bin" ? findBin(manifest) : ((await findMainModule(folder))?.path ?? null);
+  if (target === null) {
+    const isAmbiguous = kind === "bin" && hasSeveralBins(manifest);
+    const problem = isAmbiguous ? "several bins, none of them named like the package" : `no ${kind}`;
+    return { missing: `${name} has ${problem}` };
+  }
+  const file = resolve(folder, target);
+  if (!isFile(file)) return { missing: `${name} is not built` };
+  try {
+    const { args, open } = readChallengeSettings(manifest, id, CHALLENGE_IDS);
+    return {
+      file,
+      open,
+      isDeclared: entry !== undefined,
+      args: args.length > 0 ? args : (entry?.args ?? []),
+    };
+  } catch (error) {
+    if (error instanceof InvalidValue) throw new OptionError(`${manifestPath}: ${error.message}`);
+    throw error;
+  }
+}
+
+/** The nearest package wins, as in Node's search for `node_modules`. */
+function findPackageFolder(name: string, directory: string): string | null {
+  const candidates = listAncestors(directory).map((folder) => join(folder, name));
+  return candidates.find((candidate) => isFile(join(candidate, "package.json"))) ?? null;
+}
+
+/** @throws {OptionError} if the file is not valid JSON. Reporting "no bin" instead would mislead. */
+function readManifest(path: string): unknown {
+  try {
+    return JSON.parse(readFileSync(path, "utf8"));
+  } catch (error) {
+    throw new OptionError(`${path} cannot be read: ${error instanceof Error ? error.message : error}`);
+  }
+}

@@ -1,0 +1,145 @@
+/** The last lines of `challenges`: the verdict, and what to do next. */
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
+import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../../cli/cli-name.ts";
+import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
+import type { Context } from "../../cli/context.ts";
+import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
+import { displayPath, readHead } from "../../files.ts";
+import { formatSubject } from "../../program/describe-program.ts";
+import { formatCommand } from "../../program/find/ask-for-program.ts";
+import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
+import { Folder } from "../../program/find/folder.ts";
+import type { Program } from "../../program/program.ts";
+import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
+import { buildCheckCommand } from "../../run/print-run.ts";
+import { isInWorkspace } from "../assign/solutions.ts";
+import { getGoal, getWorkload, listNodes } from "../challenge-options.ts";
+import type { ChallengeResult, DecidedRow } from "../challenge-result.ts";
+import type { TestedProgram } from "../run/run-rows.ts";
+import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
+
+/** Returns the last lines after rows that have all passed. The very last is the next command. */
+export function concludePass(
+  { program, attempts }: TestedProgram,
+  results: readonly RowResult[],
+  sharedWords: SharedWords,
+  context: Context,
+): readonly string[] {
+  const { subject, path } = program;
+  const rows = results.map(({ row }) => row);
+  const last = rows.at(-1);
+  if (last === undefined) return [];
+  const lines: string[] = [];
+  const limited = rows.findLast(({ limit }) => limit !== null && limit.length > 0);
+  if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
+    lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
+  }
+  if (subject.kind === "module" && isGoProgram(path)) {
+    const isSingleNode = listNodes(last).length === 1;
+    const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
+    lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
+  }
+  const { text, command } = planNextStep(last, program, sharedWords, context);
+  return [...lines, "", text, ...(command === null ? [] : [layOutCommand(command, context.output)])];
+}
+
+function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
+  return attempt?.kind === "decided" && (attempt.movedRuns ?? []).some(({ run }) => run === "official");
+}
+
+/** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
+function listRealTimeCommand(
+  { id }: Challenge,
+  { subject, path }: Program,
+  { directory }: Context,
+): readonly string[] {
+  const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
+    `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
+  if (statSync(path).isFile())
+    return readHead(path, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(path, directory) })] : [];
+  if (!isGoProgram(path)) return [];
+  // The command is remembered. Without its build, later runs would test an old executable.
+  const build =
+    subject.file === "."
+      ? "go build -o node ."
+      : `cd ${shellQuote(displayPath(path, directory))} && go build -o node .`;
+  return [formatRun({ file: join(subject.file, "node"), build })];
+}
+
+interface Failure {
+  readonly result: RowResult;
+  readonly test: TestResult;
+  /** Null if the row did not run to its end. */
+  readonly decided: DecidedRow | null;
+  /** Whether the lines above are one screen, without the table of results. */
+  readonly isBrief: boolean;
+  /** Whether they explain the row, and leave its links to these lines. One that was not judged has a table too. */
+  readonly isExplained: boolean;
+  readonly seed: number;
+  readonly sharedWords: SharedWords;
+}
+
+/** Returns the last lines after a row that has not passed: its verdict, and the command that repeats it. */
+export async function concludeFailure(
+  program: Program,
+  { result, test: { verdict, findings }, decided, isBrief, isExplained, seed, sharedWords }: Failure,
+  context: Context,
+): Promise<readonly string[]> {
+  const { output } = context;
+  const { row } = result;
+  const [first] = findings;
+  const report = decided?.report;
+  const sentences: string[] = [];
+  if (decided !== null && verdict !== "unknown") {
+    sentences.push(`${stateVerdict(row, decided)} ${decided.report.basis}`.trim());
+  } else if (first !== undefined && verdict !== "unknown") {
+    const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
+    // The lines above are the error itself.
+    const reason = isBrief && first.kind === "cannot-run" ? "the program cannot be run." : first.headline;
+    sentences.push(`Challenge ${row.id} failed${place}: ${reason}`);
+  }
+  if (isBrief && "notes" in result) sentences.push(...result.notes);
+  const lines = sentences.flatMap((text) => wrapText(text, output.columns));
+
+  const offers = [await offerVirtualTime(program.subject, context)];
+  if (first?.kind === "missed-limit" && report?.status === "valid") {
+    const lastMissed = findLastMissedRow(row, new Map(decided?.verdict.metrics));
+    const { command } = planNextStep(lastMissed, program, sharedWords, context);
+    if (command !== null)
+      offers.push(`The run is valid, so you may also leave the limits for later: ${command}`);
+  }
+  lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
+
+  if (isExplained && report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));
+  if (isExplained && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
+  return ["", ...lines, renderAgain(seed, context)];
+}
+
+function stateVerdict({ id }: Challenge, { verdict: { run } }: DecidedRow): string {
+  return `Challenge ${id} failed${run === "official" ? "" : ` in the ${run} run`}.`;
+}
+
+export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {
+  return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
+}
+
+/** Warns that `--virtual` has tested our solutions, and not the user's program in this folder. */
+export function describeBypassedProgram(rows: readonly Challenge[], context: Context): string | null {
+  if (isInWorkspace(context.directory)) return null;
+  const folder = new Folder(context);
+  for (const row of rows) {
+    const choice = chooseProgram(NO_FLAGS, getGoal(row), folder);
+    const options = "subject" in choice ? choice.entry : choice.contenders[0]?.candidate.launch.options;
+    if (options === undefined) continue;
+    const command = formatCommand(
+      { args: [], ...options },
+      { argv: ["challenges", row.id], programArgs: [] },
+    );
+    return `${options.file} was not tested. To test it: ${command}`;
+  }
+  return null;
+}

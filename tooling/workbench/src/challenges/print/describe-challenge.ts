@@ -1,0 +1,50 @@
+/** Describes a challenge by the run that decided it, for `--json` and `--junit`. */
+import {
+  describeError,
+  describeMessage,
+  type ResolveLocation,
+  type ResultVerdict,
+  type RowResult,
+  type TestResult,
+} from "@gossip-glomers/report/terminal";
+import { toTestResult } from "../../result/result.ts";
+import type { ChallengeResult } from "../challenge-result.ts";
+
+const VERDICTS: { readonly [outcome in RowResult["outcome"]]: ResultVerdict } = {
+  passed: "passed",
+  failed: "failed",
+  "not judged": "unknown",
+  "not run": "unknown",
+  "not solved": "unknown",
+};
+
+export function describeChallenge(
+  graded: RowResult,
+  result: ChallengeResult | undefined,
+  resolveLocation: ResolveLocation,
+): TestResult {
+  const name = graded.row.id;
+  const verdict = VERDICTS[graded.outcome];
+  if ("reason" in graded || result?.kind !== "decided") {
+    const reason = "reason" in graded ? graded.reason : graded.outcome;
+    const findings = [describeError(reason, resolveLocation)];
+    return {
+      name,
+      verdict: verdict === "failed" ? "error" : verdict,
+      findings,
+      page: null,
+      store: null,
+      again: null,
+    };
+  }
+  const { shortfalls, doubt } = result.verdict;
+  const findings = [...result.report.findings];
+  const isExplained = verdict === "passed" || findings.some(({ severity }) => severity === "error");
+  if (!isExplained)
+    findings.unshift({
+      ...describeMessage("disqualified", shortfalls.join("; ")),
+      cause: doubt?.reason ?? "",
+    });
+  const test = { ...toTestResult(name, result.report, graded.measures), verdict, findings };
+  return result.movedRuns === undefined ? test : { ...test, movedRuns: result.movedRuns };
+}

@@ -1,0 +1,57 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { CHALLENGES, type Metrics } from "@gossip-glomers/engine";
+import { afterAll, expect, it, onTestFinished } from "vitest";
+import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { findLastMissedRow, planNextStep } from "./next-step.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "glomers-next-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+function planAfter(id: string) {
+  const row = CHALLENGES.find((candidate) => candidate.id === id);
+  if (row === undefined) throw new Error(`there is no row ${id}`);
+  const context = { directory, entryPoint: "", env: {}, output: createRecordedOutput() };
+  const entry = { kind: "module", file: "old.mjs", args: [] } as const;
+  const program = { entry, origin: "named", path: join(directory, "old.mjs") } as const;
+  return planNextStep(row, program, { store: [], args: [] }, context);
+}
+
+it.each([
+  ["3e", "seq-kv"],
+  ["5a", "lin-kv"],
+])("the pass of %s names the command that prints the JSON of %s", (id, service) => {
+  expect(planAfter(id).text).toContain(`glomers workloads ${service}`);
+});
+
+it("a pass leads to the folder's own program for the next row, if one is named after it", () => {
+  writeFileSync(join(directory, "3d.mjs"), '"broadcast_ok"');
+  expect(planAfter("3b").command).toBe("glomers challenges 3c --module old.mjs");
+  expect(planAfter("3c").command).toBe("glomers challenges 3d");
+});
+
+it("a pass leads to a program that handles the next challenge, and not to a new template", () => {
+  writeFileSync(join(directory, "old.mjs"), '"echo_ok"; "generate_ok"');
+  onTestFinished(() => rmSync(join(directory, "old.mjs")));
+  expect(planAfter("1").command).toBe("glomers challenges 2");
+});
+
+it.each(["@gossip-glomers/protocol", "glomers"])("a pass of a node on %s leads to the library", (name) => {
+  writeFileSync(join(directory, "old.mjs"), `import { gCounter } from "${name}";`);
+  onTestFinished(() => rmSync(join(directory, "old.mjs")));
+  expect(planAfter("4").command).toBe("glomers new kafka --library -w kafka --empty");
+});
+
+it.each([
+  [55, "3e"],
+  [15, "3d"],
+])("after %d messages per operation in 3d, the last row that is missed is %s", (messages, id) => {
+  const metrics: Metrics = new Map([
+    ["msgs/op", messages],
+    ["median latency", 700],
+    ["max latency", 900],
+  ]);
+  const rows = CHALLENGES.filter((row) => row.id === "3d");
+  expect(rows.map((row) => findLastMissedRow(row, metrics).id)).toEqual([id]);
+});

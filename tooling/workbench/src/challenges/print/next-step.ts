@@ -1,0 +1,156 @@
+/** The path through the challenges: which row follows which, and the command that leads there. */
+import { dirname, join, relative, resolve } from "node:path";
+import {
+  CHALLENGES,
+  type Challenge,
+  gradeRun,
+  type Metrics,
+  shellQuote,
+  toSubjectArguments,
+} from "@gossip-glomers/engine";
+import { detectCliName, getCliName } from "../../cli/cli-name.ts";
+import type { Context } from "../../cli/context.ts";
+import { findRepository } from "../../program/files/project-files.ts";
+import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
+import { Folder } from "../../program/find/folder.ts";
+import type { Program } from "../../program/program.ts";
+import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
+import { isInWorkspace } from "../assign/solutions.ts";
+import { getGoal, getWorkload } from "../challenge-options.ts";
+
+type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">;
+
+/** The official rows, in the order of the challenges' pages. */
+const PATH = CHALLENGES.filter(({ limit }) => limit !== null);
+
+/** The rows whose pages introduce a service. They document it only through a library for Go. */
+const INTRODUCED_SERVICES: ReadonlyMap<string, string> = new Map([
+  ["4", "seq-kv"],
+  ["5b", "lin-kv"],
+]);
+
+export function findFirstRow(workload: string): Challenge | undefined {
+  return PATH.find((row) => getWorkload(row) === workload);
+}
+
+/** `challenge 3b, broadcast on five nodes: https://fly.io/dist-sys/3b/` */
+export function introduceRow({ id, what }: Challenge): string {
+  return `challenge ${id}, ${what}: https://fly.io/dist-sys/${id}/`;
+}
+
+/**
+ * Returns the command that runs a row in a node's folder. It watches for changes in a terminal, but not in a
+ * pipe, whose reader waits for the command to end.
+ *
+ * @param folder - as the user would type it
+ */
+export function buildLoopCommand(row: Challenge, folder: string, context: Surroundings): string {
+  const cliName = getCliNameIn(resolve(context.directory, folder), context);
+  // cd would take a leading hyphen for an option.
+  const target = folder.startsWith("-") ? `./${folder}` : folder;
+  return `cd ${shellQuote(target)} && ${cliName} challenges ${row.id}${formatWatchFlag(context)}`;
+}
+
+/** `npx glomers` and a relative path work only in some folders. */
+export function getCliNameIn(folder: string, { entryPoint, env }: Surroundings): string {
+  return getCliName() === "glomers" ? "glomers" : detectCliName(entryPoint, folder, env.PATH ?? "");
+}
+
+function formatWatchFlag({ output }: Surroundings): string {
+  return output.interactive ? " --watch" : "";
+}
+
+export interface NextStep {
+  readonly text: string;
+  readonly command: string | null;
+}
+
+/** The words of the command line that the next command repeats. */
+export interface SharedWords {
+  /** `--store` with its value, unless it is the default. */
+  readonly store: readonly string[];
+  /** The arguments after `--`. */
+  readonly args: readonly string[];
+}
+
+export function planNextStep(
+  passed: Challenge,
+  program: Pick<Program, "entry" | "origin" | "path">,
+  shared: SharedWords,
+  context: Surroundings,
+): NextStep {
+  const next = findNextRow(passed);
+  if (next === undefined) return { text: "No challenge comes after this one.", command: null };
+  const lines = [`Next is ${introduceRow(next)}`];
+  const service = INTRODUCED_SERVICES.get(next.id);
+  if (service !== undefined) {
+    lines.push(`It uses the service ${service}. To see its JSON: ${getCliName()} workloads ${service}`);
+  }
+  const text = lines.join("\n");
+  const words = listNextWords(passed, next, program, shared, context);
+  if (words === null) return { text, command: buildStartCommand(next, program.path, context) };
+  const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
+  return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
+}
+
+/** Passes over the next rows of the same workload, as long as these metrics miss their limits too. */
+export function findLastMissedRow(row: Challenge, metrics: Metrics): Challenge {
+  const next = findNextRow(row);
+  if (next === undefined || getWorkload(next) !== getWorkload(row)) return row;
+  const { missed } = gradeRun(next, true, metrics);
+  return missed.some((requirement) => next.limit?.includes(requirement))
+    ? findLastMissedRow(next, metrics)
+    : row;
+}
+
+export function findNextRow(row: Challenge): Challenge | undefined {
+  const officialId = row.id.replace("+f", "");
+  return PATH[PATH.findIndex(({ id }) => id === officialId) + 1];
+}
+
+/** Returns the options of the next row's command, or null if this folder has no program for it. */
+function listNextWords(
+  passed: Challenge,
+  next: Challenge,
+  { entry, origin }: Pick<Program, "entry" | "origin">,
+  { store, args }: SharedWords,
+  context: Surroundings,
+): readonly string[] | null {
+  const own = findOwnProgram(next, context);
+  const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
+  const isSameWorkload = getWorkload(next) === getWorkload(passed);
+  if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
+  const needsOptions = origin === "named" || own === null;
+  const finalArgs = needsOptions ? entry.args : args;
+  return [
+    ...(needsOptions ? toSubjectArguments(entry) : []),
+    ...store,
+    ...(finalArgs.length > 0 ? ["--", ...finalArgs] : []),
+  ];
+}
+
+/** Returns what `glomers challenges` would run on a row in a folder, if anything speaks for that program. */
+function findOwnProgram(
+  row: Challenge,
+  place: Pick<Context, "directory" | "env">,
+): ChosenProgram | "unclear" | null {
+  if (isInWorkspace(place.directory)) return null;
+  const choice = chooseProgram(NO_FLAGS, getGoal(row), new Folder(place));
+  if (!("subject" in choice)) return choice.contenders.length > 0 ? "unclear" : null;
+  return choice.guess?.evidence === null ? null : choice;
+}
+
+/** Another workload needs a new node, which goes beside the old one. */
+function buildStartCommand(row: Challenge, program: string, context: Surroundings): string {
+  const { language, folder: oldFolder } = identifyProgram(program);
+  const path = join(oldFolder === null ? context.directory : dirname(oldFolder), row.challenge);
+  const folder = relative(context.directory, path) || ".";
+  if (findTemplateLanguage(path) !== null) return buildLoopCommand(row, folder, context);
+  const repository = findRepository(context.directory);
+  if (repository !== null && findOwnProgram(row, { ...context, directory: repository }) !== null) {
+    return buildLoopCommand(row, relative(context.directory, repository), context);
+  }
+  if (language === null) return `${getCliName()} challenges ${row.id} --bin YOUR_PROGRAM`;
+  const template = language === "library" ? "--library" : `--lang ${language}`;
+  return `${getCliName()} new ${shellQuote(folder)} ${template} -w ${getWorkload(row)} --empty`;
+}

@@ -1,0 +1,79 @@
+/** Shows which program solves which part, and why. */
+import type { Challenge } from "@gossip-glomers/engine";
+import { explainChoice, formatSubject } from "../../program/describe-program.ts";
+import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
+import { isNamedForGoal } from "../../program/find/discovery/rank-programs.ts";
+import type { ProgramTable } from "../assign/assign-programs.ts";
+
+interface TableLine {
+  readonly ids: readonly string[];
+  readonly program: string;
+  readonly reason: string;
+  readonly mark: string;
+}
+
+/** A longer program pushes only its own reason to the right. */
+const MAX_PROGRAM_WIDTH = 50;
+
+const MAX_NAMED_CONTENDERS = 3;
+
+/**
+ * Consecutive rows with the same program and mark share a line, which gives the reason for the first of them.
+ *
+ * @param marks - by the rows' ids. Without any, their column is left out.
+ */
+export function renderProgramTable(
+  table: ProgramTable,
+  marks: ReadonlyMap<string, string> = new Map(),
+): string {
+  const lines: TableLine[] = [];
+  for (const [row, choice] of table) {
+    const line = { ...describeRow(row, choice), mark: marks.get(row.id) ?? "" };
+    const previous = lines.at(-1);
+    const isAlike = previous?.program === line.program && previous.mark === line.mark;
+    if (isAlike && ("subject" in choice || previous.reason === line.reason))
+      lines[lines.length - 1] = { ...previous, ids: [...previous.ids, row.id] };
+    else lines.push(line);
+  }
+  const cells = [
+    { parts: "Part", program: "Program", reason: "Why", mark: "Status" },
+    ...lines.map((line) => ({ ...line, parts: formatRange(line.ids) })),
+  ];
+  const partsWidth = Math.max(...cells.map(({ parts }) => parts.length));
+  const widths = cells.map(({ program }) => program.length).filter((width) => width <= MAX_PROGRAM_WIDTH);
+  const programWidth = Math.max(...widths);
+  const markWidth = Math.max(...cells.map(({ mark }) => mark.length));
+  const formatMark = (mark: string): string => (marks.size === 0 ? "" : `${mark.padEnd(markWidth)}   `);
+  return cells
+    .map(({ parts, program, reason, mark }) =>
+      `${parts.padEnd(partsWidth)}   ${formatMark(mark)}${program.padEnd(programWidth)}   ${reason}`.trimEnd(),
+    )
+    .join("\n");
+}
+
+function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<TableLine, "mark"> {
+  if ("subject" in choice)
+    return { ids: [id], program: formatSubject(choice.entry), reason: explainChoice(choice) };
+  const { contenders } = choice;
+  if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
+  if (contenders.length === 0) return { ids: [id], program: "none", reason: offerNamesake(choice) };
+  const names = contenders.map(({ candidate, args }) => {
+    const variables = Object.entries(candidate.launch.options.env ?? {}).map((pair) => pair.join("="));
+    return [...variables, candidate.entry, ...args].join(" ");
+  });
+  const shown =
+    names.length > MAX_NAMED_CONTENDERS ? [...names.slice(0, MAX_NAMED_CONTENDERS - 1), "…"] : names;
+  const reason = contenders.length > 1 ? "they fit equally well" : "not certain";
+  return { ids: [id], program: `${shown.join(" or ")}?`, reason };
+}
+
+/** Its code may handle the part's messages in a way that we do not recognise. */
+function offerNamesake({ ranked }: NoChoice): string {
+  const namesake = ranked.find((program) => program.candidate.isNode && isNamedForGoal(program));
+  if (namesake === undefined) return "";
+  return `${formatSubject({ ...namesake.candidate.launch.options, args: [] })} shows no handler, so it runs only if you name it`;
+}
+
+function formatRange(ids: readonly string[]): string {
+  return ids.length > 2 ? `${ids[0]}–${ids.at(-1)}` : ids.join(" ");
+}

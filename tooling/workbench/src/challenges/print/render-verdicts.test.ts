@@ -1,0 +1,16 @@
+import { expect, it } from "vitest";
+import type { ChosenProgram } from "../../program/find/choose-program.ts";
+import { getChallenge } from "../results.fixture.ts";
+import { renderVerdicts } from "./render-verdicts.ts";
+
+it("lists the parts whose program an interruption has kept from starting", () => {
+  const subject = { kind: "bin", file: "node", args: [] } as const;
+  const program: ChosenProgram = { subject, entry: subject, build: null, origin: "named", guess: null };
+  const table = new Map(["1", "2", "4"].map((id) => [getChallenge(id), program]));
+  const results = [
+    { row: getChallenge("1"), outcome: "failed", reason: "invalid" },
+    { row: getChallenge("2"), outcome: "not run", reason: "interrupted" },
+  ] as const;
+  const text = renderVerdicts(table, results, [], { hasNotes: false }, { colours: false, columns: 80 });
+  expect(text).toMatch(/^Failed +1\nNot run +2 4$/);
+});

@@ -1,0 +1,65 @@
+/** Sums up a whole repository in a few lines. */
+import { type RowResult, wrapText } from "@gossip-glomers/report/terminal";
+import picocolors from "picocolors";
+import type { Output } from "../../cli/context.ts";
+import type { NoChoice } from "../../program/find/choose-program.ts";
+import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
+
+const LABEL_WIDTH = 15;
+
+/**
+ * @param unstartedIds - the rows whose program did not start as a node
+ * @param hasNotes - whether there is room for the rows' warnings and for what they have not tested
+ */
+export function renderVerdicts(
+  table: ProgramTable,
+  results: readonly RowResult[],
+  unstartedIds: readonly string[],
+  { hasNotes }: { readonly hasNotes: boolean },
+  { colours, columns }: Pick<Output, "colours" | "columns">,
+): string {
+  const { green, red, yellow, dim } = picocolors.createColors(colours);
+  const listIds = (outcome: RowResult["outcome"]): readonly string[] =>
+    results.filter((result) => result.outcome === outcome).map(({ row }) => row.id);
+  const listUnassignedIds = (gap: Gap): readonly string[] =>
+    listUnassigned(table)
+      .filter(([, choice]) => classifyGap(choice) === gap)
+      .map(([row]) => row.id);
+  // After an interruption, the later programs have no results at all.
+  const endedIds = [...unstartedIds, ...listIds("passed"), ...listIds("failed"), ...listIds("not judged")];
+  const assignedIds = [...table].filter(([, choice]) => "subject" in choice).map(([row]) => row.id);
+  const verdicts = [
+    { label: "Passed", paint: green, ids: listIds("passed") },
+    { label: "Failed", paint: red, ids: listIds("failed") },
+    { label: "Not judged", paint: yellow, ids: listIds("not judged") },
+    { label: "Not run", paint: yellow, ids: assignedIds.filter((id) => !endedIds.includes(id)) },
+    { label: "Not started", paint: yellow, ids: unstartedIds },
+    { label: "Not chosen", paint: yellow, ids: listUnassignedIds("unclear") },
+    { label: "Not attempted", paint: dim, ids: listUnassignedIds("unattempted") },
+    { label: "No program", paint: dim, ids: listUnassignedIds("not found") },
+  ];
+  const lines = verdicts
+    .filter(({ ids }) => ids.length > 0)
+    .map(({ label, paint, ids }) => paint(label.padEnd(LABEL_WIDTH)) + ids.join(" "));
+  const notes = hasNotes ? listNotes(results).flatMap((note) => wrapText(note, columns)) : [];
+  return [...notes, ...lines].join("\n");
+}
+
+type Gap = "unclear" | "unattempted" | "not found";
+
+function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
+  if (isUnattempted) return "unattempted";
+  return contenders.length > 0 ? "unclear" : "not found";
+}
+
+/** Many rows have the same note. */
+function listNotes(results: readonly RowResult[]): readonly string[] {
+  const idsByNote = new Map<string, readonly string[]>();
+  for (const result of results) {
+    if (!("notes" in result)) continue;
+    const unjudged = result.judgement.unjudged.map((reason) => `not judged: ${reason}`);
+    for (const note of [...unjudged, ...result.notes])
+      idsByNote.set(note, [...(idsByNote.get(note) ?? []), result.row.id]);
+  }
+  return [...idsByNote].map(([note, ids]) => `${ids.join(" ")}: ${note}`);
+}

@@ -1,0 +1,76 @@
+/**
+ * Runs a challenge in a child process. Challenges that run in parallel need one each: in a shared process,
+ * they would wait for each other's checkers and garbage collections, which would inflate their latencies.
+ *
+ * The child is the hidden command `glomers row`. Its notes are its progress, and its question whether a failure gets a
+ * screen, which the parent answers with a second task.
+ */
+
+import { fork } from "node:child_process";
+import { randomUUID } from "node:crypto";
+import { resolve } from "node:path";
+import { killMarked, markNodes } from "@gossip-glomers/simulator/node";
+import type { Context } from "../../cli/context.ts";
+import { interruptOnDisconnect, receiveTask, serveOnlyTask } from "../../process/child-side.ts";
+import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
+import { TailBuffer } from "../../tail-buffer.ts";
+import { type ChallengeResult, createErrorResult } from "../challenge-result.ts";
+import type { ProgressListener, RowProgress } from "./row-progress.ts";
+import { runChallenge } from "./run-challenge.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+
+interface ChildTask extends ChallengeTask {
+  /** Tags the nodes' processes, so that the parent can kill them if the child dies first. */
+  readonly mark: string;
+}
+
+type Note = RowProgress | "gets screen?";
+
+/** The parent's side. */
+export async function runChallengeInChild(
+  task: ChallengeTask,
+  { entryPoint, interruption, directory, watch, getsScreen }: Context & RowContext,
+  onProgress: ProgressListener,
+): Promise<ChallengeResult> {
+  const childTask: ChildTask = { ...task, mark: randomUUID() };
+  const child = fork(entryPoint, ["row"], { stdio: ["ignore", "ignore", "pipe", "ipc"] });
+  const stderrTail = new TailBuffer();
+  child.stderr?.setEncoding("utf8").on("data", (text: string) => stderrTail.add(text));
+  function onNote(note: Note): void {
+    if (note === "gets screen?") void getsScreen().then((answer) => sendTask(child, answer));
+    else onProgress(note);
+  }
+  const end = await requestOnlyTask<ChildTask, Note, ChallengeResult>(child, childTask, onNote, interruption);
+  if (end.kind === "finished") {
+    const { result } = end;
+    const stored = result.kind === "decided" ? result.report : result;
+    if ("store" in stored && stored.store !== null) watch?.claimRun(resolve(directory, stored.store));
+    return result;
+  }
+
+  killMarked(childTask.mark);
+  const { code, signal } = end;
+  // The usual sender of SIGKILL is the kernel's out-of-memory killer.
+  const cause =
+    signal === "SIGKILL"
+      ? "was killed (SIGKILL), perhaps because the machine ran out of memory"
+      : `ended without a report, with ${signal ?? `exit code ${code}`}`;
+  return createErrorResult(`The process of row ${task.row.id} ${cause}. ${stderrTail.text}`.trimEnd());
+}
+
+/** The child's side. */
+export async function runChallengeForParent(context: Context): Promise<void> {
+  await serveOnlyTask<ChildTask, Note, ChallengeResult>(async (task, notify) => {
+    const stopListening = interruptOnDisconnect(
+      context.interruption,
+      "interrupted because the table has ended",
+    );
+    markNodes(task.mark);
+    async function getsScreen(): Promise<boolean> {
+      notify("gets screen?");
+      const answer = await receiveTask<boolean>(context.interruption.signal);
+      return answer?.task === true;
+    }
+    return runChallenge(task, { ...context, getsScreen }, notify).finally(stopListening);
+  });
+}

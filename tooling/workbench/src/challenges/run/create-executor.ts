@@ -1,0 +1,114 @@
+/** Connects the runs of a plan to a program, the store and the line of progress. */
+import { tmpdir } from "node:os";
+import { dirname, resolve } from "node:path";
+import {
+  buildRepeatCommand,
+  type PlannedRun,
+  parseTestArguments,
+  toSubjectArguments,
+  toTestArguments,
+} from "@gossip-glomers/engine";
+import { BUDGETS } from "@gossip-glomers/guests/node";
+import type { TraceEvent } from "@gossip-glomers/history";
+import { getCliName } from "../../cli/cli-name.ts";
+import type { TestSubject } from "../../program/resolved-subject.ts";
+import { listCandidateFiles } from "../../run/carried-files.ts";
+import { listWrittenFiles, withHiddenFiles } from "../../run/folder-view.ts";
+import { hasIdleCore } from "../../run/machine-load.ts";
+import { renderEarlyHeadline } from "../../run/progress.ts";
+import { runInMemory, runIntoStore } from "../../run/run-and-store.ts";
+import type { RunControls } from "../../run/run-test.ts";
+import { createBuiltInTest } from "../../run/test.ts";
+import { listNodes } from "../challenge-options.ts";
+import type { Conditions, ExecutedRun, Executor } from "./execute-plan.ts";
+import { observeRun, type ProgressListener } from "./row-progress.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+
+const SHORT_RECOVERY = ["--recovery", "1"];
+
+export function createExecutor(
+  task: ChallengeTask,
+  subject: TestSubject,
+  { directory, interruption: { signal }, version, watch }: Omit<RowContext, "getsScreen">,
+  onProgress: ProgressListener,
+): Executor {
+  const { seed } = task;
+  const startedAtMs = Date.now();
+  const storeConfig = { root: resolve(directory, task.store), version, onCreated: watch?.claimRun };
+  const storeArguments = task.store === "store" ? [] : ["--store", task.store];
+  let current: PlannedRun | null = null;
+  let known: string | null = null;
+
+  function onTurn(planned: PlannedRun, earlier: readonly ExecutedRun[]): void {
+    current = planned;
+    known = planned.kind === "official" ? summarizeHardRuns(earlier, watch !== undefined) : null;
+    onProgress({
+      stage: `${planned.name} run`,
+      known,
+      text: "",
+      ...(planned.kind !== "hard" && { fraction: 0 }),
+    });
+  }
+
+  function start(planned: PlannedRun, conditions: Conditions) {
+    const { isHurried, hiddenFiles, background, crashWatch, hasBudget } = conditions;
+    const args = [...planned.args, ...toSubjectArguments(task.subject), ...task.testArguments];
+    const options = parseTestArguments(isHurried ? [...args, ...SHORT_RECOVERY] : args, task.subject.args);
+    // The official arguments stay in the order of the challenge's page.
+    const words = ["test", ...(planned.kind === "hard" ? toTestArguments(options) : args), ...storeArguments];
+
+    async function beforeJudging() {
+      await background?.beforeJudging();
+      // Nobody reads the verdict of a watch's round that was cancelled, and judging a long run takes seconds.
+      if (watch !== undefined) signal.throwIfAborted();
+      return {};
+    }
+    const { observer, trace: counter } = observeRun(planned, options, (progress) => {
+      if (planned === current) onProgress({ ...progress, known });
+    });
+    function write(event: TraceEvent): void {
+      counter.write(event);
+      crashWatch?.write(event);
+    }
+    const signals = [signal, background?.signal, crashWatch?.signal].filter((each) => each !== undefined);
+    const controls = {
+      again: buildRepeatCommand(words, task.subject.args, seed, getCliName()),
+      signal: AbortSignal.any(signals),
+      maxMessages: planned.budget?.maxMessages,
+      budget: hasBudget && subject.kind === "guest" ? BUDGETS[subject.pool.language] : undefined,
+      beforeJudging,
+      observer,
+      trace: { write },
+    } satisfies RunControls;
+    const isAlwaysStored = task.storesPasses && planned.kind === "official" && background === undefined;
+    const run = isAlwaysStored ? runIntoStore : runInMemory;
+    return withHiddenFiles(subject, hiddenFiles, (program) =>
+      run(createBuiltInTest(program, options, seed), controls, storeConfig),
+    );
+  }
+
+  return {
+    isRealTime: subject.kind === "bin",
+    company: task.company,
+    signal,
+    start,
+    onTurn,
+    hasRoom: hasIdleCore,
+    listWrittenFiles: () => listWrittenFiles(subject, startedAtMs, storeConfig.root),
+    listCandidateFiles: (isFirstRun) =>
+      listCandidateFiles({
+        folders: subject.kind === "bin" ? [subject.cwd ?? dirname(subject.file), tmpdir(), "/tmp"] : [],
+        nodes: listNodes(task.row),
+        sinceMs: startedAtMs,
+        isFirstRun,
+        store: storeConfig.root,
+      }),
+  };
+}
+
+function summarizeHardRuns(hardRuns: readonly ExecutedRun[], isWatching: boolean): string | null {
+  const racing = hardRuns.find(({ evidence }) => evidence.isOnlyRace);
+  if (racing !== undefined) return renderEarlyHeadline(racing.run.outcome);
+  if (hardRuns.length === 0 || hardRuns.some(({ evidence }) => evidence.excuse === "too short")) return null;
+  return `✓ The hard runs have passed.${isWatching ? " Saving a file cancels the official run." : ""}`;
+}

@@ -1,0 +1,233 @@
+/**
+ * Makes the runs of a plan until the evidence is enough.
+ *
+ * In virtual time they follow one another. In real time that would take minutes, most of them asleep. So hard runs
+ * get one second of recovery, and long runs start ahead of their turn. A command line also runs in the user's
+ * folder, where it finds the files of earlier runs.
+ *
+ * Invariant: none of this accuses a node. A failure that it may have caused counts only if it recurs without.
+ */
+import {
+  type Challenge,
+  type Evidence,
+  examineRun,
+  findNextRun,
+  hasAnsweredRequest,
+  listRequirements,
+  type PlannedRun,
+} from "@gossip-glomers/engine";
+import { type MovedRun, mayBeOverloaded } from "@gossip-glomers/report/terminal";
+import { findCarriedFile } from "../../run/carried-files.ts";
+import { type CrashWatch, watchForCrash } from "../../run/crash-watch.ts";
+import type { UnsavedRun } from "../../run/run-and-store.ts";
+import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
+
+/** The clusters that may run at the same time as one of a row. */
+export type Company = "none" | "own runs" | "other rows";
+
+export interface Conditions {
+  readonly isHurried: boolean;
+  /** The files of the user's folder that the nodes must not see. */
+  readonly hiddenFiles: readonly string[];
+  /** Set if the run starts ahead of its turn. */
+  readonly background?: BackgroundControls;
+  readonly crashWatch?: CrashWatch;
+  /** Whether the run ends early if real time would be faster. */
+  readonly hasBudget?: boolean;
+}
+
+export interface Executor {
+  readonly isRealTime: boolean;
+  readonly company: Company;
+  readonly signal: AbortSignal;
+  start(planned: PlannedRun, conditions: Conditions): Promise<UnsavedRun>;
+  /** Is called when a run's turn has come. */
+  onTurn(planned: PlannedRun, earlier: readonly ExecutedRun[]): void;
+  /** Whether the machine has room for another cluster. */
+  hasRoom(): Promise<boolean>;
+  listWrittenFiles(): readonly string[];
+  /** The files that may hold the nodes' state, wherever the nodes run. */
+  listCandidateFiles(isFirstRun: boolean): readonly string[];
+}
+
+export interface ExecutedRun extends UnsavedRun {
+  readonly planned: PlannedRun;
+  readonly evidence: Evidence;
+  /** An earlier attempt that failed beside other runs, or among their files. */
+  readonly disturbed?: { readonly attempt: ExecutedRun; readonly files: readonly string[] };
+  /** Why it was made in real time, although the program was to run in virtual time. */
+  readonly moved?: MoveReason;
+  /** Of a trial: whether a node has exited, or has not started. */
+  readonly hasCrashed?: boolean;
+}
+
+export type MoveReason = Omit<MovedRun, "run">;
+
+interface Turn {
+  readonly earlier: readonly ExecutedRun[];
+  /** The runs that may start ahead of their turn. */
+  readonly later?: readonly PlannedRun[];
+  /** Whether the run is to find out if a node crashes in real time. */
+  readonly isTrial?: boolean;
+  readonly hasBudget?: boolean;
+}
+
+/** Makes the runs of one row. */
+export interface Runner {
+  execute(planned: PlannedRun, turn: Turn): Promise<ExecutedRun>;
+  /** Cancels the runs that have started ahead of their turn. */
+  close(): Promise<void>;
+}
+
+/** Returns the runs that count. After an interruption, the last is incomplete. */
+export async function executePlan(
+  plan: readonly PlannedRun[],
+  runner: Runner,
+  signal: AbortSignal,
+): Promise<readonly ExecutedRun[]> {
+  const executed: ExecutedRun[] = [];
+  try {
+    let next = findNextRun(plan, []);
+    while (next !== null) {
+      const later = plan.slice(plan.indexOf(next) + 1);
+      executed.push(await runner.execute(next, { earlier: executed, later }));
+      next = signal.aborted ? null : findNextRun(plan, listEvidence(executed));
+    }
+    return executed;
+  } finally {
+    await runner.close();
+  }
+}
+
+/** @param plan - the plan for the executor's clock */
+export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], executor: Executor): Runner {
+  const { isRealTime, company, signal } = executor;
+  const ahead = new Map<PlannedRun, BackgroundRun<UnsavedRun>>();
+  const running = new Set<PlannedRun>();
+  const overlapped = new Set<PlannedRun>();
+  let mayOverlap = isRealTime && company !== "none";
+  let mayHurry = isRealTime;
+  let hiddenFiles: readonly string[] = [];
+
+  /** A run may come from the plan for the other clock, which allows another number of messages. */
+  const findInPlan = (run: PlannedRun): PlannedRun => plan.find(({ name }) => name === run.name) ?? run;
+  const isHurried = ({ kind }: PlannedRun): boolean => mayHurry && kind === "hard";
+
+  function start(planned: PlannedRun, background?: BackgroundControls): Promise<UnsavedRun> {
+    overlapped.delete(planned);
+    running.add(planned);
+    if (running.size > 1) for (const run of running) overlapped.add(run);
+    const conditions = { isHurried: isHurried(planned), hiddenFiles, ...(background && { background }) };
+    return executor.start(planned, conditions).finally(() => running.delete(planned));
+  }
+
+  function startAhead(planned: PlannedRun): void {
+    // Other runs on the machine would distort the figures that a limit applies to.
+    const isSuited = {
+      hard: !mayHurry,
+      official: listRequirements(challenge).length === 0,
+      "follow-up": false,
+    };
+    if (!mayOverlap || !isSuited[planned.kind] || ahead.has(planned)) return;
+    const background = runBeside((controls) => start(planned, controls), executor.hasRoom);
+    ahead.set(planned, background);
+  }
+
+  async function cancelRunsAhead(): Promise<void> {
+    await Promise.all([...ahead.values()].map((background) => background.cancel()));
+    ahead.clear();
+  }
+
+  async function attemptRun(planned: PlannedRun): Promise<ExecutedRun> {
+    return examine(planned, (await ahead.get(planned)?.claim()) ?? (await start(planned)));
+  }
+
+  function examine(planned: PlannedRun, unsaved: UnsavedRun): ExecutedRun {
+    const { outcome, machineLoad } = unsaved.run;
+    const need = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
+    const evidence = {
+      ...examineRun(challenge, planned, unsaved.run),
+      machineLoad,
+      isOverloaded: isRealTime && mayBeOverloaded(outcome, machineLoad),
+      hasOverlapped: isRealTime && (company === "other rows" || overlapped.has(planned)),
+      ...(need !== undefined && { virtualTimeLimit: need.reason }),
+    };
+    return { ...unsaved, planned, evidence };
+  }
+
+  /** Each repeat does without something, for the rest of the row. */
+  async function confirmRun(planned: PlannedRun): Promise<ExecutedRun> {
+    const attempt = await attemptRun(planned);
+    if (attempt.evidence.problem === null || signal.aborted) return attempt;
+    await cancelRunsAhead();
+    if (isHurried(planned) && mayTimeCure(attempt)) {
+      mayHurry = false;
+      return confirmRun(planned);
+    }
+    // Only the scheduler can repeat the row without the others.
+    if (company === "other rows") return attempt;
+    const files = hiddenFiles.length === 0 ? executor.listWrittenFiles() : [];
+    if (!overlapped.has(planned) && files.length === 0) return attempt;
+
+    mayOverlap = false;
+    hiddenFiles = [...hiddenFiles, ...files];
+    attempt.close();
+    const repeat = await confirmRun(planned);
+    const [sharedFile] = files;
+    // A program that starts only in its own folder cannot be kept from the files there.
+    if (sharedFile !== undefined && hasStarted(attempt) && !hasStarted(repeat)) {
+      repeat.close();
+      return { ...attempt, evidence: { ...attempt.evidence, hasOverlapped: false, sharedFile } };
+    }
+    return { ...repeat, disturbed: { attempt, files } };
+  }
+
+  /** The probe is the plan's first run, which is the shortest and the easiest. */
+  async function addCarriedFile(run: ExecutedRun, isFirstRun: boolean): Promise<ExecutedRun> {
+    const [first] = plan;
+    const { problem, hasOverlapped } = run.evidence;
+    if (problem === null || hasOverlapped || first?.kind !== "hard" || signal.aborted) return run;
+    const sharedFile = await findCarriedFile(executor.listCandidateFiles(isFirstRun), async () => {
+      const probe = await attemptRun(first);
+      probe.close();
+      return probe.evidence.problem !== null && !signal.aborted;
+    });
+    return sharedFile === null ? run : { ...run, evidence: { ...run.evidence, sharedFile } };
+  }
+
+  /** A trial takes no shortcut, so its pass counts. It ends at the first sign of a crash. */
+  async function tryRun(planned: PlannedRun): Promise<ExecutedRun> {
+    const crashWatch = watchForCrash(executor.hasRoom);
+    const conditions = { isHurried: false, hiddenFiles, crashWatch };
+    const trial = examine(planned, await executor.start(planned, conditions).finally(crashWatch.stop));
+    return { ...trial, hasCrashed: crashWatch.signal.aborted || trial.evidence.status === "crashed" };
+  }
+
+  return {
+    async execute(given, { earlier, later = [], isTrial = false, hasBudget = false }) {
+      const planned = findInPlan(given);
+      executor.onTurn(planned, earlier);
+      if (isTrial) return tryRun(planned);
+      if (!isRealTime) {
+        return examine(planned, await executor.start(planned, { isHurried: false, hiddenFiles, hasBudget }));
+      }
+      // Most failures show in the first run, which stays alone so that they need no repeat.
+      if (earlier.length > 0) for (const run of later) startAhead(findInPlan(run));
+      const isFirstRun = earlier.length === 0;
+      return addCarriedFile(await confirmRun(planned), isFirstRun);
+    },
+    close: cancelRunsAhead,
+  };
+}
+
+export function listEvidence(executed: readonly ExecutedRun[]): readonly Evidence[] {
+  return executed.map(({ evidence }) => evidence);
+}
+
+function mayTimeCure({ run: { outcome }, evidence }: ExecutedRun): boolean {
+  return !evidence.isProven && (outcome.kind === "crashed" || hasAnsweredRequest(outcome.judged.run));
+}
+
+export function hasStarted({ run: { outcome } }: ExecutedRun): boolean {
+  return outcome.kind === "judged" || outcome.hasSetupFailed !== true;
+}

@@ -1,0 +1,136 @@
+/** Stores the run that a verdict names, and reports on it. Experiments and shrinking happen here, after the verdict. */
+import type { Verdict } from "@gossip-glomers/engine";
+import {
+  describeMessage,
+  describeMissedLimits,
+  describeNarrowPass,
+  explainMissedLimits,
+  type ResultFinding,
+} from "@gossip-glomers/report/terminal";
+
+import { displayPath } from "../../files.ts";
+import { describeRun } from "../../result/describe-run.ts";
+import { withExperiments } from "../../run/experiments.ts";
+import { renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../../run/progress.ts";
+import { type CompletedRun, repeatForSourceLines, withSourceLines } from "../../run/run-test.ts";
+import { saveCode } from "../../run/save-code.ts";
+import { shrinkForReport } from "../../shrink/shrink-for-report.ts";
+import { writePage } from "../../store/write-page.ts";
+import { EMPTY_REPORT, type Report } from "../challenge-result.ts";
+
+import type { ExecutedRun } from "./execute-plan.ts";
+import { renderFailure } from "./render-failure.ts";
+import type { ProgressListener } from "./row-progress.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+import { describeUntested } from "./untested.ts";
+import { addWarning, describeDisturbance, listWarnings } from "./warnings.ts";
+
+export function getShownRun(verdict: Verdict, runs: readonly ExecutedRun[]): ExecutedRun {
+  const shown = runs.find(({ planned }) => planned.name === verdict.run);
+  if (shown === undefined) throw new Error(`getShownRun: the ${verdict.run} run was not made`);
+  return shown;
+}
+
+export async function explainVerdict(
+  verdict: Verdict,
+  runs: readonly ExecutedRun[],
+  task: ChallengeTask,
+  { directory, interruption: { signal }, version, getsScreen }: RowContext,
+  onProgress: ProgressListener,
+): Promise<Report> {
+  const shown = getShownRun(verdict, runs);
+  const others = runs.filter((other) => other !== shown);
+  // The shown run is stored last, so that it is `store/latest`.
+  for (const other of others) other.close();
+  if (shown.evidence.problem === null && verdict.missed.length === 0)
+    return addWarning(
+      await describeValidRuns(shown, others, task, directory, signal),
+      describeNarrowPass(verdict.narrowPass),
+    );
+
+  const known =
+    verdict.outcome === "failed"
+      ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.shortfalls.join("; ")}`)
+      : null;
+  onProgress({ known, text: SEEKING_CAUSE });
+  const run = await withExperiments(await addLinesToFailure(shown, signal), signal);
+  const folder = shown.save(run);
+  await saveCode(run, folder, signal);
+  const onStart = () => onProgress({ known, text: SHRINKING });
+  const shrunk = (await getsScreen())
+    ? await shrinkForReport(run, folder, { signal, version, onStart })
+    : null;
+
+  const { planned, evidence } = shown;
+  const racingRun = evidence.isOnlyRace
+    ? null
+    : (others.find((other) => other.evidence.isOnlyRace)?.run ?? null);
+  const objection = describeObjection(verdict, runs);
+  const store = displayPath(folder, directory);
+  const failure = { row: task.row, verdict, planned, evidence, objection, racingRun, folder, store, shrunk };
+  const rendered = renderFailure(run, failure, task.presentation);
+
+  const result = describeRun(run, folder, directory);
+  const findings = [...result.findings];
+  if (racingRun !== null && !findings.some(isRace))
+    findings.push(...describeRun(racingRun, null, directory).findings.filter(isRace));
+  if (objection !== null) findings.splice(evidence.isOnlyRace ? 1 : 0, 0, objection);
+  return { ...result, ...rendered, findings, notes: [] };
+}
+
+/** A run that has only missed a limit has no findings, but its page shows which lines send so much. */
+function addLinesToFailure({ run, planned }: ExecutedRun, signal: AbortSignal): Promise<CompletedRun> {
+  const controls = { signal, maxMessages: planned.budget?.maxMessages };
+  const addLines = run.outcome.kind === "judged" ? repeatForSourceLines : withSourceLines;
+  return addLines(run, controls);
+}
+
+function isRace({ kind }: ResultFinding): boolean {
+  return kind === "data-race";
+}
+
+/** Describes a breach or the missed limits, which are no findings of a run. Limits matter once no result is wrong. */
+function describeObjection(verdict: Verdict, runs: readonly ExecutedRun[]): ResultFinding | null {
+  const { breach, missed, metrics, isOverBudget, shortfalls } = verdict;
+  if (breach !== null) return { ...describeMessage("disqualified", breach.headline), cause: breach.because };
+  const official = runs.find(({ planned }) => planned.kind === "official")?.run;
+  const { problem, isOnlyRace } = getShownRun(verdict, runs).evidence;
+  if (missed.length === 0 || official?.outcome.kind !== "judged" || (problem !== null && !isOnlyRace))
+    return null;
+
+  const { run, interrupted } = official.outcome.judged;
+  const limits = describeMissedLimits(verdict, new Map(metrics)).join(" ") || `${shortfalls.join("; ")}.`;
+  const headline = isOverBudget ? `At least ${limits} The run was ${interrupted}.` : limits;
+  const cause = explainMissedLimits(run, official.options.nodes, missed).join(" ");
+  return { ...describeMessage("missed-limit", headline), cause };
+}
+
+/** Describes the official run, with each kind of warning of the other runs too. */
+async function describeValidRuns(
+  official: ExecutedRun,
+  others: readonly ExecutedRun[],
+  { row, storesPasses }: ChallengeTask,
+  directory: string,
+  signal: AbortSignal,
+): Promise<Report> {
+  const run = await withSourceLines(official.run, { signal });
+  const folder = storesPasses ? official.save(run) : null;
+  const pageUrl =
+    folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
+  const result = describeRun(run, folder, directory);
+  const warnings = [...result.findings];
+  for (const other of others.filter(({ evidence }) => evidence.status === "valid")) {
+    const otherRun = await withSourceLines(other.run, { signal });
+    warnings.push(...describeRun(otherRun, null, directory).findings);
+  }
+  const findings = warnings.filter(
+    (warning) => warning === warnings.find(({ kind }) => kind === warning.kind),
+  );
+  const untested = describeUntested(
+    run,
+    others.map(({ evidence }) => evidence),
+  );
+  const notes = [...listWarnings(row, run, others), ...(untested === null ? [] : [untested])];
+  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
+  return addWarning(report, describeDisturbance([...others, official], directory));
+}

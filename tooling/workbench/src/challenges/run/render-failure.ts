@@ -1,0 +1,217 @@
+/** Words the failure of a challenge. */
+import { abridgeFindings, type Finding } from "@gossip-glomers/diagnostics";
+import {
+  type Challenge,
+  type Evidence,
+  findLeadingRace,
+  listRequirements,
+  type PlannedRun,
+  type RunResult,
+  type Verdict,
+} from "@gossip-glomers/engine";
+import {
+  countRows,
+  createStyle,
+  escapeControls,
+  formatMeasures,
+  type ResultFinding,
+  renderBusyNote,
+  renderCommand,
+  renderCrash,
+  renderLead,
+  renderRunDetails,
+  renderRunLocation,
+  renderScreen,
+  type ShrunkRun,
+  wrapText,
+} from "@gossip-glomers/report/terminal";
+import { getCommandColumns } from "../../cli/command-layout.ts";
+import type { Output } from "../../cli/context.ts";
+import { buildCheckCommand } from "../../run/print-run.ts";
+import type { CompletedRun } from "../../run/run-test.ts";
+import { debugCommandFor } from "../../store/blame.ts";
+import { readCodeFile } from "../../store/code-file.ts";
+import { writePage } from "../../store/write-page.ts";
+import type { Report } from "../challenge-result.ts";
+
+/** The program's line above the screen; and below it a blank line, the verdict, Page, More and Again. */
+const SURROUNDING_ROWS = 7;
+
+/** How a failure is printed. It must survive JSON, because a child process may render it. */
+export interface Presentation extends Pick<Output, "colours" | "columns" | "interactive"> {
+  readonly isVerbose: boolean;
+  /** The output for the user's own program ends with a conclusion, and the one command to run again. */
+  readonly isOwnProgram: boolean;
+}
+
+interface Failure {
+  readonly row: Challenge;
+  readonly verdict: Verdict;
+  readonly planned: PlannedRun;
+  readonly evidence: Evidence;
+  /** A breach, or the missed limits. */
+  readonly objection: ResultFinding | null;
+  /** An earlier run of the row that had a data race, and no wrong result. */
+  readonly racingRun: CompletedRun | null;
+  readonly folder: string;
+  /** The run's folder, for display. */
+  readonly store: string;
+  readonly shrunk: ShrunkRun | null;
+}
+
+/** Why a challenge has failed. A breach or a missed limit is no finding of its run. */
+interface Reason {
+  readonly headline: string;
+  readonly because: string;
+  readonly finding: Finding | null;
+}
+
+type Explanation = Pick<Report, "text" | "basis" | "pageUrl">;
+
+/** Writes the run's HTML report, and returns the text for the terminal. */
+export function renderFailure(run: CompletedRun, failure: Failure, presentation: Presentation): Explanation {
+  const { outcome, again, machineLoad } = run;
+  const { planned, verdict, folder, store } = failure;
+  const { columns, isVerbose, isOwnProgram } = presentation;
+  const basis = verdict.breach === null ? describeBasis(failure.row.id, planned, isVerbose) : "";
+  // The user's own program gets these lines in the conclusion.
+  const preface = isOwnProgram || basis === "" ? [] : [wrap(basis, presentation)];
+
+  if (outcome.kind === "crashed") {
+    const code = readCodeFile(folder);
+    const paragraphs = [
+      ...preface,
+      renderCrash(outcome, { machineLoad, code, columns, isBrief: !isVerbose }),
+      ...nameEarlierRace(failure, presentation),
+    ];
+    if (isVerbose || !isOwnProgram) {
+      const label = getAgainLabel(presentation);
+      paragraphs.push(renderRunLocation(store, again, label, getCommandColumns(presentation)));
+    }
+    return { text: paragraphs.join("\n\n"), basis, pageUrl: null };
+  }
+
+  const { judged } = outcome;
+  const page = writePage(folder, judged);
+  const reason = findReason(judged, failure);
+  const render = isVerbose ? renderInFull : renderBriefly;
+  const text = [...preface, render(judged, reason, { ...failure, page, basis }, presentation)].join("\n\n");
+  return { text, basis, pageUrl: page };
+}
+
+function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): string {
+  if (hardRun.kind !== "hard" || hardRun.difference === null) return "";
+  if (hardRun.askedBy !== null) {
+    const page =
+      hardRun.askedBy === id
+        ? "The challenge's page"
+        : `This challenge builds on ${hardRun.askedBy}, whose page`;
+    return `${page} asks that the nodes also stay correct under partitions. ${hardRun.difference}`;
+  }
+  if (isVerbose)
+    return `This short run does what the official run may do, but seldom does. ${hardRun.difference}`;
+  return hardRun.difference;
+}
+
+function findReason(judged: RunResult, { objection, evidence, verdict }: Failure): Reason {
+  if (objection !== null && !evidence.isOnlyRace)
+    return { headline: objection.headline, because: objection.cause, finding: null };
+  const { status, findings } = judged;
+  // The findings of a valid run are warnings, of which only a malformed reply fails a challenge.
+  const finding = status === "valid" ? findings.find(({ kind }) => kind === "malformed-reply") : findings[0];
+  if (finding === undefined)
+    return { headline: `${verdict.shortfalls.join("; ")}.`, because: "", finding: null };
+  return { headline: finding.story.headline, because: finding.story.because, finding };
+}
+
+/** A data race leads the report, but the official run was made and measured all the same. */
+function listFiguresBesideRace(
+  { row, evidence, verdict, objection }: Failure,
+  presentation: Presentation,
+): readonly string[] {
+  if (!evidence.isOnlyRace || listRequirements(row).length === 0) return [];
+  const figures = `The official run: ${formatMeasures(row, new Map(verdict.metrics)).join(", ")}.`;
+  const lines = verdict.isOverBudget ? [] : [figures];
+  if (objection !== null) lines.push(`✗ ${objection.headline} ${objection.cause}`.trim());
+  return lines.map((line) => wrap(line, presentation));
+}
+
+type StoredFailure = Failure & { readonly page: string | null; readonly basis: string };
+
+function renderBriefly(
+  judged: RunResult,
+  reason: Reason,
+  failure: StoredFailure,
+  presentation: Presentation,
+): string {
+  const { row, folder, store, page, basis, shrunk } = failure;
+  const style = createStyle(presentation.colours, presentation.columns);
+  const { finding } = reason;
+  const abridged = abridgeFindings(judged.findings);
+  const headline = renderLead(
+    style.palette.red(`✗ ${row.id}`),
+    abridged.find(({ story }) => story.headline === reason.headline)?.story ?? reason,
+    abridged,
+    style,
+    findEarlierRace(failure),
+  );
+  // No load causes a breach.
+  const busyNote = failure.verdict.breach === null ? renderBusyNote(judged, style) : [];
+  const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
+  // Only the first finding has its code recorded.
+  const code = finding === judged.findings[0] ? readCodeFile(folder) : null;
+  const reservedRows = SURROUNDING_ROWS + (basis === "" ? 0 : countRows(wrap(basis, presentation)));
+  const screen =
+    finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
+  if (presentation.isOwnProgram) return screen;
+
+  const commandColumns = getCommandColumns(presentation);
+  const fields = page === null ? [] : [renderCommand("Page", page)];
+  fields.push(renderCommand("More", buildCheckCommand(store), commandColumns));
+  fields.push(renderCommand("Again", judged.again, commandColumns));
+  return `${screen}\n\n${fields.join("\n")}`;
+}
+
+function renderInFull(
+  judged: RunResult,
+  { headline, because, finding }: Reason,
+  failure: StoredFailure,
+  presentation: Presentation,
+): string {
+  const { folder, store, page } = failure;
+  const details = renderRunDetails(judged, {
+    store,
+    page,
+    colours: presentation.colours,
+    columns: presentation.columns,
+    commandColumns: getCommandColumns(presentation),
+    debugCommand: debugCommandFor(store, judged),
+    againLabel: getAgainLabel(presentation),
+    code: readCodeFile(folder),
+  });
+  const reason = finding === null ? [wrap(`${headline} ${because}`.trim(), presentation)] : [];
+  return [
+    ...reason,
+    details,
+    ...listFiguresBesideRace(failure, presentation),
+    ...nameEarlierRace(failure, presentation),
+  ].join("\n\n");
+}
+
+function findEarlierRace({ racingRun }: Failure): Finding | null {
+  return racingRun === null ? null : findLeadingRace(racingRun.outcome);
+}
+
+function nameEarlierRace(failure: Failure, presentation: Presentation): readonly string[] {
+  const race = findEarlierRace(failure);
+  if (race === null) return [];
+  return [wrap(`Also found, in an earlier run: ${escapeControls(race.story.headline)}`, presentation)];
+}
+
+function getAgainLabel({ isOwnProgram }: Presentation): string {
+  return isOwnProgram ? "This run" : "Again";
+}
+
+function wrap(text: string, { columns }: Presentation): string {
+  return wrapText(text, columns).join("\n");
+}

@@ -1,0 +1,66 @@
+/** The progress of a challenge, and its text for a terminal and for a pipe. */
+import { formatMetric, MessageCounter, type PlannedRun, type TestOptions } from "@gossip-glomers/engine";
+import { type Progress, seconds } from "@gossip-glomers/simulator";
+import { formatProgress, renderBar } from "../../run/progress.ts";
+import type { RunControls } from "../../run/run-test.ts";
+import type { Decision } from "../challenge-result.ts";
+
+/** It must survive JSON, because a child process may send it. */
+export interface RowProgress {
+  /** A sentence on what the runs so far have shown. The result replaces it, so that there is one verdict. */
+  readonly known?: string | null;
+  /** The name of the run in progress. */
+  readonly stage?: string;
+  /** How much of a long run is done. */
+  readonly fraction?: number;
+  readonly text: string;
+  /** A line that is printed, and stays. */
+  readonly notice?: string;
+  /** Is sent once, before the work of explaining it. */
+  readonly decision?: Decision;
+}
+
+/** Is called about once a second. */
+export type ProgressListener = (progress: RowProgress) => unknown;
+
+/** Reports the progress of one run. The official run also has its messages per operation so far. */
+export function observeRun(
+  { name, kind }: PlannedRun,
+  { timeLimitSeconds }: TestOptions,
+  onProgress: ProgressListener,
+): Required<Pick<RunControls, "observer" | "trace">> {
+  const timeLimit = seconds(timeLimitSeconds);
+  const counter = new MessageCounter();
+  let previous: Progress | null = null;
+  function progress(latest: Progress): void {
+    const { messages, operations } = counter;
+    const hasCost = kind === "official" && messages > 0 && operations > 0;
+    const cost = hasCost ? `msgs/op ${formatMetric("msgs/op", messages / operations, 3)}` : undefined;
+    const text = joinFields([cost, formatProgress(latest, previous, timeLimit)]);
+    previous = latest;
+    onProgress({
+      stage: `${name} run`,
+      text,
+      ...(kind !== "hard" && { fraction: latest.elapsed / timeLimit }),
+    });
+  }
+  return { observer: { progress }, trace: counter };
+}
+
+/** @param label - the row's id, padded */
+export function renderForTerminal(label: string, progress: RowProgress, columns: number): string {
+  const { known = null, stage, fraction, text } = progress;
+  const line = joinFields([stage, fraction === undefined ? undefined : renderBar(fraction), text]);
+  // The line is truncated, so that it takes one row however its figures change.
+  if (known === null) return `${label}${line}`.slice(0, columns);
+  const indented = `${" ".repeat(label.length)}${line}`;
+  return `${label}${known}\n${indented.slice(0, columns)}`;
+}
+
+export function renderForPipe(label: string, { known, stage, text }: RowProgress): string {
+  return `  ${label}${joinFields([known ?? undefined, stage, text])}`.trimEnd();
+}
+
+function joinFields(fields: readonly (string | undefined)[]): string {
+  return fields.filter((field) => field !== undefined).join("   ");
+}

@@ -1,0 +1,141 @@
+/** Runs the rows of programs that are built, and that share a clock: in this process, or each in a child. */
+
+import { availableParallelism } from "node:os";
+import { relative } from "node:path";
+import { type Challenge, OptionError } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { isCommandLine } from "../../program/command-line.ts";
+import type { Program } from "../../program/program.ts";
+import { type ChallengeResult, type ChallengeResults, createErrorResult } from "../challenge-result.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { runChallengeInChild } from "./child-process.ts";
+import type { Company } from "./execute-plan.ts";
+import { FailureOrder } from "./failure-order.ts";
+import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
+import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
+import { scheduleRows } from "./schedule-rows.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+
+/** In real time, nodes mostly wait, so a core can serve more than one challenge. */
+const JOBS_PER_CORE = 1.5;
+
+interface RowJob {
+  readonly row: Challenge;
+  readonly program: Program;
+}
+
+interface RunOptions
+  extends Pick<ChallengesOptions, "jobs" | "store" | "official" | "testArguments" | "verbose" | "virtual"> {
+  readonly seed: number;
+  /** Whether the command runs further rows, before or after these. */
+  readonly hasOtherRows: boolean;
+  /** The rows before these that have failed. */
+  readonly failedIds: readonly string[];
+}
+
+export async function runBatch(
+  rows: readonly RowJob[],
+  options: RunOptions,
+  context: Context,
+): Promise<ChallengeResults> {
+  const isOwn = rows.some(({ program }) => program.origin !== "solutions");
+  const isRealTime = rows.some(({ program }) => program.subject.kind === "bin");
+  const storesPasses = isOwn || isRealTime;
+  // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
+  const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
+  const jobs = options.jobs ?? defaultJobs;
+  const isParallel = jobs > 1 && rows.length > 1;
+  const defersFailures = isOwn && !options.verbose;
+  const failureOrder = new FailureOrder(options.failedIds);
+
+  /** Only the user's first failure is shown. Nothing is shrunk in real time, so no row waits there. */
+  async function getsScreen(id: string): Promise<boolean> {
+    if (isRealTime || options.verbose || context.results?.isJson === true) return false;
+    return !isOwn || failureOrder.isFirst(id);
+  }
+
+  const scheduling = {
+    jobs,
+    isRealTime,
+    // A row in virtual time may move to real time, where only `--jobs 1` limits it to one cluster.
+    mayOverlapRuns: options.jobs !== 1,
+    isSlow: storesPasses,
+    defersFailures,
+    hasOtherRows: options.hasOtherRows,
+  };
+  const postponed = new Map<string, Explain>();
+
+  async function runRow({ row, program }: RowJob, onProgress: ProgressListener, company: Company) {
+    const { id } = row;
+    const task = { ...describeTask(row, program, options, context), company, storesPasses };
+    const rowContext = { ...context, getsScreen: () => getsScreen(id) };
+    const recordOutcome = failureOrder.start(id);
+    const listener: ProgressListener = (progress) => {
+      if (progress.decision !== undefined) recordOutcome(progress.decision.verdict.outcome === "failed");
+      onProgress(progress);
+    };
+    try {
+      if (isParallel) return await runChallengeInChild(task, rowContext, listener);
+      // Shrinking takes seconds, for which the later rows' verdicts must not wait.
+      const mayPostpone = defersFailures && (await getsScreen(id));
+      const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
+      return await runHere(task, rowContext, listener, { load: program.load, postpone });
+    } finally {
+      recordOutcome(false);
+    }
+  }
+
+  const results = await scheduleRows(rows, scheduling, context, runRow);
+  return addReports(results, postponed, context);
+}
+
+async function addReports(
+  results: ChallengeResults,
+  postponed: ReadonlyMap<string, Explain>,
+  { output }: Context,
+): Promise<ChallengeResults> {
+  const completed = new Map(results);
+  for (const [id, explain] of postponed) {
+    const report = await explain((progress) =>
+      output.status(renderForTerminal(`${id}  `, progress, output.columns)),
+    );
+    const result = results.get(id);
+    if (result?.kind === "decided") completed.set(id, { ...result, report });
+  }
+  output.status(null);
+  return completed;
+}
+
+async function runHere(
+  task: ChallengeTask,
+  context: RowContext,
+  onProgress: ProgressListener,
+  local: LocalOptions,
+): Promise<ChallengeResult> {
+  try {
+    return await runChallenge(task, context, onProgress, local);
+  } catch (error) {
+    if (error instanceof OptionError) return createErrorResult(error.message);
+    throw error;
+  }
+}
+
+function describeTask(
+  row: Challenge,
+  { subject, path, origin }: Program,
+  { seed, store, official, testArguments, verbose, virtual }: RunOptions,
+  { directory, output: { colours, columns, interactive } }: Context,
+) {
+  const name = isCommandLine(subject, directory) ? subject.file : relative(directory, path) || ".";
+  return {
+    row,
+    subject: { ...subject, file: name },
+    isGuess: origin === "guessed",
+    seed,
+    testArguments,
+    isOfficialOnly: official,
+    isVirtualOnly: virtual,
+    store,
+    presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: origin !== "solutions" },
+  };
+}

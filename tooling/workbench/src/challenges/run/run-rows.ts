@@ -1,0 +1,174 @@
+/** Builds the programs of a table, runs each on its rows, and records its passes. */
+import { basename, resolve } from "node:path";
+import { OptionError, withoutTargets } from "@gossip-glomers/engine";
+import type { RowResult } from "@gossip-glomers/report/terminal";
+import type { Context } from "../../cli/context.ts";
+import { prepareStore } from "../../files.ts";
+import { formatSubject, printChoice } from "../../program/describe-program.ts";
+import { type FalseStart, findOtherWay } from "../../program/find/wrong-guess.ts";
+import { isUnedited } from "../../program/inputs/snapshot.ts";
+import type { Program } from "../../program/program.ts";
+import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
+import type { ChallengeResults } from "../challenge-result.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { recordResults } from "../passed-rows.ts";
+import { createStoredLookup } from "../stored-baseline.ts";
+import { prepareProgram } from "./prepare-program.ts";
+import { runBatch } from "./run-batch.ts";
+import { sortByRow, tabulateRows } from "./tabulate.ts";
+
+export interface TestedProgram extends Assignment {
+  readonly program: Program;
+  readonly results: readonly RowResult[];
+  readonly attempts: ChallengeResults;
+  /** Set if the program was our guess, and its results say nothing about a solution. */
+  readonly falseStart: FalseStart | null;
+}
+
+/** An outcome with an error is that of a program which could not be built. */
+export type ProgramOutcome = TestedProgram | (Assignment & { readonly error: OptionError });
+
+type Options = ChallengesOptions & {
+  readonly seed: number;
+  readonly hasOtherRows: boolean;
+  readonly failedIds: readonly string[];
+};
+
+/** Leaves out the programs that an interruption has kept from starting. */
+export async function runRows(
+  table: ProgramTable,
+  options: ChallengesOptions & { readonly seed: number },
+  context: Context,
+): Promise<readonly ProgramOutcome[]> {
+  const assignments = listAssignments(table).map(omitTargets);
+  const outcomes: ProgramOutcome[] = [];
+  for (const batch of planBatches(assignments)) {
+    if (context.interruption.cause !== null) break;
+    const batchOptions = {
+      ...options,
+      hasOtherRows: assignments.length > 1,
+      failedIds: outcomes.flatMap(listFailedIds),
+    };
+    for (const outcome of await buildAndRun(batch, batchOptions, context)) {
+      outcomes.push((await tryOtherWay(outcome, batchOptions, context)) ?? outcome);
+    }
+  }
+  return outcomes;
+}
+
+/** The targets are for solutions. The user's program must meet only the official limits. */
+function omitTargets({ program, rows }: Assignment): Assignment {
+  return { program, rows: program.origin === "solutions" ? rows : rows.map(withoutTargets) };
+}
+
+/** Whether the program was built, and has run as a node. */
+export function hasStarted(outcome: ProgramOutcome): outcome is TestedProgram {
+  return !("error" in outcome) && outcome.falseStart === null;
+}
+
+function listFailedIds(outcome: ProgramOutcome): readonly string[] {
+  if (!hasStarted(outcome)) return [];
+  return outcome.results.filter((result) => result.outcome === "failed").map(({ row }) => row.id);
+}
+
+/**
+ * Programs in virtual time come first, one by one, because each is quick and needs a whole core. Those in real
+ * time mostly wait, and share a batch. Two builds may write the same executable, and are then kept apart.
+ */
+function planBatches(assignments: readonly Assignment[]): readonly (readonly Assignment[])[] {
+  // Solutions have no build, and all have the same clock.
+  if (assignments[0]?.program.origin === "solutions") return [assignments];
+  const inVirtualTime = assignments.filter(({ program }) => program.subject.kind === "module");
+  const batches: Assignment[][] = [];
+  for (const assignment of assignments.filter((other) => !inVirtualTime.includes(other))) {
+    const batch = batches.find((others) => !others.some((other) => mayOverwrite(assignment, other)));
+    if (batch === undefined) batches.push([assignment]);
+    else batch.push(assignment);
+  }
+  return [...inVirtualTime.map((assignment) => [assignment]), ...batches];
+}
+
+function mayOverwrite(
+  { program: { subject } }: Assignment,
+  { program: { subject: other } }: Assignment,
+): boolean {
+  return subject.build !== other.build && basename(subject.file) === basename(other.file);
+}
+
+async function buildAndRun(
+  batch: readonly Assignment[],
+  options: Options,
+  context: Context,
+): Promise<readonly ProgramOutcome[]> {
+  const store = resolve(context.directory, options.store);
+  const unbuilt: ProgramOutcome[] = [];
+  const prepared: Pick<TestedProgram, "program" | "rows">[] = [];
+  for (const assignment of batch) {
+    try {
+      prepared.push({
+        ...assignment,
+        program: await prepareProgram(assignment, { store, isVirtualOnly: options.virtual }, context),
+      });
+    } catch (error) {
+      if (!(error instanceof OptionError)) throw error;
+      unbuilt.push({ ...assignment, error });
+    }
+  }
+  if (prepared.length === 0) return unbuilt;
+  // The store of solutions was checked before they were announced.
+  if (prepared.some(({ program }) => program.origin !== "solutions")) prepareStore(store, options.store);
+  const jobs = prepared.flatMap(({ program, rows }) => rows.map((row) => ({ row, program })));
+  const attempts = await runBatch(sortByRow(jobs), options, context);
+  return [...unbuilt, ...prepared.map((assignment) => tabulateProgram(assignment, attempts, options))];
+}
+
+function tabulateProgram(
+  assignment: Pick<TestedProgram, "program" | "rows">,
+  attempts: ChallengeResults,
+  options: Options,
+): TestedProgram {
+  const { inputs } = assignment.program;
+  const results = tabulateRows(assignment.rows, attempts, inputs && createStoredLookup(inputs));
+  const falseStart = findFalseStart(assignment.program, results, attempts);
+  // Without its hard runs, or with other options, a row is not passed in full.
+  if (inputs !== null && !options.official && options.testArguments.length === 0) {
+    // After an edit during the run, it is unclear which version the nodes have read.
+    recordResults(isUnedited(inputs) ? inputs : { ...inputs, digest: null }, results);
+  }
+  return { ...assignment, results, attempts, falseStart };
+}
+
+/** Returns null if the program is known to be a node: it is a template's, or has started in some row. */
+function findFalseStart(
+  { guess }: Program,
+  results: readonly RowResult[],
+  attempts: ChallengeResults,
+): FalseStart | null {
+  const falseStarts = results.map(({ row, outcome }) => {
+    const attempt = attempts.get(row.id);
+    return outcome !== "passed" && attempt?.kind === "decided" ? attempt.falseStart : null;
+  });
+  if (falseStarts.includes("needs real time")) return "needs real time";
+  return guess?.isTemplate || falseStarts.includes(null) ? null : (falseStarts[0] ?? null);
+}
+
+/**
+ * A program that we meant to start with Deno or Bun may run in virtual time instead. Returns null unless it starts
+ * there, because the first error is then the clearer one.
+ */
+async function tryOtherWay(
+  outcome: ProgramOutcome,
+  options: Options,
+  context: Context,
+): Promise<ProgramOutcome | null> {
+  const hasNotStarted = "error" in outcome || outcome.falseStart === "exited before init";
+  if (outcome.program.subject.kind !== "bin" || !hasNotStarted) return null;
+  const program = findOtherWay(outcome.program);
+  if (program === null || context.interruption.cause !== null) return null;
+  printChoice(
+    `${formatSubject(outcome.program.entry)} does not start. Trying ${formatSubject(program.entry)}`,
+    context,
+  );
+  const [second] = await buildAndRun([{ program, rows: outcome.rows }], options, context);
+  return second !== undefined && hasStarted(second) ? second : null;
+}

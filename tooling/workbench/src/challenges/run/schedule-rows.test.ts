@@ -1,0 +1,109 @@
+import { CHALLENGES, type Challenge, type Evidence } from "@gossip-glomers/engine";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { Interruption } from "../../cli/interruption.ts";
+import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { createErrorResult } from "../challenge-result.ts";
+import { createResult } from "../results.fixture.ts";
+import { scheduleRows } from "./schedule-rows.ts";
+
+// The output includes durations, so the clock is frozen.
+beforeEach(() => void vi.useFakeTimers({ toFake: ["performance"] }));
+afterEach(() => void vi.useRealTimers());
+
+type Facts = Partial<Evidence>;
+
+const passing: Facts = {
+  metrics: [
+    ["msgs/op", 0.5],
+    ["server bytes", 1000],
+    ["median latency", 10],
+    ["max latency", 20],
+    ["unstored adds", 0],
+    ["max side latency", 0],
+  ],
+};
+
+/** Runs stub challenges, and records which ones are in progress as each starts. */
+async function run(ids: readonly string[], listFacts: (row: Challenge, attempt: number) => Facts | Error) {
+  const tasks = CHALLENGES.filter(({ id }) => ids.includes(id)).map((row) => ({ row }));
+  const output = createRecordedOutput();
+  const context = { output, interruption: new Interruption(() => {}) };
+  const running = new Set<string>();
+  const concurrentIds: string[] = [];
+  const attemptCounts = new Map<string, number>();
+  const results = await scheduleRows(
+    tasks,
+    { jobs: 2, isRealTime: true },
+    context,
+    async ({ row }, onProgress, company) => {
+      running.add(row.id);
+      concurrentIds.push([...running].join(" "));
+      await new Promise(setImmediate);
+      running.delete(row.id);
+      attemptCounts.set(row.id, (attemptCounts.get(row.id) ?? 0) + 1);
+      const facts = listFacts(row, attemptCounts.get(row.id) ?? 0);
+      if (facts instanceof Error) return createErrorResult(facts.message);
+      const report = {
+        store: "store/1",
+        notes: ["a note"],
+        text: facts === passing ? "" : "VALID  broadcast",
+      };
+      const result = createResult(row, { ...facts, hasOverlapped: company === "other rows" }, report);
+      onProgress({ decision: result, text: "" });
+      return result;
+    },
+  );
+  return { results, concurrentIds, out: `${output.printed.join("\n")}\n` };
+}
+
+it("challenges run in parallel, except those with many nodes", async () => {
+  const { concurrentIds, out } = await run(["1", "3a", "3d", "3e"], () => passing);
+  expect(concurrentIds).toEqual(["3d", "3e", "1", "1 3a"]);
+  expect(out).toMatch(/▶ 3d .*\n✓ 3d +0\.0 s {3}msgs\/op 0\.5, .* {3}store\/1\n/);
+  expect(out).not.toContain("a note");
+});
+
+it("a challenge that failed on a busy machine is retried alone", async () => {
+  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
+  const slow: Facts = {
+    ...passing,
+    machineLoad,
+    metrics: [["msgs/op", 40]],
+  };
+  const { concurrentIds, out } = await run(["3d", "4"], ({ id }, attempt) =>
+    id === "3d" && attempt === 1 ? slow : passing,
+  );
+  expect(concurrentIds).toEqual(["3d", "4", "3d"]);
+  expect(out).toMatch(/✗ 3d .*msgs\/op < 30, not 40.*\n\nVALID {2}broadcast\n/);
+  expect(out).toContain("↻ 3d  the machine was too busy; running this row again alone");
+});
+
+it("retries stop if the machine stays busy", async () => {
+  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
+  const slow: Facts = { ...passing, machineLoad, metrics: [["msgs/op", 40]] };
+  expect((await run(["3d", "3e"], () => slow)).concurrentIds).toEqual(["3d", "3e", "3d"]);
+});
+
+it("the error is printed for a challenge without a report", async () => {
+  expect((await run(["1"], () => new Error("it was killed"))).out).toMatch(/✗ 1 +0\.0 s {3}it was killed\n/);
+});
+
+it("a challenge that a busy machine may have failed is not marked as failed", async () => {
+  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
+  const late: Facts = { ...passing, status: "invalid", problem: "invalid", machineLoad, isOverloaded: true };
+  const { out } = await run(["1"], () => late);
+  expect(out).toMatch(/\? 1 +0\.0 s {3}invalid, on a busy machine\n/);
+  expect(out).not.toContain("✗");
+});
+
+it("a failure beside other rows counts only if it recurs alone, and is otherwise a warning", async () => {
+  const crash: Facts = { status: "crashed", problem: "crash", isProven: true };
+  const { concurrentIds, results } = await run(["1", "3a"], ({ id }, attempt) =>
+    id === "1" || attempt === 1 ? crash : passing,
+  );
+  expect(concurrentIds).toEqual(["1", "1 3a", "1", "3a"]);
+  expect([...results.values()]).toMatchObject([
+    { verdict: { outcome: "failed" } },
+    { verdict: { outcome: "passed" }, report: { findings: [{ kind: "unrepeated-failure" }] } },
+  ]);
+});

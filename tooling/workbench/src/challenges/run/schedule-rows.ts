@@ -1,0 +1,183 @@
+/**
+ * Schedules challenges, shows their progress, and prints each verdict as soon as it is known. A challenge that has
+ * not passed beside others, or on a busy machine, is run again alone. The caller supplies the function that runs a
+ * challenge, on our simulator or on Maelstrom.
+ */
+import type { Challenge, Doubt, Verdict } from "@gossip-glomers/engine";
+import { formatMeasures } from "@gossip-glomers/report/terminal";
+import picocolors from "picocolors";
+import type { Context } from "../../cli/context.ts";
+import { forEachConcurrently } from "../../run/concurrency-limit.ts";
+import { listNodes } from "../challenge-options.ts";
+import type {
+  ChallengeResult,
+  ChallengeResults,
+  DecidedRow,
+  Decision,
+  Report,
+  TimedResult,
+} from "../challenge-result.ts";
+import type { Company } from "./execute-plan.ts";
+import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
+import { addWarning, describeUnrepeatedFailure } from "./warnings.ts";
+
+/** Fits the longest id, `3d+f`, and a gap. */
+const ID_COLUMN_WIDTH = 6;
+
+/**
+ * In real time, a challenge with at least this many nodes runs alone. Starting its processes occupies all
+ * cores for a second or two, which would inflate the latencies of any other challenge.
+ */
+const LARGE_CLUSTER_NODES = 10;
+
+/** In a pipe every line of progress stays, so there are few. */
+const PIPE_INTERVAL_MS = 15_000;
+
+interface SchedulingOptions {
+  /** The maximum number of challenges that run in parallel. */
+  readonly jobs: number;
+  readonly isRealTime: boolean;
+  /** Whether a row may overlap its runs in real time. By default it may if there are several jobs. */
+  readonly mayOverlapRuns?: boolean;
+  /** Whether a challenge may take many seconds. The default is that it does in real time. */
+  readonly isSlow?: boolean;
+  /** Leaves it to the caller to explain a failure, once all challenges have ended. */
+  readonly defersFailures?: boolean;
+  /** Whether the command runs further rows, before or after these. */
+  readonly hasOtherRows?: boolean;
+}
+
+export async function scheduleRows<Task extends { readonly row: Challenge }>(
+  tasks: readonly Task[],
+  {
+    jobs,
+    isRealTime,
+    mayOverlapRuns = jobs > 1,
+    isSlow = isRealTime,
+    defersFailures = false,
+    hasOtherRows = false,
+  }: SchedulingOptions,
+  { output, interruption }: Pick<Context, "output" | "interruption">,
+  run: (task: Task, onProgress: ProgressListener, company: Company) => Promise<ChallengeResult>,
+): Promise<ChallengeResults> {
+  const results = new Map<string, TimedResult>();
+  const { green, red, yellow } = picocolors.createColors(output.colours);
+  const progressById = new Map<string, RowProgress>();
+  const isInterrupted = (): boolean => interruption.cause !== null;
+
+  function showStatus(): void {
+    const lines = [...progressById].map(([id, progress]) =>
+      renderForTerminal(id.padEnd(ID_COLUMN_WIDTH), progress, output.columns),
+    );
+    if (tasks.length > 1) lines.push(`${results.size} of ${tasks.length} rows finished`);
+    output.status(lines.join("\n"));
+  }
+
+  async function runAttempt(task: Task, company: Company): Promise<TimedResult> {
+    const { row } = task;
+    const label = row.id.padEnd(ID_COLUMN_WIDTH);
+    const start = performance.now();
+    let lastPrintedAt = start;
+    const isOnlyReport = defersFailures && tasks.length === 1 && !hasOtherRows;
+
+    function printLine(mark: string, text: string): void {
+      output.print(`${mark} ${label}${((performance.now() - start) / 1000).toFixed(1)} s   ${text}`);
+    }
+
+    function printShortfalls({ verdict, falseStart }: Decision): void {
+      // After a false start, the caller may run the row again in another way.
+      if (verdict.outcome === "passed" || falseStart !== null) return;
+      const mark = verdict.outcome === "failed" ? red("✗") : yellow("?");
+      const text = describeShortfalls(verdict);
+      // The report of a single row says it all, so its verdict is only progress, which a terminal has in its status.
+      if (!isOnlyReport) printLine(mark, text);
+      else if (!output.interactive) output.print(renderForPipe(label, { text: `${mark} ${text}` }));
+    }
+
+    function onProgress(progress: RowProgress): void {
+      if (progress.notice !== undefined) output.print(`↻ ${label}${progress.notice}`);
+      if (progress.decision !== undefined) {
+        lastPrintedAt = performance.now();
+        printShortfalls(progress.decision);
+      }
+      progressById.set(row.id, progress);
+      showStatus();
+      if (output.interactive || !isSlow || performance.now() - lastPrintedAt < PIPE_INTERVAL_MS) return;
+      lastPrintedAt = performance.now();
+      output.print(renderForPipe(label, progress));
+    }
+
+    onProgress({ text: "starting nodes" });
+    // A pipe shows no status, and half a minute without output would look like a hang.
+    if (!output.interactive && isSlow) output.print(`▶ ${label}${row.what}`);
+    const result = { ...(await run(task, onProgress, company)), tookMs: performance.now() - start };
+    progressById.delete(row.id);
+    results.set(row.id, result);
+    if (result.kind === "error" && !isOnlyReport) printLine(red("✗"), result.error);
+    if (result.kind === "interrupted")
+      printLine(yellow("–"), `interrupted   ${result.store ?? ""}`.trimEnd());
+    if (result.kind === "decided") {
+      const { verdict, report } = result;
+      if (verdict.outcome === "passed") printLine(green("✓"), describePass(row, result));
+      if (!defersFailures && report.text !== "" && verdict.doubt?.kind !== "overlap")
+        output.print(`\n${report.text}\n`);
+    }
+    showStatus();
+    return result;
+  }
+
+  function runGroup(group: readonly Task[], concurrency: number): Promise<void> {
+    let company: Company = mayOverlapRuns ? "own runs" : "none";
+    if (concurrency > 1 && group.length > 1) company = "other rows";
+    return forEachConcurrently(group, concurrency, isInterrupted, async (task) => {
+      await runAttempt(task, company);
+    });
+  }
+
+  const soloTasks = tasks.filter(({ row }) => isRealTime && listNodes(row).length >= LARGE_CLUSTER_NODES);
+  const parallelTasks = tasks.filter((task) => !soloTasks.includes(task));
+  await runGroup(soloTasks, 1);
+  await runGroup(parallelTasks, jobs);
+
+  const curableDoubts = new Set<Doubt["kind"]>(["overlap", "load"]);
+  for (const task of tasks) {
+    const first = results.get(task.row.id);
+    if (first?.kind !== "decided" || isInterrupted()) continue;
+    const { doubt } = first.verdict;
+    if (doubt === null || !curableDoubts.has(doubt.kind)) continue;
+    output.print(
+      `↻ ${task.row.id}  ${doubt.kind === "load" ? "the machine was too busy" : doubt.reason}; running this row again alone`,
+    );
+    const second = await runAttempt(task, "none");
+    if (second.kind !== "decided") continue;
+    results.set(task.row.id, { ...second, report: noteRetry(doubt, first, second) });
+    // If the machine is still busy, another program is the cause, and further retries would not help.
+    if (second.verdict.doubt?.kind === "load") curableDoubts.delete("load");
+  }
+  output.status(null);
+  return results;
+}
+
+function noteRetry({ kind, reason }: Doubt, first: DecidedRow, { verdict, report }: DecidedRow): Report {
+  if (kind === "load") {
+    // If the load has lasted, the row's own note describes it.
+    const note = verdict.doubt?.kind === "load" ? "run again alone" : `run again alone, because ${reason}`;
+    return { ...report, notes: [note, ...report.notes] };
+  }
+  // Other rows are load, too, so a figure that they have spoilt needs no warning.
+  if (verdict.outcome !== "passed" || first.report.findings[0]?.kind === "missed-limit") return report;
+  return addWarning(report, describeUnrepeatedFailure(first.verdict.run, first.report.findings));
+}
+
+function describeShortfalls({ shortfalls, doubt }: Verdict): string {
+  const text = shortfalls.join("; ");
+  if (!doubt?.isSufficient) return text;
+  if (doubt.kind === "virtual time") return doubt.reason;
+  return doubt.kind === "load" ? `${text}, on a busy machine` : `${text}, but ${doubt.reason}`;
+}
+
+/** The notes stand in the table of results. */
+function describePass(row: Challenge, { verdict, report: { store, pageUrl } }: DecidedRow): string {
+  const line = `${formatMeasures(row, new Map(verdict.metrics)).join(", ")}   ${store ?? ""}`.trimEnd();
+  return pageUrl === null ? line : `${line}\n  Page  ${pageUrl}`;
+}

@@ -1,0 +1,28 @@
+import type { Challenge, Subject } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import type { Company } from "./execute-plan.ts";
+import type { Presentation } from "./render-failure.ts";
+
+/** A challenge to run. It must survive JSON, because a child process may run it. */
+export interface ChallengeTask {
+  readonly row: Challenge;
+  readonly subject: Subject;
+  /** Whether we chose the program, and not the user. */
+  readonly isGuess: boolean;
+  readonly seed: number;
+  /** Arguments of `glomers test` that are added to every run. */
+  readonly testArguments: readonly string[];
+  readonly isOfficialOnly: boolean;
+  /** Whether a run stays in virtual time even if it cannot be judged there, as with `--virtual`. */
+  readonly isVirtualOnly: boolean;
+  readonly company: Company;
+  readonly store: string;
+  /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
+  readonly storesPasses: boolean;
+  readonly presentation: Presentation;
+}
+
+export interface RowContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
+  /** Whether the row's failure gets a screen, and is worth shrinking. That may depend on rows that still run. */
+  getsScreen(): Promise<boolean>;
+}

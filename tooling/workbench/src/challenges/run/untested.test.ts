@@ -1,0 +1,29 @@
+import { createCrashedOutcome, parseTestArguments } from "@gossip-glomers/engine";
+import { expect, it } from "vitest";
+import type { CompletedRun } from "../../run/run-test.ts";
+import { createBuiltInTest } from "../../run/test.ts";
+import { describeUntested } from "./untested.ts";
+
+/** Describes a pass of echo. Its runs have no trace, which only the remark on the load would need. */
+function describePass(...subjectArgs: readonly string[]): string | null {
+  const options = parseTestArguments(["-w", "echo", ...subjectArgs]);
+  const run: CompletedRun = {
+    ...createBuiltInTest({ kind: "function", server() {} }, options, 1),
+    again: "",
+    outcome: createCrashedOutcome([], ""),
+    machineLoad: null,
+    files: [],
+  };
+  return describeUntested(run, [{ run: "smoke", status: "valid", problem: null, metrics: [] }]);
+}
+
+it("a pass in real time says that it has not tested races between threads", () => {
+  expect(describePass("--bin", "node.py")).toBe(
+    "not tested: races between a node's threads, which real time cannot force",
+  );
+});
+
+it("races go unmentioned in virtual time, and for JavaScript, which has one thread", () => {
+  expect(describePass("--module", "main.go")).toBeNull();
+  expect(describePass("--bin", "node.mjs")).toBeNull();
+});

@@ -1,0 +1,57 @@
+/** Says what a pass has not tested. */
+import { extname } from "node:path";
+import type { Evidence } from "@gossip-glomers/engine";
+import type { CompletedRun } from "../../run/run-test.ts";
+
+/** JavaScript runs one handler at a time, so it has no races between threads. */
+const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];
+
+const NS_PER_SECOND = 1e9;
+
+/**
+ * Returns one line, or null if the runs have left no gap that we know of.
+ *
+ * @param hardRuns - empty if they were skipped
+ */
+export function describeUntested(official: CompletedRun, hardRuns: readonly Evidence[]): string | null {
+  const gaps = [
+    describeMissingLoad(official),
+    describeMissingHardRuns(hardRuns),
+    describeSlowRun(hardRuns),
+    describeRaces(official),
+  ];
+  const known = gaps.filter((gap) => gap !== null);
+  return known.length === 0 ? null : `not tested: ${known.join("; ")}`;
+}
+
+/** Each client waits for its reply, so slow nodes get fewer requests than the challenge offers. */
+function describeMissingLoad({ outcome, options }: CompletedRun): string | null {
+  if (outcome.kind === "crashed") return null;
+  const { rate, timeLimitSeconds } = options;
+  const offered = rate * timeLimitSeconds;
+  const taken = outcome.judged.run.history.filter(
+    ({ type, process, time }) =>
+      type === "invoke" && process !== "nemesis" && time < timeLimitSeconds * NS_PER_SECOND,
+  ).length;
+  if (taken >= offered / 2) return null;
+  const counts = `${taken.toLocaleString("en-US")} of ${offered.toLocaleString("en-US")}`;
+  return `the full load, as slow replies let the clients begin only ${counts} operations`;
+}
+
+function describeMissingHardRuns(hardRuns: readonly Evidence[]): string | null {
+  if (hardRuns.length === 0) return "the hard runs and the final phase, which --official skips";
+  const short = hardRuns.find(({ excuse }) => excuse === "too short");
+  if (short === undefined) return null;
+  return `the hard runs from ${short.run} on, as one kind of operation never succeeded in so short a run`;
+}
+
+function describeSlowRun(hardRuns: readonly Evidence[]): string | null {
+  const slow = hardRuns.find(({ excuse }) => excuse === "too slow");
+  if (slow === undefined) return null;
+  return `much of the ${slow.run} run, as the nodes broke down under a delay that the official run lacks`;
+}
+
+function describeRaces({ options: { subject } }: CompletedRun): string | null {
+  if (subject.kind !== "bin" || SINGLE_THREADED_EXTENSIONS.includes(extname(subject.file))) return null;
+  return "races between a node's threads, which real time cannot force";
+}

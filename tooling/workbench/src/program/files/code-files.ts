@@ -1,0 +1,46 @@
+/** Lists the files in which a folder's programs may be. */
+import { dirname, join } from "node:path";
+import { mentionsProtocol } from "../find/discovery/code-signs.ts";
+import { listTemplateFiles } from "../find/discovery/template.ts";
+import { isWithin, listProjectFiles } from "./project-files.ts";
+import { createSourceTree, isSource, readSource } from "./source-tree.ts";
+
+/** These belong to the project, but hold other people's programs, or tests. */
+export const FOREIGN_FOLDERS: RegExp = /(^|\/)(vendor|third_party|deps|tests?|__tests__|testdata)\//;
+
+const RETIRED_FOLDERS = /(^|\/)(archived?|backups?|old)\//;
+
+/**
+ * `.gitignore` tells sources from a build's output. But some owners keep their answers out of a public
+ * repository, so it does not count if it hides a template's files, or all code that speaks the protocol.
+ */
+export function listCodeFiles(root: string, onSkipped?: () => void): readonly string[] {
+  const files = listProjectFiles(root, { withTracked: true, onSkipped });
+  const templateFiles = listTemplateFiles(root);
+  const hasTemplateFiles = templateFiles.every((path) => files.includes(path));
+  if (hasTemplateFiles && speaksProtocol(root, files)) return files;
+  const { sources, manifests } = createSourceTree(root, listProjectFiles(root, { withIgnored: true }));
+  if (hasTemplateFiles && !speaksProtocol(root, sources)) return files;
+  return [...new Set([...templateFiles, ...files, ...sources, ...manifests])];
+}
+
+function speaksProtocol(root: string, files: readonly string[]): boolean {
+  return selectLiveFiles(files).some(
+    (path) => isSource(path) && mentionsProtocol(readSource({ root }, path)),
+  );
+}
+
+/** Leaves out the folders that have no programs to test. */
+export function selectLiveFiles(files: readonly string[]): readonly string[] {
+  return omitMaelstrom(files).filter((path) => !FOREIGN_FOLDERS.test(path) && !RETIRED_FOLDERS.test(path));
+}
+
+/** Many people unpack Maelstrom in their repository. Its demos and its manual say nothing about their nodes. */
+export function omitMaelstrom(files: readonly string[]): readonly string[] {
+  const demos = files.filter((path) => /(^|\/)demo\/ruby\/echo\.rb$/.test(path));
+  const foreign = demos.flatMap((path) => {
+    const maelstrom = dirname(dirname(dirname(path)));
+    return ["demo", "doc", "README.md"].map((name) => join(maelstrom, name));
+  });
+  return files.filter((path) => !foreign.some((prefix) => isWithin(path, prefix)));
+}

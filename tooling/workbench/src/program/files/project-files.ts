@@ -1,0 +1,132 @@
+/** Lists the files that belong to a project, according to its `.gitignore`. */
+import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
+import ignore, { type Ignore } from "ignore";
+import { listAncestors } from "../../files.ts";
+import { listTrackedPaths } from "./tracked-files.ts";
+
+/** Installed packages and caches, which a project without a `.gitignore` has too. */
+const TOOL_FOLDERS: ReadonlySet<string> = new Set(["node_modules", "__pycache__"]);
+
+/** Cargo marks its target folder with the first, and Python a virtual environment with the second. */
+const GENERATED_FOLDER_MARKS: ReadonlySet<string> = new Set(["CACHEDIR.TAG", "pyvenv.cfg"]);
+
+/** Maelstrom and glomers name a stored run after its start. A folder named `store` may well be code. */
+const RUN_FOLDER = /^\d{8}T\d{6}\.\d{3}/;
+
+/** Bounds the scan, because the working directory may be the user's home. */
+export const MAX_FOLDERS = 2_000;
+
+/** The patterns of one `.gitignore`, which are relative to its folder. */
+interface IgnoreFile {
+  readonly folder: string;
+  readonly patterns: Ignore;
+}
+
+interface ScanOptions {
+  readonly withIgnored?: boolean;
+  /** Whether to list the files that Git tracks although a pattern ignores them. */
+  readonly withTracked?: boolean;
+  /** Is called with the absolute path of each folder that is read. */
+  readonly onFolder?: (path: string) => void;
+  /** Is called for each folder beyond `MAX_FOLDERS`. */
+  readonly onSkipped?: (() => void) | undefined;
+}
+
+/** Returns paths that are relative to `root`, the nearest first. Hidden files are left out. */
+export function listProjectFiles(
+  root: string,
+  { withIgnored = false, withTracked = false, onFolder, onSkipped }: ScanOptions = {},
+): readonly string[] {
+  const repository = withTracked ? findRepository(root) : null;
+  const isTracked = (path: string): boolean =>
+    repository !== null && listTrackedPaths(root, repository).has(path);
+  const files: string[] = [];
+  const folders = [{ path: root, inherited: readInheritedIgnoreFiles(root) }];
+  // The iterator also visits the folders that the loop appends.
+  for (const { path: folder, inherited } of folders) {
+    const entries = listEntries(folder);
+    if (folder !== root && entries.some(({ name }) => GENERATED_FOLDER_MARKS.has(name))) continue;
+    onFolder?.(folder);
+    const hasIgnoreFile = entries.some(({ name }) => name === ".gitignore");
+    const ignoreFiles = hasIgnoreFile ? [...readIgnoreFile(folder), ...inherited] : inherited;
+    for (const entry of entries) {
+      const path = join(folder, entry.name);
+      const kind = entry.name.startsWith(".") ? "other" : classifyEntry(entry, path, root);
+      if (kind === "other" || (!withIgnored && isIgnored(path, kind, ignoreFiles) && !isTracked(path)))
+        continue;
+      if (kind === "file") files.push(relative(root, path));
+      else if (folders.length < MAX_FOLDERS) folders.push({ path, inherited: ignoreFiles });
+      else onSkipped?.();
+    }
+  }
+  return files;
+}
+
+export function listEntries(folder: string): readonly Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  } catch {
+    return [];
+  }
+}
+
+function classifyEntry(entry: Dirent, path: string, root: string): "file" | "folder" | "other" {
+  if (TOOL_FOLDERS.has(entry.name) || RUN_FOLDER.test(entry.name)) return "other";
+  if (entry.isFile()) return "file";
+  if (entry.isDirectory()) return "folder";
+  try {
+    const target = statSync(path);
+    if (target.isFile()) return "file";
+    // A link to a folder inside the project, or above it, would list its files twice.
+    const realPath = realpathSync(path);
+    const realRoot = realpathSync(root);
+    const isElsewhere = !isWithin(realPath, realRoot) && !isWithin(realRoot, realPath);
+    return target.isDirectory() && isElsewhere ? "folder" : "other";
+  } catch {
+    return "other";
+  }
+}
+
+/** @param ignoreFiles - the nearest first, because it overrides the others */
+function isIgnored(path: string, kind: "file" | "folder", ignoreFiles: readonly IgnoreFile[]): boolean {
+  for (const { folder, patterns } of ignoreFiles) {
+    const { ignored, unignored } = patterns.test(relative(folder, path) + (kind === "folder" ? "/" : ""));
+    if (ignored || unignored) return ignored;
+  }
+  return false;
+}
+
+/** Returns those above `root` in its repository. If they ignore `root` itself, it is a project of its own. */
+function readInheritedIgnoreFiles(root: string): readonly IgnoreFile[] {
+  const repository = findRepository(root);
+  if (repository === null || repository === root) return [];
+  const ancestors = listAncestors(dirname(root)).filter((folder) => isWithin(folder, repository));
+  const ignoreFiles = ancestors.flatMap(readIgnoreFile);
+  return isIgnored(root, "folder", ignoreFiles) ? [] : ignoreFiles;
+}
+
+/** Returns the root of the Git repository that a folder is in, or null. */
+export function findRepository(folder: string): string | null {
+  return listAncestors(folder).find((ancestor) => existsSync(join(ancestor, ".git"))) ?? null;
+}
+
+/** A command scans a folder many times, and compiling the patterns is the slow part. */
+const patternsByText = new Map<string, Ignore>();
+
+function readIgnoreFile(folder: string): readonly IgnoreFile[] {
+  const path = join(folder, ".gitignore");
+  try {
+    const text = statSync(path).isFile() ? readFileSync(path, "utf8") : "";
+    const compile = (): Ignore => ignore({ ignorecase: false, allowRelativePaths: true }).add(text);
+    return [{ folder, patterns: getOrAdd(patternsByText, text, compile) }];
+  } catch {
+    return [];
+  }
+}
+
+/** Whether a path is the folder, or is in it. Both are absolute, or relative to the same root, which is `.`. */
+export function isWithin(path: string, folder: string): boolean {
+  return folder === "." || folder === "/" || path === folder || path.startsWith(`${folder}/`);
+}

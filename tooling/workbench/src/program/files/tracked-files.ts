@@ -1,0 +1,37 @@
+/** Asks Git which files it tracks. A pattern in `.gitignore` does not apply to those. */
+import { spawnSync } from "node:child_process";
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { listAncestors } from "../../files.ts";
+
+const TIMEOUT_MS = 10_000;
+
+/** A command scans a folder many times, so Git is asked again only if its index has changed. */
+const cache = new Map<string, { readonly indexTimeMs: number | null; readonly paths: ReadonlySet<string> }>();
+
+/** Returns the absolute paths of the tracked files in a folder, and of their folders. Without Git, there are none. */
+export function listTrackedPaths(folder: string, repository: string): ReadonlySet<string> {
+  const indexTimeMs = readIndexTime(repository);
+  const known = cache.get(folder);
+  if (known?.indexTimeMs === indexTimeMs) return known.paths;
+  // A repository's configuration can name any command as its monitor.
+  const { status, stdout } = spawnSync("git", ["-c", "core.fsmonitor=", "ls-files", "-z"], {
+    cwd: folder,
+    encoding: "utf8",
+    timeout: TIMEOUT_MS,
+    maxBuffer: Number.POSITIVE_INFINITY,
+  });
+  const files = status === 0 ? stdout.split("\0") : [];
+  const paths = new Set(files.flatMap((file) => listAncestors(join(folder, file))));
+  cache.set(folder, { indexTimeMs, paths });
+  return paths;
+}
+
+/** Returns null in a linked worktree, where `.git` is a file. */
+function readIndexTime(repository: string): number | null {
+  try {
+    return statSync(join(repository, ".git", "index")).mtimeMs;
+  } catch {
+    return null;
+  }
+}

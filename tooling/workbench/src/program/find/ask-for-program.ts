@@ -1,0 +1,115 @@
+/** Asks which program is meant: with a menu in a terminal, and otherwise with a command for each. */
+import { OptionError, type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
+import { escapeControls } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../../cli/cli-name.ts";
+import type { Context } from "../../cli/context.ts";
+import { describeEvidence, formatSubject } from "../describe-program.ts";
+import {
+  applyFlags,
+  type ChosenProgram,
+  NO_FLAGS,
+  type NoChoice,
+  type ProgramFlags,
+} from "./choose-program.ts";
+import { CONFIG_FILE } from "./config/config.ts";
+import { formatEntry } from "./config/write-config.ts";
+import { isNamedForGoal, type RankedProgram } from "./discovery/rank-programs.ts";
+
+const MAX_LISTED_PROGRAMS = 20;
+
+const EXAMPLE: Subject = { kind: "bin", file: "java -jar node.jar", build: "make", args: [] };
+
+/** The command line that each suggestion extends. */
+export type Command = Pick<Context, "argv" | "programArgs">;
+
+/** Returns null if there is nobody to ask, or nothing to offer, or if the user wants none of the programs. */
+export async function pickProgram(
+  question: string,
+  choice: NoChoice,
+  flags: ProgramFlags,
+  { select }: Pick<Context, "select">,
+): Promise<ChosenProgram | null> {
+  const offered = listOffers(choice).slice(0, MAX_LISTED_PROGRAMS);
+  if (select === undefined || offered.length === 0) return null;
+  const programs = offered.map(({ candidate, args }) => applyFlags(candidate.launch, args, flags));
+  const labels = programs.map(({ entry }, index) => {
+    const evidence = offered[index]?.evidence ?? null;
+    return escapeControls(
+      formatSubject(entry) + (evidence === null ? "" : `   (${describeEvidence(evidence)})`),
+    );
+  });
+  const program = programs[await select(question, [...labels, "none of these"])];
+  return program === undefined ? null : { ...program, origin: "named", guess: null };
+}
+
+/** Where there are nodes, another program is offered only if something speaks for it. */
+function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] {
+  if (contenders.length > 0) return contenders;
+  const hasNodes = ranked.some(({ candidate }) => candidate.isNode);
+  return ranked.filter(
+    (program) =>
+      program.candidate.isNode || !hasNodes || program.evidence !== null || isNamedForGoal(program),
+  );
+}
+
+/** @param problem - the first sentence of the message */
+export function createNoChoiceError(problem: string, choice: NoChoice, command: Command): OptionError {
+  const commands = listProgramCommands(choice, command);
+  const lines = [problem];
+  if (commands.length > 0) lines.push("These programs are here, the likeliest first:", ...commands);
+  lines.push(
+    `${commands.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build if it has one:`,
+    `  ${formatCommand(EXAMPLE, command)}`,
+  );
+  return new OptionError(lines.join("\n"));
+}
+
+/** Returns the indented line of `glomers.json` for the likeliest program, or else an example. */
+export function suggestEntry(key: string, choice: NoChoice): string {
+  const best = listOffers(choice).find(({ evidence }) => evidence !== null);
+  const entry = best === undefined ? EXAMPLE : applyFlags(best.candidate.launch, best.args, NO_FLAGS).entry;
+  return `  ${formatEntry(key, entry)},`;
+}
+
+/** A file with only the new line would switch off the guesses that were right, so `--save` comes first. */
+export function introduceEntries(hasConfig: boolean): string {
+  const addition = `add a line like this to "parts" in ${CONFIG_FILE}:`;
+  return hasConfig
+    ? `To name a part's program, ${addition}`
+    : `Or run ${getCliName()} challenges --save, and ${addition}`;
+}
+
+/** Owners copy their entries from a Makefile or a README, where a shell runs each command in the project. */
+export const ENTRY_RULES = [
+  'An entry may also have "args": ["-v"] and "env": { "NAME": "value" }.',
+  "No shell reads an entry: for &&, cd or $, write sh -c '…'.",
+  'A "bin" of several words starts in this folder, and a lone file in a temporary one.',
+].join("\n");
+
+/** Returns an indented command for each program on offer. */
+export function listProgramCommands(choice: NoChoice, command: Command): readonly string[] {
+  const offered = listOffers(choice);
+  const lines = offered
+    .slice(0, MAX_LISTED_PROGRAMS)
+    .map(({ candidate, args }) => `  ${formatCommand({ ...candidate.launch.options, args }, command)}`);
+  if (offered.length > lines.length) lines.push(`  and ${offered.length - lines.length} more`);
+  return lines;
+}
+
+/** The user's own `--build`, `--env` and arguments win over the program's. */
+export function formatCommand(
+  { kind, file, build, args, env = {} }: Subject,
+  { argv, programArgs }: Command,
+): string {
+  const hasBuild = argv.some((word) => /^--build(=|$)/.test(word));
+  const isGiven = (name: string): boolean =>
+    argv.some((word) => word.replace(/^--env=/, "").startsWith(`${name}=`));
+  const ownEnv = Object.fromEntries(Object.entries(env).filter(([name]) => !isGiven(name)));
+  const words = [
+    ...argv,
+    ...toSubjectArguments({ kind, file, env: ownEnv, ...(build !== undefined && !hasBuild && { build }) }),
+  ];
+  const finalArgs = programArgs.length > 0 ? programArgs : args;
+  if (finalArgs.length > 0) words.push("--", ...finalArgs);
+  return [getCliName(), ...words.map(shellQuote)].join(" ");
+}

@@ -1,0 +1,248 @@
+/**
+ * Answers "what is tested here?" for `challenges`, `test`, `sweep` and `doctor`. The first of these wins:
+ *
+ * 1. `--bin` or `--module`;
+ * 2. the entry in `glomers.json`. With that file, only the next step remains for a challenge;
+ * 3. the program that was last named in this folder for this row;
+ * 4. the one that was named for another part of the challenge, unless this part has a program of its own;
+ * 5. a template's own node, or else the node with the best evidence, which `rank-programs.ts` weighs;
+ * 6. a template's node for another workload, or else the only node in the folder.
+ *
+ * If two are level, or none is left, nothing is chosen.
+ */
+import { normalize } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { type Subject, splitShellWords } from "@gossip-glomers/engine";
+import { isWithin } from "../files/project-files.ts";
+import { isSource } from "../files/source-tree.ts";
+import { type ConfigEntry, findEntry, listGoalRows } from "./config/config.ts";
+import {
+  type Build,
+  type Candidate,
+  joinWords,
+  type Launch,
+  type ProgramOptions,
+  toOperand,
+  withEnv,
+} from "./discovery/candidate.ts";
+import type { FolderContents } from "./discovery/find-programs.ts";
+import { type Goal, rateClaim, readClaim } from "./discovery/name-fit.ts";
+import {
+  compareScores,
+  type Evidence,
+  isNamedForGoal,
+  isTemplateProgram,
+  type RankedProgram,
+  rankPrograms,
+} from "./discovery/rank-programs.ts";
+import type { Folder } from "./folder.ts";
+
+/** The values of the options that name a program. */
+export interface ProgramFlags {
+  /** The value of `--bin` or `--module`. */
+  readonly named: Pick<Subject, "kind" | "file"> | null;
+  readonly build: string | null;
+  readonly env?: Subject["env"];
+  /** The arguments after `--`. */
+  readonly args: readonly string[];
+}
+
+export const NO_FLAGS: ProgramFlags = { named: null, build: null, args: [] };
+
+/** A program as it was found, before its build. */
+export interface ChosenProgram {
+  /** The program to start, with its build as a shell command. */
+  readonly subject: Subject;
+  /** The program as the user names it: with options, or in `glomers.json`. */
+  readonly entry: Subject;
+  /** The build, if we have planned it. The user's own `--build` is only in `subject`. */
+  readonly build: Build | null;
+  readonly origin: "named" | "configured" | "remembered" | "guessed" | "solutions";
+  /** The line of its entry, if `glomers.json` names it. */
+  readonly configLine?: number;
+  /** Null unless the program was guessed. */
+  readonly guess: Guess | null;
+}
+
+export interface Guess {
+  readonly candidate: Candidate;
+  /** Null if nothing points to any program. */
+  readonly evidence: Evidence | null;
+  /** Whether it is the node of a project from `glomers new`, and so cannot be the wrong program. */
+  readonly isTemplate: boolean;
+}
+
+export interface NoChoice {
+  /** The best comes first. */
+  readonly ranked: readonly RankedProgram[];
+  /** Those that the evidence points to: nodes that are level, or programs that must not run unasked. */
+  readonly contenders: readonly RankedProgram[];
+  /** Set if the owner has not come to this part yet. It then has no contenders. */
+  readonly isUnattempted?: true;
+  /** Why a workspace has no solution of this part. */
+  readonly unsolvedReason?: string;
+}
+
+export function chooseProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {
+  const config = flags.named === null ? folder.config : null;
+  const ids = config === null ? [] : listGoalRows(goal).map(({ id }) => id);
+  if (config === null || ids.length === 0) return chooseWithoutConfig(flags, goal, folder);
+  // A workload's last part has the most capable program.
+  const entry = ids.map((id) => findEntry(config, id)).findLast((found) => found !== undefined);
+  if (entry !== undefined) return chooseEntry(entry, flags, folder);
+  const remembered = folder.remembered.find(({ row }) => ids.includes(row));
+  if (remembered !== undefined) return chooseByOptions(remembered.subject, "remembered", flags, folder);
+  return { ranked: rankPrograms(folder.contents, goal), contenders: [] };
+}
+
+function chooseEntry({ options, line }: ConfigEntry, flags: ProgramFlags, folder: Folder): ChosenProgram {
+  const { kind, file, args } = options;
+  if (options.build === undefined)
+    return { ...chooseByOptions(options, "configured", flags, folder), configLine: line };
+  const launch = {
+    options,
+    start: { kind, file },
+    build: { words: splitShellWords(options.build), folder: "." },
+  };
+  return { ...applyFlags(launch, args, flags), origin: "configured", configLine: line, guess: null };
+}
+
+export function chooseWithoutConfig(
+  flags: ProgramFlags,
+  goal: Goal,
+  folder: Folder,
+): ChosenProgram | NoChoice {
+  if (flags.named !== null) return chooseByOptions({ ...flags.named, args: [] }, "named", flags, folder);
+  const remembered = recallProgram(goal, folder);
+  if (remembered !== null) return chooseByOptions(remembered, "remembered", flags, folder);
+  return guessProgram(flags, goal, folder);
+}
+
+/** Chooses among the folder's own programs, as if none were named or remembered. */
+export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): ChosenProgram | NoChoice {
+  const ranked = rankPrograms(folder.contents, goal);
+  const contenders = listContenders(ranked);
+  const [best] = contenders;
+  const isClear = contenders.length === 1 && best?.candidate.isNode === true && !best.isDoubtful;
+  const { templates } = folder.contents;
+  const winner = isClear ? best : findDefaultProgram(ranked, contenders, templates);
+  if (winner === undefined || isStranger(winner.candidate, folder.contents)) return { ranked, contenders };
+  const { candidate, args, evidence } = winner;
+  const guess = { candidate, evidence, isTemplate: templates.has(candidate.entry) };
+  return { ...applyFlags(candidate.launch, args, flags), origin: "guessed", guess };
+}
+
+/** The folders in a home hold downloads and other people's projects. */
+function isStranger({ entry }: Candidate, { isProject, templates }: FolderContents): boolean {
+  return !isProject && entry.includes("/") && templates.get(entry)?.folder !== ".";
+}
+
+function listContenders(ranked: readonly RankedProgram[]): readonly RankedProgram[] {
+  const supported = ranked.filter(
+    ({ candidate, evidence }) => evidence !== null && (candidate.isNode || evidence.kind === "command"),
+  );
+  const [best] = supported;
+  if (best === undefined) return [];
+  const level = supported.filter((program) => compareScores(program, best) === 0);
+  if (best.evidence?.kind !== "name alone") return level;
+  // The name may belong to a tool beside the real node, or to the real node beside a draft.
+  const handler = supported.find(({ evidence }) => evidence?.kind !== "name alone");
+  return handler === undefined ? level : [...new Set([handler, ...level])];
+}
+
+/** A new part starts from the program of the last one. Any other node whose name claims something else would fail for no fault of its own. */
+function findDefaultProgram(
+  ranked: readonly RankedProgram[],
+  contenders: readonly RankedProgram[],
+  templates: FolderContents["templates"],
+): RankedProgram | undefined {
+  if (contenders.length > 0) return undefined;
+  const own = ranked.find(({ candidate }) => templates.get(candidate.entry)?.folder === ".");
+  if (own !== undefined) return own;
+  const [latest, ...level] = ranked.filter(
+    ({ score }) => score.isLatest && score.isNode && score.handlesWorkload,
+  );
+  if (latest !== undefined && level.length === 0) return { ...latest, evidence: { kind: "earlier part" } };
+  const nodes = ranked.filter(
+    ({ candidate }) => candidate.isNode && (candidate.canReply || candidate.workloads.length > 0),
+  );
+  // In the middle of an edit, a template may show no sign of being a node.
+  const programs = nodes.length > 0 ? nodes : ranked.filter(({ candidate }) => isTemplateProgram(candidate));
+  const [only] = programs;
+  const isOutranked = ranked.some(isNamedForGoal);
+  return programs.length === 1 && only?.fit === "unknown" && !isOutranked ? only : undefined;
+}
+
+/** One program usually grows through the parts of a challenge, but some repositories have one for each. */
+function recallProgram(goal: Goal, folder: Folder): Subject | null {
+  const programs = folder.remembered.filter(({ workload }) => workload === goal.workload);
+  const exact = programs.find(({ row }) => row === goal.row);
+  if (exact !== undefined) return exact.subject;
+  const carried = programs.find(({ subject }) => !claimsAnotherPart(subject, goal))?.subject;
+  if (carried === undefined || goal.row === null) return carried ?? null;
+  const own = listContenders(rankPrograms(folder.contents, goal)).filter(
+    ({ isForThisPart }) => isForThisPart,
+  );
+  const paths = [carried.file, ...listPaths(carried)].map(normalize);
+  const isOwn = own.some(
+    ({ candidate: { entry, launch } }) =>
+      paths.includes(launch.start.file) || paths.some((path) => isWithin(entry, path)),
+  );
+  return own.length === 0 || isOwn ? carried : null;
+}
+
+function claimsAnotherPart(subject: Subject, goal: Goal): boolean {
+  return listPaths(subject).some((path) => rateClaim(readClaim(path), goal) === "another part");
+}
+
+/** The `-c` of `sh -c` is no path, and claims no part. */
+function listPaths({ file }: Subject): readonly string[] {
+  const words = splitShellWords(file).flatMap((word) => word.split(" "));
+  return words.filter((word) => !word.startsWith("-"));
+}
+
+function chooseByOptions(
+  options: Subject,
+  origin: ChosenProgram["origin"],
+  flags: ProgramFlags,
+  folder: Folder,
+): ChosenProgram {
+  const { args, env, ...program } = options;
+  const own = { options: program, start: { kind: program.kind, file: program.file }, build: null };
+  const launch = findLaunch(program, folder) ?? own;
+  return { ...applyFlags(withEnv(launch, env), args, flags), origin, guess: null };
+}
+
+/** `--bin src/bin/echo.rs` names a program by its source, which needs the folder's plan to build and start it. */
+function findLaunch(options: ProgramOptions, folder: Folder): Launch | undefined {
+  const mayBePlanned =
+    options.build?.startsWith("make") ?? (isSource(options.file) && !folder.isProgram(options.file));
+  if (options.kind === "module" || !mayBePlanned) return undefined;
+  const wanted = { ...options, file: folder.toRelativePath(options.file) };
+  const launches = folder.contents.candidates.flatMap(({ launch, fallback }) => [launch, fallback ?? launch]);
+  return launches.find((launch) => isDeepStrictEqual(launch.options, wanted));
+}
+
+/** `--build`, `--env` and the arguments after `--` also apply to a program that no flag names. */
+export function applyFlags(
+  launch: Launch,
+  ownArgs: readonly string[],
+  flags: ProgramFlags,
+): Pick<ChosenProgram, "subject" | "entry" | "build"> {
+  const args = flags.args.length > 0 ? flags.args : ownArgs;
+  const env = { ...launch.options.env, ...flags.env };
+  const settings = { args, ...(Object.keys(env).length > 0 && { env }) };
+  if (flags.build !== null) {
+    const subject = { ...launch.start, ...settings, build: flags.build };
+    return { subject, entry: subject, build: null };
+  }
+  const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
+  const subject = { ...launch.start, ...settings, ...(build !== undefined && { build }) };
+  return { subject, entry: { ...launch.options, ...settings }, build: launch.build };
+}
+
+/** Returns the build as a user would type it. */
+function formatBuild({ words, folder }: Build): string {
+  const command = joinWords(words);
+  return folder === "." ? command : `${joinWords(["cd", toOperand(folder)])} && ${command}`;
+}

@@ -1,0 +1,40 @@
+/** Reads `~` in an entry's paths and commands as a shell does: unquoted, at the start of a word, before a slash. */
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, resolve } from "node:path";
+import { type Subject, shellQuote } from "@gossip-glomers/engine";
+import type { Context } from "../../../cli/context.ts";
+import { replaceTildes } from "./commands.ts";
+import type { Config } from "./config.ts";
+
+type Place = Pick<Context, "directory" | "env">;
+
+export function locateHome({ directory, env }: Place): string {
+  return resolve(directory, env.HOME || homedir());
+}
+
+export function expandHome(config: Config, place: Place): Config {
+  const parts = [...config.parts].map(
+    ([key, entry]) => [key, { ...entry, options: expandOptions(entry.options, place) }] as const,
+  );
+  return { ...config, parts: new Map(parts) };
+}
+
+/** `args` and `env` reach the program as they are written, like quoted words. */
+function expandOptions(options: Subject, place: Place): Subject {
+  const { build } = options;
+  return {
+    ...options,
+    file: expandProgram(options, place),
+    ...(build !== undefined && { build: replaceTildes(build, shellQuote(locateHome(place))) }),
+  };
+}
+
+/** As for `--bin`, a file of that name wins over a command line. It also wins over the home folder. */
+function expandProgram({ kind, file }: Subject, place: Place): string {
+  if (existsSync(resolve(place.directory, file))) return file;
+  const home = locateHome(place);
+  const path = /^~(\/|$)/.test(file) ? join(home, file.slice(1)) : file;
+  const isPath = kind === "module" || !/\s/.test(file) || existsSync(resolve(place.directory, path));
+  return isPath ? path : replaceTildes(file, shellQuote(home));
+}

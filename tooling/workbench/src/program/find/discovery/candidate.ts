@@ -1,0 +1,80 @@
+import { dirname, join } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import type { SourceTree } from "../../files/source-tree.ts";
+import type { CodeSigns } from "./code-signs.ts";
+
+/** The values of `--bin` or `--module`, and of `--build`. */
+export type ProgramOptions = Omit<Subject, "args">;
+
+/** A build that we have planned. Its words come from a repository, so no shell reads them. */
+export interface Build {
+  readonly words: readonly string[];
+  /** Where it runs, relative to the working directory. */
+  readonly folder: string;
+  /** Set if the tool is Cargo, which then says where it has put this binary. */
+  readonly cargoBinary?: string;
+}
+
+/** A way to build a program, and a way to start it. */
+export interface Launch {
+  /** The options by which a user selects it. A program that we build is named by its source. */
+  readonly options: ProgramOptions;
+  /** The executable or module that is started after the build. */
+  readonly start: Pick<Subject, "kind" | "file">;
+  readonly build: Build | null;
+}
+
+/** A program that was found in a folder. */
+export interface Candidate extends CodeSigns {
+  /** The file in which the program starts, relative to the folder. */
+  readonly entry: string;
+  readonly launch: Launch;
+  /** The other way to run it, such as a process in place of virtual time. */
+  readonly fallback: Launch | null;
+  /** The names that its owner's build may give the executable. */
+  readonly binaryNames: readonly string[];
+}
+
+export function createLaunch(kind: Subject["kind"], file: string): Launch {
+  return { options: { kind, file }, start: { kind, file }, build: null };
+}
+
+/** @param executable - a file, or a command line */
+export function createSourceLaunch(entry: string, executable: string, build: Build | null): Launch {
+  return { options: { kind: "bin", file: entry }, start: { kind: "bin", file: executable }, build };
+}
+
+export function withEnv(launch: Launch, env: Subject["env"]): Launch {
+  return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
+}
+
+/** Lists the folders at and above a file, from the nearest to the root. */
+export function listParentFolders(file: string): readonly string[] {
+  const folders: string[] = [];
+  for (let folder = file; folder !== dirname(folder); ) {
+    folder = dirname(folder);
+    folders.push(folder);
+  }
+  return folders;
+}
+
+/** Lists the folders at and above a file that have a manifest of this name, from the nearest to the root. */
+export function listProjectFolders(
+  { manifests }: SourceTree,
+  file: string,
+  manifest: string,
+): readonly string[] {
+  return listParentFolders(file).filter((folder) => manifests.includes(join(folder, manifest)));
+}
+
+/** Joins the words of a command line. Double quotes stay readable inside the single ones of `--bin '…'`. */
+export function joinWords(words: readonly string[]): string {
+  const quote = (word: string): string =>
+    /^[\w@%+=:,./-]+$/.test(word) ? word : `"${word.replace(/["\\$`]/g, "\\$&")}"`;
+  return words.map(quote).join(" ");
+}
+
+/** A command would take a path with a leading hyphen for an option. */
+export function toOperand(path: string): string {
+  return path.startsWith("-") ? `./${path}` : path;
+}

@@ -1,0 +1,142 @@
+/**
+ * Finds the program that an owner's command means. The command usually names an executable, such as
+ * `~/go/bin/maelstrom-counter`, which may be old or on another machine. So it selects the source that builds that.
+ */
+import { basename, dirname, join, normalize } from "node:path";
+import { isWithin } from "../../files/project-files.ts";
+import { readSource, type SourceTree } from "../../files/source-tree.ts";
+import { type Candidate, listProjectFolders } from "./candidate.ts";
+import { NO_SIGNS } from "./code-signs.ts";
+import type { OwnerCommand } from "./owner-commands.ts";
+
+export interface CommandTarget {
+  readonly command: OwnerCommand;
+  readonly candidate: Candidate;
+}
+
+/** A path inside the project, without a variable or anything that Make would take for an option. */
+const PLAIN_PATH = /^\w[\w+-]*([./][\w+-]+)*$/;
+
+/** Returns a target for each program that the command may mean. A target may be a new candidate. */
+export function findCommandTargets(
+  command: OwnerCommand,
+  candidates: readonly Candidate[],
+  tree: SourceTree,
+): readonly CommandTarget[] {
+  // A README often keeps the commands of challenges whose code has since been overwritten.
+  const nodes = candidates.filter(
+    ({ isNode, workloads }) => isNode && mayHandle(workloads, command.workload),
+  );
+  const folder = dirname(command.file);
+  const nearby = nodes.filter(({ entry }) => isWithin(entry, folder));
+  const named = keepBestMatches(candidates, command.bin, ({ entry }) => [entry]).find(({ entry }) =>
+    `/${command.bin}`.endsWith(`/${basename(entry)}`),
+  );
+  const wrapped = named === undefined || named.isNode ? [] : readSource(tree, named.entry).split(/[\s"']+/);
+
+  // The first search that finds anything decides. A path is better evidence than a build, and a build than a mention.
+  const searches = [
+    // The command names the source itself, in its own folder.
+    () => keepBestMatches(nearby, command.bin, ({ entry }) => [entry]),
+    // The command lies in the folder of a single node.
+    () => (folder !== "." && nearby.length === 1 ? nearby : []),
+    // The command names a source elsewhere.
+    () => keepBestMatches(nodes, command.bin, ({ entry }) => [entry]),
+    // The command names a wrapper script, which names the source.
+    () => keepMentioned(nodes, wrapped),
+    // The rule that builds the executable names the source.
+    () => keepOne(keepMentioned(nodes, command.builders)),
+    // A node is built under the executable's name.
+    () => keepBuildersOf(nearby, command),
+    () => keepBuildersOf(nodes, command),
+    // The lines around the command name the source.
+    () => keepMentioned(nodes, command.context),
+  ];
+  for (const search of searches) {
+    const found = search();
+    if (found.length > 0) return found.map((candidate) => ({ command, candidate }));
+  }
+  const onlyNode = candidates.filter(({ isNode }) => isNode).length === 1 ? nodes[0] : undefined;
+  const candidate = onlyNode ?? offerMakeTarget(command, tree, named) ?? named;
+  return candidate === undefined || (candidate.isNode && candidate !== onlyNode)
+    ? []
+    : [{ command, candidate }];
+}
+
+/** Some Makefiles build every program into the same file. */
+function keepOne(candidates: readonly Candidate[]): readonly Candidate[] {
+  return candidates.length === 1 ? candidates : [];
+}
+
+/** Only the challenges' messages are recognised, and some code names none of them. */
+function mayHandle(workloads: readonly string[], workload: string): boolean {
+  const isRecognised = /^(echo|unique-ids|broadcast|g-counter|kafka|txn-rw-register)$/.test(workload);
+  return !isRecognised || workloads.length === 0 || workloads.includes(workload);
+}
+
+/** Several programs may build the same name. The recipe may then say which one it builds. */
+function keepBuildersOf(nodes: readonly Candidate[], { bin, context }: OwnerCommand): readonly Candidate[] {
+  const listOutputs = ({ entry, binaryNames }: Candidate): readonly string[] =>
+    binaryNames.map((name) => join(dirname(dirname(entry)), name));
+  const builders = keepBestMatches(nodes, bin.replace(/\.(exe|out|jar|[cm]?js)$/, ""), listOutputs);
+  const mentioned = keepMentioned(builders, context);
+  return mentioned.length > 0 ? mentioned : builders;
+}
+
+/** Keeps the candidates with a path that shares the most trailing elements with `path`, and at least one. */
+function keepBestMatches(
+  candidates: readonly Candidate[],
+  path: string,
+  listPaths: (candidate: Candidate) => readonly string[],
+): readonly Candidate[] {
+  const scores = candidates.map((candidate) =>
+    Math.max(0, ...listPaths(candidate).map((own) => countSharedElements(own, path))),
+  );
+  const best = Math.max(1, ...scores);
+  return candidates.filter((_, index) => scores[index] === best);
+}
+
+function countSharedElements(path: string, other: string): number {
+  const elements = path.split("/").reverse();
+  const otherElements = other.split("/").reverse();
+  const firstDifference = elements.findIndex((element, index) => element !== otherElements[index]);
+  return firstDifference === -1 ? elements.length : firstDifference;
+}
+
+/** Keeps the candidates whose entry or folder is among the words, as in `go build ./cmd/echo`. */
+function keepMentioned(candidates: readonly Candidate[], words: readonly string[]): readonly Candidate[] {
+  const paths = words.map((word) => `/${word.replace(/[;/]+$/, "")}`);
+  const keep = (getPath: (candidate: Candidate) => string): readonly Candidate[] =>
+    candidates.filter((candidate) => paths.some((path) => path.endsWith(`/${getPath(candidate)}`)));
+  const byEntry = keep(({ entry }) => entry);
+  return byEntry.length > 0 ? byEntry : keep(({ entry }) => dirname(entry));
+}
+
+/**
+ * For a language whose build we do not know, the owner's Makefile may know it. That is only offered, because it
+ * may do anything.
+ *
+ * @param existing - the file at that path, which needs no build if it is a script
+ */
+function offerMakeTarget(
+  { file, bin }: OwnerCommand,
+  tree: SourceTree,
+  existing: Candidate | undefined,
+): Candidate | undefined {
+  const [folder] = listProjectFolders(tree, file, "Makefile");
+  const target = normalize(bin);
+  if (folder === undefined || !PLAIN_PATH.test(target)) return undefined;
+  if (existing !== undefined && readSource(tree, existing.entry).startsWith("#!")) return undefined;
+  const entry = join(folder, target);
+  if (!PLAIN_PATH.test(entry)) return undefined;
+  const rules = Array.from(
+    readSource(tree, join(folder, "Makefile")).matchAll(/^(\w[^\s:=]*):(?!=)/gm),
+    ([, name]) => name,
+  );
+  const words = ["make", ...(folder === "." ? [] : ["-C", folder])];
+  // The first rule is Make's default.
+  if (rules.indexOf(target) > 0) words.push(target);
+  const start = { kind: "bin", file: entry } as const;
+  const launch = { options: { ...start, build: words.join(" ") }, start, build: { words, folder: "." } };
+  return { ...NO_SIGNS, entry, launch, fallback: null, binaryNames: [] };
+}

@@ -1,0 +1,166 @@
+/** Finds the programs in a folder and below it, and what their owner says about them. It only reads files. */
+import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, isAbsolute, join } from "node:path";
+import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
+import { isWithin, listProjectFiles } from "../../files/project-files.ts";
+import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { listTrackedPaths } from "../../files/tracked-files.ts";
+import type { Candidate } from "./candidate.ts";
+import { findCargoPrograms } from "./cargo.ts";
+import { mentionsProtocol } from "./code-signs.ts";
+import { type CommandTarget, findCommandTargets } from "./command-targets.ts";
+import { findGoPrograms } from "./go.ts";
+import { findJavaPrograms } from "./java.ts";
+import { listCommandFiles, listTaskNames, type OwnerCommand, parseOwnerCommands } from "./owner-commands.ts";
+import { createExecutableCandidate, findExecutables, findScripts } from "./scripts.ts";
+import { identifyTemplate, type Template } from "./template.ts";
+
+/** CMake keeps its probes of the compiler here, and timestamps that end in `.ts`. */
+const CMAKE_FILES = /(^|\/)CMakeFiles\//;
+
+export interface FolderContents {
+  /** Whether anything here may be the user's program, also in a language that is not recognised. */
+  readonly hasCode: boolean;
+  /** Whether any of that code speaks Maelstrom's protocol. */
+  readonly hasNodeCode: boolean;
+  /** False in a home folder and in the folders above it, unless that is a checkout. */
+  readonly isProject: boolean;
+  /** Whether the search has reached every folder. */
+  readonly isComplete: boolean;
+  readonly candidates: readonly Candidate[];
+  /** The projects from `glomers new`, by the entries of their nodes. */
+  readonly templates: ReadonlyMap<string, Template>;
+  /** The owner's commands for Maelstrom. */
+  readonly commands: readonly OwnerCommand[];
+  /** Those commands whose programs were found, each with a program that it means. */
+  readonly targets: readonly CommandTarget[];
+  /** The names of the owner's scripts and rules, such as `test-3e`. */
+  readonly taskNames: readonly string[];
+}
+
+export function findPrograms(folder: string, env: NodeJS.ProcessEnv = process.env): FolderContents {
+  let isComplete = true;
+  const files = omitMaelstrom(
+    listCodeFiles(folder, () => {
+      isComplete = false;
+    }),
+  );
+  const tree = createSourceTree(folder, selectLiveFiles(files));
+  const listed = findCandidates(tree, env);
+
+  // The scripts in `tests` are no nodes, but they do name them.
+  const ownFiles = files.filter((path) => !/(^|\/)(vendor|third_party|deps)\//.test(path));
+  const commandFiles = listCommandFiles({ ...tree, files: ownFiles }, listWorkflows(folder));
+  const commands = commandFiles.flatMap((file) => parseOwnerCommands(file, readSource(tree, file)));
+  let taskNames: readonly string[] | undefined;
+  const found = [...listed, ...findIgnoredExecutables(commands, listed, tree)];
+  const targets = commands.flatMap((command) => findCommandTargets(command, found, tree));
+  // A target of the Makefile takes the place of the old executable at its path.
+  const byEntry = new Map(
+    [...found, ...targets.map(({ candidate }) => candidate)].map((candidate) => [candidate.entry, candidate]),
+  );
+  return {
+    get hasCode() {
+      return tree.sources.length + tree.executables.length > 0 || containsCode(folder);
+    },
+    get hasNodeCode() {
+      return (
+        found.some(({ isNode }) => isNode) ||
+        tree.sources.some((path) => mentionsProtocol(readSource(tree, path)))
+      );
+    },
+    isProject: !containsHome(folder, env) || isCheckout(tree, found),
+    isComplete,
+    candidates: [...byEntry.values()],
+    templates: indexTemplates(folder, found),
+    commands,
+    targets,
+    get taskNames() {
+      taskNames ??= commandFiles.flatMap((file) => listTaskNames(file, readSource(tree, file)));
+      return taskNames;
+    },
+  };
+}
+
+export function findCandidates(tree: SourceTree, env: NodeJS.ProcessEnv = process.env): readonly Candidate[] {
+  return [
+    ...findGoPrograms(tree, locateBuildCache(env)),
+    ...findCargoPrograms(tree),
+    ...findScripts(tree),
+    ...findJavaPrograms(tree),
+    ...findExecutables(tree),
+  ].filter(({ entry }) => !CMAKE_FILES.test(entry) && isInside(tree, entry));
+}
+
+/** Most owners ignore what they build. If a command names such a file, it can still be offered. */
+function findIgnoredExecutables(
+  commands: readonly OwnerCommand[],
+  listed: readonly Candidate[],
+  tree: SourceTree,
+): readonly Candidate[] {
+  const paths = new Set(
+    commands.flatMap(({ file, bin }) => {
+      // The variable in `$PWD/bin/echo` most likely stands for the project.
+      const path = bin.replace(/^\$[^/]*\//, "");
+      return [join(dirname(file), path), join(".", path)];
+    }),
+  );
+  const known = new Set([...tree.sources, ...listed.map(({ entry }) => entry)]);
+  const executables = [...paths].filter(
+    (path) => !known.has(path) && hasExecuteBit(join(tree.root, path)) && isInside(tree, path),
+  );
+  return executables.map(createExecutableCandidate);
+}
+
+function containsHome(folder: string, env: NodeJS.ProcessEnv): boolean {
+  const resolveLinks = (path: string): string => (existsSync(path) ? realpathSync(path) : path);
+  return isWithin(resolveLinks(env.HOME || homedir()), resolveLinks(folder));
+}
+
+/** A home folder may be a repository too, of its dotfiles. That has no manifest, and tracks no node. */
+function isCheckout({ root, manifests }: SourceTree, candidates: readonly Candidate[]): boolean {
+  if (!existsSync(join(root, ".git"))) return false;
+  if (manifests.some((path) => dirname(path) === ".")) return true;
+  const tracked = listTrackedPaths(root, root);
+  return candidates.some(({ entry, isNode }) => isNode && tracked.has(join(root, entry)));
+}
+
+/** Code that is ignored or retired is still the user's. */
+function containsCode(root: string): boolean {
+  const files = omitMaelstrom(listProjectFiles(root, { withIgnored: true }));
+  const { sources, executables } = createSourceTree(
+    root,
+    files.filter((path) => !FOREIGN_FOLDERS.test(path)),
+  );
+  return sources.length + executables.length > 0;
+}
+
+function indexTemplates(root: string, candidates: readonly Candidate[]): ReadonlyMap<string, Template> {
+  const templates = new Map<string, Template>();
+  for (const { entry } of candidates) {
+    const template = identifyTemplate(root, entry);
+    if (template !== null) templates.set(entry, template);
+  }
+  return templates;
+}
+
+/** A link or a manifest may point anywhere, and a file outside the folder never runs unasked. */
+function isInside({ root }: SourceTree, entry: string): boolean {
+  const path = join(root, entry);
+  return existsSync(path) && isWithin(realpathSync(path), realpathSync(root));
+}
+
+function listWorkflows(root: string): readonly string[] {
+  try {
+    return readdirSync(join(root, ".github", "workflows"));
+  } catch {
+    return [];
+  }
+}
+
+export function locateBuildCache(env: NodeJS.ProcessEnv): string {
+  // The XDG Base Directory Specification says to ignore a relative path.
+  const configured = env.XDG_CACHE_HOME ?? "";
+  return join(isAbsolute(configured) ? configured : join(homedir(), ".cache"), "glomers", "programs");
+}

@@ -1,0 +1,229 @@
+/**
+ * Finds the `maelstrom test` commands that a project's owner has written down. They say which program solves which
+ * part. They are only read: nothing here runs a command or asks a shell for the value of a variable.
+ */
+import { basename, dirname, join, normalize } from "node:path";
+import { CHALLENGES, getOfficialOptions, splitShellWords } from "@gossip-glomers/engine";
+import { flagValue, getOrAdd } from "@gossip-glomers/history";
+import type { SourceTree } from "../../files/source-tree.ts";
+import { type Claim, type Goal, getPartLetter, readClaim } from "./name-fit.ts";
+import { type OwnerVariables, readOwnerVariables } from "./owner-variables.ts";
+
+export interface OwnerCommand extends Claim {
+  readonly file: string;
+  readonly line: number;
+  /** The value of `--bin`. It may still contain variables. */
+  readonly bin: string;
+  /** The program's arguments, after `--`. */
+  readonly args: readonly string[];
+  readonly variables: OwnerVariables;
+  /** Owners comment out the parts that are done, but also the programs that they have given up. */
+  readonly isComment: boolean;
+  /** The words of the command and of the lines that lead up to it, such as a `cd` and a build. */
+  readonly context: readonly string[];
+  /** The words of the file's other lines that name the executable, such as `go build -o bin/a ./cmd/a`. */
+  readonly builders: readonly string[];
+}
+
+const COMMAND_FILES =
+  /^(GNUmakefile|makefile|justfile|package\.json)$|\.(md|txt|org|sh|bash|mk|ya?ml|toml)$/i;
+
+const WORKFLOWS = ".github/workflows";
+
+/** `NAME := value` in a Makefile or justfile, and `NAME=value` in a script. */
+const ASSIGNMENT = /^\s*(?:export\s+)?(\w+)\s*[:?]?=\s*(.*)$/;
+
+/** `$(NAME)`, `${NAME}`, `{{NAME}}` and `$NAME`. */
+const VARIABLE = /\$\((\w+)\)|\$\{(\w+)\}|\{\{\s*\.?(\w+)\s*\}\}|\$(\w+)/g;
+
+/** A rule of Make or just, with its prerequisites, or a task in YAML. */
+const RULE = /^ {0,4}([\w./%+-]+):(?!=)\s*(\S*)/;
+
+/** Variables that refer to each other could otherwise double a line's length with each definition. */
+const MAX_LINE_LENGTH = 2_000;
+
+/** A recipe is short. In a long script, earlier lines concern other programs. */
+const MAX_CONTEXT_LINES = 6;
+
+const SHELL_OPERATOR = /^(&&?|\|\|?|;|\d?[<>&].*|#.*)$/;
+
+/** Maelstrom's default. */
+const DEFAULT_NODE_COUNT = 5;
+
+/** @param workflows - the names of the files in `.github/workflows`, which the tree leaves out as hidden */
+export function listCommandFiles(tree: SourceTree, workflows: readonly string[]): readonly string[] {
+  return [
+    ...tree.files.filter((path) => COMMAND_FILES.test(basename(path))),
+    ...tree.executables,
+    ...workflows.map((name) => join(WORKFLOWS, name)),
+  ];
+}
+
+/** Lists the names by which the owner runs things: that of the file, and those of its rules. Notes run nothing. */
+export function listTaskNames(file: string, text: string): readonly string[] {
+  if (/\.(md|txt|org)$/i.test(file)) return [];
+  const rules = text.split("\n").flatMap((line) => RULE.exec(line)?.[1] ?? []);
+  return [file, ...rules.map((rule) => join(dirname(file), rule))];
+}
+
+/** A command for one part of a challenge is not for a goal without a row, which stands for all of them. */
+export function isForGoal({ workload, letters }: OwnerCommand, goal: Goal): boolean {
+  const letter = getPartLetter(goal.row);
+  return workload === goal.workload && (letter === null ? letters === "" : letters.includes(letter));
+}
+
+export function parseOwnerCommands(file: string, text: string): readonly OwnerCommand[] {
+  if (!text.includes("--bin")) return [];
+  const commands: Omit<OwnerCommand, "builders">[] = [];
+  const buildersByOutput = new Map<string, string[]>();
+  const variables = new Map<string, string>();
+  const exported: string[] = [];
+  let label = "";
+  let recent: string[] = [];
+  for (const { number, text: written } of listLogicalLines(file, text)) {
+    const line = expandVariables(written, variables);
+    const [, name, value = ""] = ASSIGNMENT.exec(line) ?? [];
+    if (name !== undefined) variables.set(name, value.replace(/^(["'])(.*)\1\s*$/, "$2").trim());
+    // An indented line may be in a branch or in another recipe.
+    if (name !== undefined && line.startsWith("export "))
+      exported.push(`${name}=${splitShellWords(value)[0] ?? ""}`);
+    const [, target, prerequisite = ""] = RULE.exec(line) ?? [];
+    if (target !== undefined && target !== "cmds") {
+      label = target;
+      recent = [];
+      variables.set("<", prerequisite);
+    }
+    recent = [...recent, line].slice(-MAX_CONTEXT_LINES);
+    const command = parseCommand(line, exported);
+    if (command === null && line.includes(" -o ")) {
+      const words = splitShellWords(line);
+      getOrAdd(buildersByOutput, normalize(words[words.indexOf("-o") + 1] ?? ""), () => []).push(...words);
+    }
+    if (command === null) continue;
+    const names = [join(dirname(file), label), file].map((path) => readClaim(path, command.workload));
+    const letters = names.reduce(narrowLetters, command.letters);
+    // A folder may have the workload's name, which every command contains.
+    const context = recent.flatMap((words) => splitShellWords(words.replace(/ (-w|--workload) +\S+/, "")));
+    commands.push({ ...command, letters, file, line: number, context });
+    recent = [];
+  }
+  return commands.map((command) => ({
+    ...command,
+    builders: buildersByOutput.get(normalize(command.bin)) ?? [],
+  }));
+}
+
+/** The options of 3d and 3e are the same, and so are those of 5b and 5c. A name may tell them apart. */
+export function narrowLetters(letters: string, claim: Claim | null): string {
+  const shared = [...letters].filter((letter) => claim?.letters.includes(letter));
+  return shared.length === 0 ? letters : shared.join("");
+}
+
+interface Line {
+  readonly number: number;
+  readonly text: string;
+}
+
+/** Joins the lines that end in a backslash, and unwraps a command from JSON or from Markdown's backticks. */
+function listLogicalLines(file: string, text: string): readonly Line[] {
+  const lines: Line[] = [];
+  let pending: Line | null = null;
+  for (const [index, physical] of text.split(/\r?\n/).entries()) {
+    const joined: string = ((pending?.text ?? "") + physical).slice(0, MAX_LINE_LENGTH);
+    const number: number = pending?.number ?? index + 1;
+    pending = joined.endsWith("\\") ? { number, text: `${joined.slice(0, -1)} ` } : null;
+    if (pending === null) lines.push({ number, text: unwrapLine(file, joined) });
+  }
+  return lines;
+}
+
+function unwrapLine(file: string, line: string): string {
+  if (file.endsWith(".md")) return line.replaceAll("`", " ");
+  if (!file.endsWith(".json")) return line;
+  return line.replace(/^\s*"([^"]+)":\s*"(.*)",?$/, "$1: true; $2").replaceAll('\\"', '"');
+}
+
+function expandVariables(line: string, variables: ReadonlyMap<string, string>): string {
+  const expanded = line
+    .replaceAll("$<", () => variables.get("<") ?? "")
+    .replace(VARIABLE, (variable, ...groups: readonly (string | undefined)[]) => {
+      const name = groups.find((group) => group !== undefined) ?? "";
+      return variables.get(name) ?? variable;
+    });
+  return expanded.slice(0, MAX_LINE_LENGTH);
+}
+
+function parseCommand(
+  line: string,
+  exported: readonly string[],
+): Pick<OwnerCommand, "workload" | "letters" | "bin" | "args" | "variables" | "isComment"> | null {
+  if (!line.includes("--bin")) return null;
+  // `$(basename "$PWD")` is one word to a shell, and its value is unknown.
+  const words = splitShellWords(line.replace(/\$\([^()]*\)/g, "$$UNKNOWN"));
+  const workloadAt = words.findIndex((word) => /^(-w|--workload(=.*)?)$/.test(word));
+  if (workloadAt === -1) return null;
+  const start = words.findLastIndex((word, index) => index < workloadAt && SHELL_OPERATOR.test(word));
+  const end = words.findIndex((word, index) => index > workloadAt && SHELL_OPERATOR.test(word));
+  const command = words.slice(start + 1, end === -1 ? undefined : end);
+  const workload = flagValue(command, ["-w", "--workload"]);
+  const bin = flagValue(command, ["--bin"]);
+  if (workload === null || bin === null) return null;
+  const isComment = words.slice(0, workloadAt).some((word) => /^(@?#|<!--)/.test(word));
+  return {
+    workload,
+    letters: matchParts(workload, command),
+    bin,
+    args: readProgramArguments(command),
+    variables: readOwnerVariables([...exported, ...listLeadingWords(command)]),
+    isComment,
+  };
+}
+
+/** Returns the words before `maelstrom test`, as far back as the end of the previous command. */
+function listLeadingWords(command: readonly string[]): readonly string[] {
+  const words = command.slice(0, Math.max(command.lastIndexOf("test") - 1, 0));
+  return words.slice(words.findLastIndex((word) => word.endsWith(";")) + 1);
+}
+
+/** People write Maelstrom's own options after the program's, where it ignores them. */
+function readProgramArguments(command: readonly string[]): readonly string[] {
+  if (!command.includes("--")) return [];
+  const words = command.slice(command.indexOf("--") + 1);
+  const end = words.findIndex((word) => /^--(node-count|time-limit|rate|concurrency|nemesis)\b/.test(word));
+  const args = end === -1 ? words : words.slice(0, end);
+  return args.every((word) => /^[\w=.,:-]+$/.test(word)) ? args : [];
+}
+
+interface RunShape {
+  readonly nodeCount: number;
+  readonly hasPartitions: boolean;
+  readonly model: string | null;
+}
+
+/** Returns the letters of the parts whose official runs are the most like this command's. */
+function matchParts(workload: string, command: readonly string[]): string {
+  const shape = readRunShape(command);
+  const parts = CHALLENGES.filter(
+    (row) => row.limit !== null && getOfficialOptions(row).workload === workload,
+  );
+  const distances = parts.map(({ args }) => measureDistance(shape, readRunShape(args.split(" "))));
+  const nearest = parts.filter((_, index) => distances[index] === Math.min(...distances));
+  return nearest.map(({ id }) => getPartLetter(id) ?? "").join("");
+}
+
+function readRunShape(command: readonly string[]): RunShape {
+  return {
+    nodeCount: Number(flagValue(command, ["--node-count"])) || DEFAULT_NODE_COUNT,
+    hasPartitions: flagValue(command, ["--nemesis"]) !== null,
+    model: flagValue(command, ["--consistency-models"]),
+  };
+}
+
+/** The size of the cluster says the most, then the consistency model, and then the partitions. */
+function measureDistance(a: RunShape, b: RunShape): number {
+  const classifySize = ({ nodeCount }: RunShape): number => Number(nodeCount > 1) + Number(nodeCount >= 10);
+  const sizeDiffers = classifySize(a) !== classifySize(b);
+  return (
+    4 * Number(sizeDiffers) + 2 * Number(a.model !== b.model) + Number(a.hasPartitions !== b.hasPartitions)
+  );
+}

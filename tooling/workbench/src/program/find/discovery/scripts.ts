@@ -1,0 +1,167 @@
+/**
+ * Finds the programs that need no build: scripts, modules on our library, and executables.
+ *
+ * In these languages a library looks like a program. So the imports decide: a file that another one imports is
+ * a library, unless it tests whether it was started itself.
+ */
+import { basename, dirname, extname, join } from "node:path";
+import { initSync, parse } from "es-module-lexer";
+import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { type Candidate, createLaunch, joinWords, toOperand } from "./candidate.ts";
+import { NO_SIGNS, readCodeSigns, type SourceText } from "./code-signs.ts";
+import { INTERPRETERS, JAVASCRIPT, planScriptLaunch, SERVER_EXPORT } from "./script-launch.ts";
+import { identifyTemplate } from "./template.ts";
+
+/** The usual folders of a compiler's output, in case that no `.gitignore` lists them. */
+const COMPILED_JAVASCRIPT = /(^|\/)(dist|build|out)\/.*\.[cm]?js$/;
+
+/** Tests, declarations and the configuration of tools. */
+const AUXILIARY_FILE = /^test[_.-]|[_.-](test|spec|config|d)\.\w+$|^(conftest|setup)\.py$/;
+
+/** A workload and a simulation import `glomers` too, and a shell script with `--bin` starts a test. */
+const TESTS_A_NODE = /(glomers|workbench)\/(workload|simulate)["']|^#!.*sh\b[\s\S]*\s--bin\b/;
+
+const MAIN_GUARD =
+  /__name__\s*==\s*["']__main__|__FILE__\s*==|==\s*__FILE__|require\.main\s*===?|import\.meta\.main|process\.argv\[1\]/;
+
+const SERVER_START = /\brunNode\(\s*server\b/;
+
+/** A template's node starts itself, whichever script imports it. */
+const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
+
+export function findScripts(tree: SourceTree): readonly Candidate[] {
+  const scripts = listScripts(tree);
+  const imports = resolveImports(scripts);
+  const libraries = new Set([...imports.values()].flat());
+  function isEntry(script: SourceText): boolean {
+    if (SERVER_EXPORT.test(script.text)) return true;
+    if (TEMPLATE_START.test(script.text) && identifyTemplate(tree.root, script.path) !== null) return true;
+    // The server itself runs faster than the program that only starts it.
+    const startsServer =
+      SERVER_START.test(script.text) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
+    if (startsServer || basename(script.path) === "__init__.py") return false;
+    return !libraries.has(script) || MAIN_GUARD.test(script.text);
+  }
+  return scripts.filter(isEntry).map((script) => {
+    // The loop also visits the scripts that it adds.
+    const reachable = new Set([script]);
+    for (const importer of reachable) for (const target of imports.get(importer) ?? []) reachable.add(target);
+    const imported = [...reachable].slice(1);
+    return {
+      ...readCodeSigns(script, imported),
+      ...planScriptLaunch(tree, script, imported),
+      entry: script.path,
+      binaryNames: [removeExtension(basename(script.path))],
+    };
+  });
+}
+
+/** Nothing shows whether these are nodes, or were built from the current sources. */
+export function findExecutables(tree: SourceTree): readonly Candidate[] {
+  const binaries = tree.executables.filter((path) => !readSource(tree, path).startsWith("#!"));
+  return binaries.map(createExecutableCandidate);
+}
+
+export function createExecutableCandidate(path: string): Candidate {
+  return {
+    ...NO_SIGNS,
+    entry: path,
+    launch: createLaunch("bin", path.endsWith(".jar") ? joinWords(["java", "-jar", toOperand(path)]) : path),
+    fallback: null,
+    binaryNames: [],
+  };
+}
+
+function listScripts(tree: SourceTree): readonly SourceText[] {
+  const sources = new Set(tree.sources);
+  const scripts: SourceText[] = [];
+  for (const path of [...tree.sources, ...tree.executables]) {
+    const hasTypeScriptTwin = /\.[cm]?js$/.test(path) && sources.has(path.replace(/js$/, "ts"));
+    if (hasTypeScriptTwin || COMPILED_JAVASCRIPT.test(path) || AUXILIARY_FILE.test(basename(path))) continue;
+    const hasInterpreter = JAVASCRIPT.test(path) || INTERPRETERS.has(extname(path));
+    if (!hasInterpreter && !hasExecuteBit(join(tree.root, path))) continue;
+    const text = readSource(tree, path);
+    if ((hasInterpreter || text.startsWith("#!")) && !TESTS_A_NODE.test(text)) scripts.push({ path, text });
+  }
+  return scripts;
+}
+
+/** Returns the scripts that each one imports. A name is looked up beside the importer, and then above it. */
+function resolveImports(scripts: readonly SourceText[]): ReadonlyMap<SourceText, readonly SourceText[]> {
+  const toKey = (script: SourceText, name: string): string => `${detectLanguage(script)} ${name}`;
+  const byName = new Map<string, SourceText>();
+  for (const script of scripts.filter((candidate) => !isProgramWithTypes(candidate))) {
+    const name = removeExtension(script.path);
+    byName.set(toKey(script, name), script);
+    if (/^(index|__init__)$/.test(basename(name))) byName.set(toKey(script, dirname(name)), script);
+  }
+  function lookUp(importer: SourceText, name: string): readonly SourceText[] {
+    // A launcher in `bin` usually adds `lib` to its load path.
+    const loadPath = extname(importer.path) === "" ? [".", "lib"] : ["."];
+    for (let folder = dirname(importer.path); ; folder = dirname(folder)) {
+      const targets = loadPath.map((base) => byName.get(toKey(importer, join(folder, base, name))));
+      const target = targets.find((script) => script !== undefined && script !== importer);
+      if (target !== undefined) return [target];
+      if (folder === ".") return [];
+    }
+  }
+  return new Map(
+    scripts.map((script) => [script, listImportedNames(script).flatMap((name) => lookUp(script, name))]),
+  );
+}
+
+/** Returns the language's usual extension. A file without one names its interpreter in its first line. */
+function detectLanguage({ path, text }: SourceText): string {
+  if (JAVASCRIPT.test(path)) return ".js";
+  if (extname(path) !== "") return extname(path);
+  if (/^#!.*\bruby/.test(text)) return ".rb";
+  return /^#!.*\b(python|uv\b)/.test(text) ? ".py" : ".js";
+}
+
+/** An import of a file that exports only types is erased, so it does not make that file a library. */
+function isProgramWithTypes({ text }: SourceText): boolean {
+  const exports = text.match(/^export \S+/gm) ?? [];
+  const hasOnlyTypes = exports.length > 0 && exports.every((line) => /^export (type|interface)$/.test(line));
+  return hasOnlyTypes && /^(await )?[\w.]+\(/m.test(text);
+}
+
+/** Returns paths without an extension. */
+function listImportedNames({ path, text }: SourceText): readonly string[] {
+  const language = detectLanguage({ path, text });
+  if (language === ".py") return listPythonImports(text);
+  if (language === ".rb") return listMatches(text, RUBY_REQUIRE).map(removeExtension);
+  const specifiers = [...listEsImports(text), ...listMatches(text, COMMONJS_REQUIRE)];
+  return specifiers.filter((name) => name.startsWith(".")).map(removeExtension);
+}
+
+const RUBY_REQUIRE = /\b(?:require|require_relative|load)[\s(]+["']([^"'\n]+)["']/g;
+const COMMONJS_REQUIRE = /\brequire\(\s*["']([^"'\n]+)["']/g;
+
+function listMatches(text: string, pattern: RegExp): readonly string[] {
+  return Array.from(text.matchAll(pattern), ([, name = ""]) => name);
+}
+
+/** A file with a syntax error imports nothing. If it is run, the build explains the error. */
+function listEsImports(text: string): readonly string[] {
+  initSync();
+  try {
+    const [imports] = parse(text);
+    return imports.flatMap(({ n: specifier }) => specifier ?? []);
+  } catch {
+    return [];
+  }
+}
+
+/** In `from a import b`, either of `a` and `a.b` may be a file. */
+function listPythonImports(text: string): readonly string[] {
+  const names: string[] = [];
+  for (const [, parent = "", list = ""] of text.matchAll(/^[ \t]*(?:from +([\w.]+) +)?import +(.*)/gm)) {
+    const members = list.split(",").map((member) => /[\w.]+/.exec(member)?.[0] ?? "");
+    names.push(parent, ...members.map((member) => `${parent}.${member}`));
+  }
+  return names.map((name) => name.replace(/^\.+/, "").replaceAll(".", "/")).filter((name) => name !== "");
+}
+
+function removeExtension(path: string): string {
+  return path.replace(/\.([cm]?[jt]s|py|rb)$/, "");
+}

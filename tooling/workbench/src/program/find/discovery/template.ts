@@ -1,0 +1,58 @@
+/**
+ * Recognises the node of a project from `glomers new`. A file's name is not enough: in many repositories,
+ * `node.py` is the library.
+ */
+import { existsSync } from "node:fs";
+import { join, normalize } from "node:path";
+import { TEMPLATES } from "../../../new/project.ts";
+import { readSource } from "../../files/source-tree.ts";
+
+/** Heads the node and the README, in every release. */
+const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
+
+/** The support files open with one of these, and remain when the user has rewritten the node and the README. */
+const SUPPORT_FILE_OPENINGS = [
+  "Reads and writes messages: one JSON object per line",
+  "Package maelstrom runs a node: it reads and writes",
+  "Runs the server on stdin and stdout: for real time",
+];
+
+/** Paths are relative to the root of the search. */
+export interface Template {
+  readonly folder: string;
+  /** The command in this file is ours, and says nothing about the owner's plans. */
+  readonly readme: string;
+  /** The node and its support files. */
+  readonly files: readonly string[];
+  /** The workload for which it was created. Null if no file says so any longer. */
+  readonly workload: string | null;
+}
+
+/** Returns the project whose node is `entry`, or null. */
+export function identifyTemplate(root: string, entry: string): Template | null {
+  const language = TEMPLATES.find(({ source }) => `/${entry}`.endsWith(`/${source}`));
+  if (language === undefined || !existsSync(join(root, entry))) return null;
+  const { source, supportFiles } = language;
+  const folder = normalize(`${entry.slice(0, -source.length)}.`);
+  const read = (name: string): string => readSource({ root }, join(folder, name));
+  const isOurs = (text: string): boolean => SUPPORT_FILE_OPENINGS.some((opening) => text.includes(opening));
+
+  const readme = read("README.md");
+  const readmeTitle = readme.includes(`\`${source}\``) ? TITLE.exec(readme) : null;
+  const title = readmeTitle ?? TITLE.exec(read(source));
+  if (title === null && !supportFiles.map(read).some(isOurs)) return null;
+  const paths = [source, ...supportFiles]
+    .filter((name) => !name.startsWith("."))
+    .map((name) => join(folder, name));
+  return {
+    folder,
+    readme: join(folder, "README.md"),
+    files: paths.filter((path) => existsSync(join(root, path))),
+    workload: title?.[1] ?? null,
+  };
+}
+
+/** Returns the files of the project from `glomers new` that `root` is, if it is one. */
+export function listTemplateFiles(root: string): readonly string[] {
+  return TEMPLATES.flatMap(({ source }) => identifyTemplate(root, source)?.files ?? []);
+}

@@ -1,0 +1,67 @@
+import { relative, resolve } from "node:path";
+import type { Context } from "../../cli/context.ts";
+import { readHead } from "../../files.ts";
+import { MAX_FOLDERS } from "../files/project-files.ts";
+import { hasExecuteBit } from "../files/source-tree.ts";
+import type { Config } from "./config/config.ts";
+import { expandHome } from "./config/expand-home.ts";
+import { readConfig } from "./config/read-config.ts";
+import { type FolderContents, findPrograms } from "./discovery/find-programs.ts";
+import { listRememberedPrograms, type RememberedProgram } from "./remembered.ts";
+
+/** The working directory, as a source of programs. It is scanned at most once, and not if a flag decides. */
+export class Folder {
+  readonly #place: Pick<Context, "directory" | "env">;
+  #contents: FolderContents | undefined;
+  #config: Config | null | undefined;
+
+  constructor(place: Pick<Context, "directory" | "env">) {
+    this.#place = place;
+  }
+
+  get contents(): FolderContents {
+    this.#contents ??= findPrograms(this.#place.directory, this.#place.env);
+    return this.#contents;
+  }
+
+  /** Says where the search fell short, if there was one. */
+  listSearchNotes(): readonly string[] {
+    const notes: string[] = [];
+    if (this.#contents?.isComplete === false)
+      notes.push(
+        `note: the search for programs stopped after ${MAX_FOLDERS.toLocaleString("en-US")} folders. Run this in your program's own folder.`,
+      );
+    if (this.#contents?.isProject === false && this.#contents.hasNodeCode)
+      notes.push(
+        "note: this folder is no project, so a program in the folders below runs only if you name it.",
+      );
+    return notes;
+  }
+
+  /**
+   * Null if the user has no table here. One of solutions does not count: they never stand in for a user's node.
+   *
+   * @throws {OptionError} if the file is invalid
+   */
+  get config(): Config | null {
+    if (this.#config === undefined) {
+      const config = readConfig(this.#place.directory);
+      this.#config = config && expandHome(config, this.#place);
+    }
+    return this.#config?.isSolutions ? null : this.#config;
+  }
+
+  get remembered(): readonly RememberedProgram[] {
+    return listRememberedPrograms(this.#place);
+  }
+
+  toRelativePath(path: string): string {
+    return relative(this.#place.directory, resolve(this.#place.directory, path));
+  }
+
+  /** Whether a file names its own interpreter, and so needs no plan to start it. */
+  isProgram(path: string): boolean {
+    const absolute = resolve(this.#place.directory, path);
+    return hasExecuteBit(absolute) && readHead(absolute, 2) === "#!";
+  }
+}

@@ -1,0 +1,69 @@
+/** Reads the options that name a program, for the commands that can also do without them. */
+import {
+  clusterOptions,
+  OptionError,
+  type OptionReader,
+  readSubject,
+  toSubjectArguments,
+  withoutOptions,
+} from "@gossip-glomers/engine";
+import type { CommandLine } from "../../cli/command.ts";
+import type { Context } from "../../cli/context.ts";
+import { createNoChoiceError, introduceEntries, pickProgram, suggestEntry } from "./ask-for-program.ts";
+import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
+import { listGoalRows } from "./config/config.ts";
+import { Folder } from "./folder.ts";
+
+const { group: _group, ...ungroupedEnv } = clusterOptions.env;
+
+/** `--env`, for a command whose help has no section for the options that Maelstrom lacks. */
+export const envOption: typeof clusterOptions.env = ungroupedEnv;
+
+/** @throws {OptionError} if both `--bin` and `--module` are given */
+export function readProgramFlags(reader: OptionReader, args: readonly string[]): ProgramFlags {
+  const isNamed = [clusterOptions.bin, clusterOptions.module].some(
+    (option) => option.read(reader, {}) !== null,
+  );
+  const { kind, file } = isNamed ? readSubject(reader, args) : { kind: null, file: "" };
+  return {
+    named: kind === null ? null : { kind, file },
+    build: clusterOptions.build.read(reader, {}),
+    env: Object.fromEntries(clusterOptions.env.read(reader, {})),
+    args,
+  };
+}
+
+/** @throws {OptionError} with the candidates, if it is not clear which program is meant */
+export async function requireProgram(
+  flags: ProgramFlags,
+  workload: string,
+  line: CommandLine,
+): Promise<ChosenProgram> {
+  const folder = new Folder(line);
+  const goal = { workload, row: null };
+  const choice = chooseProgram(flags, goal, folder);
+  if ("subject" in choice) return choice;
+  const picked = await pickProgram(`Which program is tested with ${workload}?`, choice, flags, line);
+  if (picked !== null) return picked;
+  const error = createNoChoiceError(
+    [
+      "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
+      ...folder.listSearchNotes(),
+    ].join("\n"),
+    choice,
+    line,
+  );
+  const [row] = listGoalRows(goal);
+  if (folder.config === null || row === undefined) throw error;
+  throw new OptionError([error.message, introduceEntries(true), suggestEntry(row.id, choice)].join("\n"));
+}
+
+/** Adds the program to the command line, so that a command which repeats a run does not choose again. */
+export function nameProgram({ entry }: ChosenProgram, context: Context): Context {
+  if (context.argv.some((word) => /^--(bin|module)(=|$)/.test(word))) return context;
+  const argv = [
+    ...withoutOptions(context.argv, [clusterOptions.build, clusterOptions.env]),
+    ...toSubjectArguments(entry),
+  ];
+  return { ...context, argv, programArgs: entry.args };
+}

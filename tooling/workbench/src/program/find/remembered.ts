@@ -1,0 +1,58 @@
+/**
+ * Remembers the program that the user named for each row in a folder.
+ *
+ * The record holds commands that later run unasked. So it is kept in the user's own state directory (XDG Base
+ * Directory Specification), and never in the folder, where a cloned repository could supply one.
+ */
+import { createHash } from "node:crypto";
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { homedir } from "node:os";
+import { dirname, isAbsolute, join } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+
+type Place = Pick<Context, "directory" | "env">;
+
+export interface RememberedProgram {
+  readonly row: string;
+  readonly workload: string;
+  readonly subject: Subject;
+}
+
+/** The latest comes first. A missing or damaged file records nothing. */
+export function listRememberedPrograms(place: Place): readonly RememberedProgram[] {
+  try {
+    const programs: unknown = JSON.parse(readFileSync(locateRecord(place), "utf8")).programs;
+    return Array.isArray(programs) ? programs.filter(isRememberedProgram) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** @throws {Error} if the state directory is not writable */
+export function rememberPrograms(added: readonly RememberedProgram[], place: Place): void {
+  const kept = listRememberedPrograms(place).filter(({ row }) => !added.some((entry) => entry.row === row));
+  const path = locateRecord(place);
+  const temporary = `${path}.${process.pid}.new`;
+  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+  const record = { folder: place.directory, programs: [...added, ...kept] };
+  writeFileSync(temporary, `${JSON.stringify(record, null, 2)}\n`);
+  renameSync(temporary, path);
+}
+
+function locateRecord({ directory, env }: Place): string {
+  // A relative path would lead into the working directory. The specification says to ignore one.
+  const configured = env.XDG_STATE_HOME ?? "";
+  const state = isAbsolute(configured) ? configured : join(homedir(), ".local", "state");
+  const name = createHash("sha256").update(directory).digest("hex");
+  return join(state, "glomers", "programs", `${name}.json`);
+}
+
+function isRememberedProgram(value: unknown): value is RememberedProgram {
+  const { row, workload, subject }: Readonly<Record<string, unknown>> = Object(value);
+  const { kind, file, args, build = "", env }: Readonly<Record<string, unknown>> = Object(subject);
+  if ((kind !== "bin" && kind !== "module") || !Array.isArray(args)) return false;
+  return [row, workload, file, build, ...args, ...Object.values(Object(env))].every(
+    (text) => typeof text === "string",
+  );
+}

@@ -1,0 +1,79 @@
+/** Handles a guessed program that does not start as a node. The mistake may be ours. */
+import type { RunOutcome } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
+import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import { CONFIG_FILE } from "./config/config.ts";
+import { withEnv } from "./discovery/candidate.ts";
+import type { Goal } from "./discovery/name-fit.ts";
+import { rankPrograms } from "./discovery/rank-programs.ts";
+import { Folder } from "./folder.ts";
+
+/** Why a run says nothing about a solution. Virtual time may be the cause of the first two. */
+export type FalseStart = "needs real time" | "exited before init" | "did not answer init";
+
+export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
+  if (outcome.kind !== "crashed") return null;
+  if (outcome.realTimeNeed !== undefined) return "needs real time";
+  // A program that knows `init_ok` is a node, and its other mistakes are its own.
+  const isNode = outcome.events.some(
+    (event) => event.kind === "send" && Object(event.body).type === "init_ok",
+  );
+  if (outcome.hasSetupFailed !== true || isNode) return null;
+  const hasExited = outcome.events.some((event) => "fault" in event && event.fault.fault === "exited");
+  return hasExited ? "exited before init" : "did not answer init";
+}
+
+/** Returns the same program, started the other way. Null if there is none, or if the user chose the way. */
+export function findOtherWay(program: ChosenProgram): ChosenProgram | null {
+  const { guess, subject, build } = program;
+  const fallback = guess?.candidate.fallback ?? null;
+  const hasOwnBuild = subject.build !== undefined && build === null;
+  if (fallback === null || fallback.start.kind === subject.kind || hasOwnBuild) return null;
+  return { ...program, ...applyFlags(withEnv(fallback, subject.env), subject.args, NO_FLAGS) };
+}
+
+/**
+ * Returns the lines that follow the report on a program which could not be built, started or set up. An indented
+ * line is a command.
+ *
+ * @param command - repeats the test, without naming a program
+ */
+export function adviseOnFalseStart(
+  program: ChosenProgram,
+  falseStart: FalseStart | null,
+  goal: Goal,
+  command: Command,
+  context: Pick<Context, "directory" | "env">,
+): readonly string[] {
+  const { guess, configLine } = program;
+  if (configLine !== undefined && falseStart === "needs real time") {
+    return [
+      `To run it as a process, replace "module" in ${CONFIG_FILE}:${configLine} with "bin", and its command.`,
+    ];
+  }
+  if (guess === null) return [];
+  const { entry, readsArguments } = guess.candidate;
+  if (falseStart === "exited before init" && readsArguments && program.entry.args.length === 0) {
+    return [
+      `${entry} reads its arguments, and got none. Give them after --:`,
+      `  ${formatCommand({ ...program.entry, args: ["ARGUMENTS"] }, command)}`,
+    ];
+  }
+  const otherWay = falseStart === "needs real time" ? findOtherWay(program) : null;
+  if (otherWay !== null) {
+    const argv = command.argv.filter((word) => word !== "--virtual");
+    return ["This runs it as a process:", `  ${formatCommand(otherWay.entry, { ...command, argv })}`];
+  }
+  if (guess.isTemplate) return [];
+
+  const ranked = rankPrograms(new Folder(context).contents, goal).filter(
+    ({ candidate, fit }) =>
+      candidate.isNode && candidate.entry !== entry && fit !== "another challenge" && fit !== "another part",
+  );
+  const commands = listProgramCommands({ ranked, contenders: [] }, command);
+  const admission = `${entry} was only a guess. If it is not your node`;
+  return commands.length === 0
+    ? [`${admission}, name that with --bin or --module.`]
+    : [`${admission}:`, ...commands];
+}
