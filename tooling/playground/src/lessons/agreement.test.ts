@@ -55,7 +55,9 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     version: "0",
     getsScreen: async () => false,
   };
-  const result = await runChallenge(task, context, () => {}, { built: { kind: "function", server } });
+  const result = await runChallenge(task, context, () => {}, {
+    load: async () => ({ kind: "function", server }),
+  });
   if (result.kind !== "decided") throw new Error("the row has no verdict");
   return result.verdict.outcome === "passed" ? null : result.verdict.run;
 }

@@ -2,7 +2,6 @@
 import { decide, findRealTimeNeed, planRuns, type Subject } from "@gossip-glomers/engine";
 import { displayPath } from "../../files.ts";
 import { detectFalseStart } from "../../program/find/wrong-guess.ts";
-import type { Program } from "../../program/program.ts";
 import { buildForRealTime } from "../../program/real-time-form.ts";
 import { resolveSubject } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
@@ -18,7 +17,7 @@ export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 export interface LocalOptions {
   /** Loads the task's program once for all rows in this process. */
-  readonly load?: Program["load"];
+  readonly load?: () => Promise<TestSubject>;
   /** Takes the explanation of a failure, to be made later. The result's report is then empty. */
   readonly postpone?: ((explain: Explain) => void) | undefined;
 }
@@ -64,7 +63,7 @@ export async function runChallenge(
 /** @throws {OptionError} if the program or module cannot be started */
 async function openRunner(
   task: ChallengeTask,
-  load: Program["load"],
+  load: () => Promise<TestSubject>,
   context: RowContext,
   onProgress: ProgressListener,
 ): Promise<Runner> {
