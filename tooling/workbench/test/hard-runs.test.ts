@@ -117,7 +117,7 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
     testArguments: [],
     isOfficialOnly: false,
     isVirtualOnly: true,
-    company: "none",
+    overlapsWith: "none",
     store: "store",
     storesPasses: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
@@ -158,7 +158,7 @@ it("an official run ends once it is over its budget of messages, and has a lower
 });
 
 describe("a slow node that breaks beside another cluster", () => {
-  async function runAmong(company: Executor["company"]) {
+  async function runAmong(overlapsWith: Executor["overlapsWith"]) {
     const { row, executor } = await createRow("3b", "slow-gossip");
     const broken = await createRow("3b", "unwritten");
     let running = 0;
@@ -173,7 +173,7 @@ describe("a slow node that breaks beside another cluster", () => {
     const executed = await execute(row, planRuns(row), {
       ...executor,
       isRealTime: true,
-      company,
+      overlapsWith,
       start,
       hasRoom,
     });

@@ -51,7 +51,7 @@ function createTask(row: Challenge, file: string, changes: Partial<ChallengeTask
     testArguments: [],
     isOfficialOnly: false,
     isVirtualOnly: false,
-    company: "none",
+    overlapsWith: "none",
     store: "store",
     storesPasses: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
@@ -60,7 +60,12 @@ function createTask(row: Challenge, file: string, changes: Partial<ChallengeTask
 }
 
 function createContext(directory: string) {
-  return { directory, interruption: new Interruption(() => {}), version: "0", getsScreen: async () => false };
+  return {
+    directory,
+    interruption: new Interruption(() => {}),
+    version: "0",
+    isWorthShrinking: async () => false,
+  };
 }
 
 async function runEcho(directory: string, file = "node.mjs", changes: Partial<ChallengeTask> = {}) {

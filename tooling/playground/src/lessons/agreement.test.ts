@@ -43,7 +43,7 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     seed: 1,
     testArguments: [],
     isOfficialOnly: false,
-    company: "none",
+    overlapsWith: "none",
     store: "store",
     storesPasses: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
@@ -53,7 +53,7 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     directory,
     interruption: new Interruption(() => {}),
     version: "0",
-    getsScreen: async () => false,
+    isWorthShrinking: async () => false,
   };
   const result = await runChallenge(task, context, () => {}, {
     load: async () => ({ kind: "function", server }),

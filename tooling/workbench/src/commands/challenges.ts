@@ -31,8 +31,7 @@ import {
 import type { ChallengesOptions } from "../challenges/command-options.ts";
 import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
-import { renderList } from "../challenges/print/render-list.ts";
-import { renderProgramTable } from "../challenges/print/render-program-table.ts";
+import { renderList, renderProgramTable } from "../challenges/print/render-program-table.ts";
 import { rememberProgram } from "../challenges/run/prepare-program.ts";
 import { runRows } from "../challenges/run/run-rows.ts";
 import { getCliName } from "../cli/cli-name.ts";

@@ -8,7 +8,7 @@ import { LaunchError } from "@gossip-glomers/maelstrom";
 import { describeNarrowPass } from "@gossip-glomers/report/terminal";
 import { getTestArguments, listNodes } from "../challenges/challenge-options.ts";
 import { type ChallengeResult, createErrorResult, EMPTY_REPORT } from "../challenges/challenge-result.ts";
-import type { Company } from "../challenges/run/execute-plan.ts";
+import type { Overlap } from "../challenges/run/execute-plan.ts";
 import type { ProgressListener } from "../challenges/run/row-progress.ts";
 import { addWarning } from "../challenges/run/warnings.ts";
 import type { Context } from "../cli/context.ts";
@@ -31,7 +31,7 @@ export async function runChallengeOnMaelstrom(
   root: string,
   context: Context,
   onProgress: ProgressListener,
-  company: Company,
+  overlapsWith: Overlap,
 ): Promise<ChallengeResult> {
   const folder = join(root, row.id);
   mkdirSync(folder, { recursive: true });
@@ -50,7 +50,7 @@ export async function runChallengeOnMaelstrom(
       onLine: () => {},
       onProgress: (text) => onProgress({ text }),
     });
-    const described = describeResult(row, result, outputFile, company, context);
+    const described = describeResult(row, result, outputFile, overlapsWith, context);
     if (described.kind === "decided") onProgress({ decision: described, text: "" });
     return described;
   } catch (error) {
@@ -63,7 +63,7 @@ function describeResult(
   row: Challenge,
   result: MaelstromResult,
   outputFile: string,
-  company: Company,
+  overlapsWith: Overlap,
   { directory, interruption, output }: Context,
 ): ChallengeResult {
   const folder = result.folders.at(-1);
@@ -76,7 +76,7 @@ function describeResult(
       ? collectMetrics(row, { ...rechecked.run, results: rechecked.run.stored ?? {} }, listNodes(row))
       : [];
   const status = toStatus(readMaelstromVerdict(result.exit) ?? "unknown");
-  const hasOverlapped = company === "other rows";
+  const hasOverlapped = overlapsWith === "other rows";
   const verdict = decide(row, [
     { run: "official", status, problem: PROBLEMS_BY_STATUS[status], metrics, hasOverlapped },
   ]);

@@ -5,8 +5,8 @@ import { withProject } from "./build.ts";
 
 /**
  * Lists the folders and files in which an edit can change a Go program: its packages outside the module cache,
- * and its go.mod, go.sum and go.work. Some may not exist. An edit can add an import, so call this
- * again after each change.
+ * and its go.mod, go.sum and go.work. Some may not exist. The digests of passes that earlier releases have stored
+ * depend on this list.
  *
  * @param path - as for `buildGoProgram`
  */

@@ -77,7 +77,7 @@ interface Failure {
   readonly decided: DecidedRow | null;
   /** Whether the lines above are one screen, without the table of results. */
   readonly isBrief: boolean;
-  /** Whether they explain the row, and leave its links to these lines. One that was not judged has a table too. */
+  /** Whether the lines above have the row's report, whose links then follow here. */
   readonly isExplained: boolean;
   readonly seed: number;
   readonly sharedWords: SharedWords;

@@ -13,7 +13,7 @@ import type { Context } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import { printChoice, toResultProgram } from "../../program/describe-program.ts";
 import { introduceEntries, listProgramCommands, suggestEntry } from "../../program/find/ask-for-program.ts";
-import { adviseOnFalseStart } from "../../program/find/wrong-guess.ts";
+import { adviseOnFalseStart, type FalseStart } from "../../program/find/wrong-guess.ts";
 import { createLocationResolver } from "../../result/locate.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { warnOfLargeStore } from "../../store/size.ts";
@@ -33,8 +33,7 @@ import { addUnsolvedRows, exitCodeForResults, sortByRow } from "../run/tabulate.
 import { concludeFailure, concludePass, describeBypassedProgram, renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
 import { findNextRow } from "./next-step.ts";
-import { type Headline, renderHeadlines } from "./render-headlines.ts";
-import { renderVerdicts } from "./render-verdicts.ts";
+import { type Headline, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
 
@@ -98,14 +97,14 @@ async function printForOwnPrograms(
   context: Context,
 ): Promise<ExitCode> {
   const { output, interruption, directory } = context;
-  const judged = rows.filter(({ outcome }) => hasStarted(outcome));
-  const results = judged.map(({ result }) => result);
-  const unstarted = rows.filter((row) => !judged.includes(row));
+  const started = rows.filter(({ outcome }) => hasStarted(outcome));
+  const results = started.map(({ result }) => result);
+  const unstarted = rows.filter((row) => !started.includes(row));
   const shown =
-    judged.find(({ result }) => result.outcome === "failed") ??
+    started.find(({ result }) => result.outcome === "failed") ??
     unstarted[0] ??
-    judged.find(({ result }) => result.outcome !== "passed");
-  // One screen has room for one story. The other failures get a headline each.
+    started.find(({ result }) => result.outcome !== "passed");
+  // One screen has room for one report. The other failures get a headline each.
   const explanation = shown === undefined ? null : explainRow(shown, rows.length, options);
   if (explanation !== null) output.print(rows.length > 1 ? `\n${explanation}` : explanation);
 
@@ -114,7 +113,7 @@ async function printForOwnPrograms(
 
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
   const layout = chooseLayout(rows, isBrief, options);
-  if (layout === "table") printResults(results, judged, context);
+  if (layout === "table") printResults(results, started, context);
   if (layout === "summary") {
     const unstartedIds = unstarted.map(({ row }) => row.id);
     const hasNotes = shown === undefined;
@@ -254,15 +253,17 @@ function addTestResult(row: RowOutcome, context: Context): void {
   context.results?.add(() => describeRow(row, context), findAttempt(row)?.tookMs ?? 0);
 }
 
-/** A compile error is in the user's code, whoever chose the program. */
 function advise(outcome: ProgramOutcome, context: Context): readonly string[] {
   const [row] = outcome.rows;
-  const isBuilt =
-    outcome.program.subject.build !== undefined || outcome.program.guess?.candidate.entry.endsWith(".go");
-  if (row === undefined || ("error" in outcome && isBuilt && !needsRealTime(outcome.error))) return [];
-  const errorStart = "error" in outcome && needsRealTime(outcome.error) ? "needs real time" : null;
-  const falseStart = "error" in outcome ? errorStart : outcome.falseStart;
-  return adviseOnFalseStart(outcome.program, falseStart, getGoal(row), narrowCommand(row, context), context);
+  if (row === undefined) return [];
+  const { program } = outcome;
+  const adviseOn = (falseStart: FalseStart | null): readonly string[] =>
+    adviseOnFalseStart(program, falseStart, getGoal(row), narrowCommand(row, context), context);
+  if (!("error" in outcome)) return adviseOn(outcome.falseStart);
+  if (needsRealTime(outcome.error)) return adviseOn("needs real time");
+  const isCompiled = program.subject.build !== undefined || program.guess?.candidate.entry.endsWith(".go");
+  // A compile error is in the user's code, whoever chose the program.
+  return isCompiled ? [] : adviseOn(null);
 }
 
 /** Asks once for the rows that have the same contenders. */
@@ -278,7 +279,7 @@ function listQuestions(table: ProgramTable, context: Context): readonly string[]
   return [...lines, introduceEntries(false), ...asked.map(([row, choice]) => suggestEntry(row.id, choice))];
 }
 
-/** Returns the rows up to the first that an unattempted part follows, because that part is the next step. */
+/** Returns the rows that precede the first gap in the attempted parts. That gap is the next step. */
 function selectLeadingRows(rows: readonly RowOutcome[], table: ProgramTable): readonly RowOutcome[] {
   const unattemptedIds = listUnassigned(table)
     .filter(([, choice]) => choice.isUnattempted)

@@ -1,6 +1,13 @@
 /** Sums up a whole repository in a few lines. */
-import { type RowResult, wrapText } from "@gossip-glomers/report/terminal";
+import {
+  createStyle,
+  escapeControls,
+  type RowResult,
+  renderCommand,
+  wrapText,
+} from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
+import { getCommandColumns } from "../../cli/command-layout.ts";
 import type { Output } from "../../cli/context.ts";
 import type { NoChoice } from "../../program/find/choose-program.ts";
 import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
@@ -62,4 +69,27 @@ function listNotes(results: readonly RowResult[]): readonly string[] {
       idsByNote.set(note, [...(idsByNote.get(note) ?? []), result.row.id]);
   }
   return [...idsByNote].map(([note, ids]) => `${ids.join(" ")}: ${note}`);
+}
+
+export interface Headline {
+  readonly id: string;
+  readonly text: string;
+  /** Prints the whole report. */
+  readonly command: string;
+}
+
+/** As in the report that precedes the headlines. */
+const ID_WIDTH = 9;
+
+/** Gives a headline to each failure whose report is not shown. */
+export function renderHeadlines(headlines: readonly Headline[], output: Output): string {
+  const { red } = createStyle(output.colours, output.columns).palette;
+  const lines: string[] = [];
+  for (const { id, text, command } of headlines) {
+    const [firstLine = ""] = escapeControls(text).split("\n");
+    const wrapped = wrapText(firstLine, output.columns - ID_WIDTH);
+    lines.push(red(`✗ ${id}`.padEnd(ID_WIDTH)) + wrapped.join(`\n${" ".repeat(ID_WIDTH)}`));
+    lines.push(renderCommand("  More", command, getCommandColumns(output), ID_WIDTH));
+  }
+  return lines.join("\n");
 }

@@ -2,8 +2,8 @@
  * Runs a challenge in a child process. Challenges that run in parallel need one each: in a shared process,
  * they would wait for each other's checkers and garbage collections, which would inflate their latencies.
  *
- * The child is the hidden command `glomers row`. Its notes are its progress, and its question whether a failure gets a
- * screen, which the parent answers with a second task.
+ * The child is the hidden command `glomers row`. It sends its progress as notes. One note asks whether a failure is
+ * worth shrinking, and the parent answers that with a second task.
  */
 
 import { fork } from "node:child_process";
@@ -24,12 +24,12 @@ interface ChildTask extends ChallengeTask {
   readonly mark: string;
 }
 
-type Note = RowProgress | "gets screen?";
+type Note = RowProgress | "worth shrinking?";
 
 /** The parent's side. */
 export async function runChallengeInChild(
   task: ChallengeTask,
-  { entryPoint, interruption, directory, watch, getsScreen }: Context & RowContext,
+  { entryPoint, interruption, directory, watch, isWorthShrinking }: Context & RowContext,
   onProgress: ProgressListener,
 ): Promise<ChallengeResult> {
   const childTask: ChildTask = { ...task, mark: randomUUID() };
@@ -37,7 +37,7 @@ export async function runChallengeInChild(
   const stderrTail = new TailBuffer();
   child.stderr?.setEncoding("utf8").on("data", (text: string) => stderrTail.add(text));
   function onNote(note: Note): void {
-    if (note === "gets screen?") void getsScreen().then((answer) => sendTask(child, answer));
+    if (note === "worth shrinking?") void isWorthShrinking().then((answer) => sendTask(child, answer));
     else onProgress(note);
   }
   const end = await requestOnlyTask<ChildTask, Note, ChallengeResult>(child, childTask, onNote, interruption);
@@ -66,11 +66,11 @@ export async function runChallengeForParent(context: Context): Promise<void> {
       "interrupted because the table has ended",
     );
     markNodes(task.mark);
-    async function getsScreen(): Promise<boolean> {
-      notify("gets screen?");
+    async function isWorthShrinking(): Promise<boolean> {
+      notify("worth shrinking?");
       const answer = await receiveTask<boolean>(context.interruption.signal);
       return answer?.task === true;
     }
-    return runChallenge(task, { ...context, getsScreen }, notify).finally(stopListening);
+    return runChallenge(task, { ...context, isWorthShrinking }, notify).finally(stopListening);
   });
 }

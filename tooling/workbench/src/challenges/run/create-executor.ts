@@ -29,7 +29,7 @@ const SHORT_RECOVERY = ["--recovery", "1"];
 export function createExecutor(
   task: ChallengeTask,
   subject: TestSubject,
-  { directory, interruption: { signal }, version, watch }: Omit<RowContext, "getsScreen">,
+  { directory, interruption: { signal }, version, watch }: Omit<RowContext, "isWorthShrinking">,
   onProgress: ProgressListener,
 ): Executor {
   const { seed } = task;
@@ -89,7 +89,7 @@ export function createExecutor(
 
   return {
     isRealTime: subject.kind === "bin",
-    company: task.company,
+    overlapsWith: task.overlapsWith,
     signal,
     start,
     onTurn,

@@ -23,7 +23,7 @@ import type { UnsavedRun } from "../../run/run-and-store.ts";
 import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
 
 /** The clusters that may run at the same time as one of a row. */
-export type Company = "none" | "own runs" | "other rows";
+export type Overlap = "none" | "own runs" | "other rows";
 
 export interface Conditions {
   readonly isHurried: boolean;
@@ -38,7 +38,7 @@ export interface Conditions {
 
 export interface Executor {
   readonly isRealTime: boolean;
-  readonly company: Company;
+  readonly overlapsWith: Overlap;
   readonly signal: AbortSignal;
   start(planned: PlannedRun, conditions: Conditions): Promise<UnsavedRun>;
   /** Is called when a run's turn has come. */
@@ -101,11 +101,11 @@ export async function executePlan(
 
 /** @param plan - the plan for the executor's clock */
 export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], executor: Executor): Runner {
-  const { isRealTime, company, signal } = executor;
+  const { isRealTime, overlapsWith, signal } = executor;
   const ahead = new Map<PlannedRun, BackgroundRun<UnsavedRun>>();
   const running = new Set<PlannedRun>();
   const overlapped = new Set<PlannedRun>();
-  let mayOverlap = isRealTime && company !== "none";
+  let mayOverlap = isRealTime && overlapsWith !== "none";
   let mayHurry = isRealTime;
   let hiddenFiles: readonly string[] = [];
 
@@ -149,7 +149,7 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
       ...examineRun(challenge, planned, unsaved.run),
       machineLoad,
       isOverloaded: isRealTime && mayBeOverloaded(outcome, machineLoad),
-      hasOverlapped: isRealTime && (company === "other rows" || overlapped.has(planned)),
+      hasOverlapped: isRealTime && (overlapsWith === "other rows" || overlapped.has(planned)),
       ...(need !== undefined && { virtualTimeLimit: need.reason }),
     };
     return { ...unsaved, planned, evidence };
@@ -165,7 +165,7 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
       return confirmRun(planned);
     }
     // Only the scheduler can repeat the row without the others.
-    if (company === "other rows") return attempt;
+    if (overlapsWith === "other rows") return attempt;
     const files = hiddenFiles.length === 0 ? executor.listWrittenFiles() : [];
     if (!overlapped.has(planned) && files.length === 0) return attempt;
 

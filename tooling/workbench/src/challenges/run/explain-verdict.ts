@@ -35,7 +35,7 @@ export async function explainVerdict(
   verdict: Verdict,
   runs: readonly ExecutedRun[],
   task: ChallengeTask,
-  { directory, interruption: { signal }, version, getsScreen }: RowContext,
+  { directory, interruption: { signal }, version, isWorthShrinking }: RowContext,
   onProgress: ProgressListener,
 ): Promise<Report> {
   const shown = getShownRun(verdict, runs);
@@ -57,7 +57,7 @@ export async function explainVerdict(
   const folder = shown.save(run);
   await saveCode(run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
-  const shrunk = (await getsScreen())
+  const shrunk = (await isWorthShrinking())
     ? await shrinkForReport(run, folder, { signal, version, onStart })
     : null;
 

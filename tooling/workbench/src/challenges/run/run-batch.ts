@@ -9,7 +9,7 @@ import type { Program } from "../../program/program.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "../challenge-result.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { runChallengeInChild } from "./child-process.ts";
-import type { Company } from "./execute-plan.ts";
+import type { Overlap } from "./execute-plan.ts";
 import { FailureOrder } from "./failure-order.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
@@ -40,6 +40,7 @@ export async function runBatch(
 ): Promise<ChallengeResults> {
   const isOwn = rows.some(({ program }) => program.origin !== "solutions");
   const isRealTime = rows.some(({ program }) => program.subject.kind === "bin");
+  // Solutions in virtual time are run often, and writing their passes would be a third of the work.
   const storesPasses = isOwn || isRealTime;
   // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
   const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
@@ -48,8 +49,8 @@ export async function runBatch(
   const defersFailures = isOwn && !options.verbose;
   const failureOrder = new FailureOrder(options.failedIds);
 
-  /** Only the user's first failure is shown. Nothing is shrunk in real time, so no row waits there. */
-  async function getsScreen(id: string): Promise<boolean> {
+  /** Only the brief report shows a shrunk run, and a user's programs get that report only for their first failure. */
+  async function isWorthShrinking(id: string): Promise<boolean> {
     if (isRealTime || options.verbose || context.results?.isJson === true) return false;
     return !isOwn || failureOrder.isFirst(id);
   }
@@ -65,10 +66,10 @@ export async function runBatch(
   };
   const postponed = new Map<string, Explain>();
 
-  async function runRow({ row, program }: RowJob, onProgress: ProgressListener, company: Company) {
+  async function runRow({ row, program }: RowJob, onProgress: ProgressListener, overlapsWith: Overlap) {
     const { id } = row;
-    const task = { ...describeTask(row, program, options, context), company, storesPasses };
-    const rowContext = { ...context, getsScreen: () => getsScreen(id) };
+    const task = { ...describeTask(row, program, options, context), overlapsWith, storesPasses };
+    const rowContext = { ...context, isWorthShrinking: () => isWorthShrinking(id) };
     const recordOutcome = failureOrder.start(id);
     const listener: ProgressListener = (progress) => {
       if (progress.decision !== undefined) recordOutcome(progress.decision.verdict.outcome === "failed");
@@ -77,7 +78,7 @@ export async function runBatch(
     try {
       if (isParallel) return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
-      const mayPostpone = defersFailures && (await getsScreen(id));
+      const mayPostpone = defersFailures && (await isWorthShrinking(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
       return await runHere(task, rowContext, listener, { load: program.load, postpone });
     } finally {

@@ -5,7 +5,7 @@ import type { RowResult } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";
 import { prepareStore } from "../../files.ts";
 import { formatSubject, printChoice } from "../../program/describe-program.ts";
-import { type FalseStart, findOtherWay } from "../../program/find/wrong-guess.ts";
+import { type FalseStart, findFallback } from "../../program/find/wrong-guess.ts";
 import { isUnedited } from "../../program/inputs/snapshot.ts";
 import type { Program } from "../../program/program.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
@@ -50,7 +50,7 @@ export async function runRows(
       failedIds: outcomes.flatMap(listFailedIds),
     };
     for (const outcome of await buildAndRun(batch, batchOptions, context)) {
-      outcomes.push((await tryOtherWay(outcome, batchOptions, context)) ?? outcome);
+      outcomes.push((await tryFallback(outcome, batchOptions, context)) ?? outcome);
     }
   }
   return outcomes;
@@ -156,14 +156,14 @@ function findFalseStart(
  * A program that we meant to start with Deno or Bun may run in virtual time instead. Returns null unless it starts
  * there, because the first error is then the clearer one.
  */
-async function tryOtherWay(
+async function tryFallback(
   outcome: ProgramOutcome,
   options: Options,
   context: Context,
 ): Promise<ProgramOutcome | null> {
   const hasNotStarted = "error" in outcome || outcome.falseStart === "exited before init";
   if (outcome.program.subject.kind !== "bin" || !hasNotStarted) return null;
-  const program = findOtherWay(outcome.program);
+  const program = findFallback(outcome.program);
   if (program === null || context.interruption.cause !== null) return null;
   printChoice(
     `${formatSubject(outcome.program.entry)} does not start. Trying ${formatSubject(program.entry)}`,

@@ -35,7 +35,7 @@ async function run(ids: readonly string[], listFacts: (row: Challenge, attempt: 
     tasks,
     { jobs: 2, isRealTime: true },
     context,
-    async ({ row }, onProgress, company) => {
+    async ({ row }, onProgress, overlapsWith) => {
       running.add(row.id);
       concurrentIds.push([...running].join(" "));
       await new Promise(setImmediate);
@@ -48,7 +48,7 @@ async function run(ids: readonly string[], listFacts: (row: Challenge, attempt: 
         notes: ["a note"],
         text: facts === passing ? "" : "VALID  broadcast",
       };
-      const result = createResult(row, { ...facts, hasOverlapped: company === "other rows" }, report);
+      const result = createResult(row, { ...facts, hasOverlapped: overlapsWith === "other rows" }, report);
       onProgress({ decision: result, text: "" });
       return result;
     },

@@ -17,7 +17,7 @@ import type {
   Report,
   TimedResult,
 } from "../challenge-result.ts";
-import type { Company } from "./execute-plan.ts";
+import type { Overlap } from "./execute-plan.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
 import { addWarning, describeUnrepeatedFailure } from "./warnings.ts";
 
@@ -58,7 +58,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     hasOtherRows = false,
   }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
-  run: (task: Task, onProgress: ProgressListener, company: Company) => Promise<ChallengeResult>,
+  run: (task: Task, onProgress: ProgressListener, overlapsWith: Overlap) => Promise<ChallengeResult>,
 ): Promise<ChallengeResults> {
   const results = new Map<string, TimedResult>();
   const { green, red, yellow } = picocolors.createColors(output.colours);
@@ -73,7 +73,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     output.status(lines.join("\n"));
   }
 
-  async function runAttempt(task: Task, company: Company): Promise<TimedResult> {
+  async function runAttempt(task: Task, overlapsWith: Overlap): Promise<TimedResult> {
     const { row } = task;
     const label = row.id.padEnd(ID_COLUMN_WIDTH);
     const start = performance.now();
@@ -110,7 +110,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     onProgress({ text: "starting nodes" });
     // A pipe shows no status, and half a minute without output would look like a hang.
     if (!output.interactive && isSlow) output.print(`▶ ${label}${row.what}`);
-    const result = { ...(await run(task, onProgress, company)), tookMs: performance.now() - start };
+    const result = { ...(await run(task, onProgress, overlapsWith)), tookMs: performance.now() - start };
     progressById.delete(row.id);
     results.set(row.id, result);
     if (result.kind === "error" && !isOnlyReport) printLine(red("✗"), result.error);
@@ -127,10 +127,10 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
   }
 
   function runGroup(group: readonly Task[], concurrency: number): Promise<void> {
-    let company: Company = mayOverlapRuns ? "own runs" : "none";
-    if (concurrency > 1 && group.length > 1) company = "other rows";
+    let overlapsWith: Overlap = mayOverlapRuns ? "own runs" : "none";
+    if (concurrency > 1 && group.length > 1) overlapsWith = "other rows";
     return forEachConcurrently(group, concurrency, isInterrupted, async (task) => {
-      await runAttempt(task, company);
+      await runAttempt(task, overlapsWith);
     });
   }
 

@@ -1,6 +1,6 @@
 import type { Challenge, Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
-import type { Company } from "./execute-plan.ts";
+import type { Overlap } from "./execute-plan.ts";
 import type { Presentation } from "./render-failure.ts";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
@@ -15,7 +15,7 @@ export interface ChallengeTask {
   readonly isOfficialOnly: boolean;
   /** Whether a run stays in virtual time even if it cannot be judged there, as with `--virtual`. */
   readonly isVirtualOnly: boolean;
-  readonly company: Company;
+  readonly overlapsWith: Overlap;
   readonly store: string;
   /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
   readonly storesPasses: boolean;
@@ -23,6 +23,6 @@ export interface ChallengeTask {
 }
 
 export interface RowContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
-  /** Whether the row's failure gets a screen, and is worth shrinking. That may depend on rows that still run. */
-  getsScreen(): Promise<boolean>;
+  /** Whether the report of the row's failure will be shown. That may depend on rows that still run. */
+  isWorthShrinking(): Promise<boolean>;
 }

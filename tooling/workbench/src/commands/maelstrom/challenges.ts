@@ -111,8 +111,12 @@ Exit codes:
 
     output.print(describeSolutions(context));
     const scheduling = { jobs: options.jobs, isRealTime: true };
-    const attempts = await scheduleRows(solutions, scheduling, context, (solution, onProgress, company) =>
-      runChallengeOnMaelstrom(solution, store, context, onProgress, company),
+    const attempts = await scheduleRows(
+      solutions,
+      scheduling,
+      context,
+      (solution, onProgress, overlapsWith) =>
+        runChallengeOnMaelstrom(solution, store, context, onProgress, overlapsWith),
     );
     const results = addUnsolvedRows(
       listAssignments(table).flatMap((assignment) => tabulateRows(assignment.rows, attempts)),

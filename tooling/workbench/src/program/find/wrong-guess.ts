@@ -24,8 +24,8 @@ export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
   return hasExited ? "exited before init" : "did not answer init";
 }
 
-/** Returns the same program, started the other way. Null if there is none, or if the user chose the way. */
-export function findOtherWay(program: ChosenProgram): ChosenProgram | null {
+/** Returns a guessed program on the other clock: a process in place of a module, or the reverse. Null if it has only one. */
+export function findFallback(program: ChosenProgram): ChosenProgram | null {
   const { guess, subject, build } = program;
   const fallback = guess?.candidate.fallback ?? null;
   const hasOwnBuild = subject.build !== undefined && build === null;
@@ -60,10 +60,10 @@ export function adviseOnFalseStart(
       `  ${formatCommand({ ...program.entry, args: ["ARGUMENTS"] }, command)}`,
     ];
   }
-  const otherWay = falseStart === "needs real time" ? findOtherWay(program) : null;
-  if (otherWay !== null) {
+  const fallback = falseStart === "needs real time" ? findFallback(program) : null;
+  if (fallback !== null) {
     const argv = command.argv.filter((word) => word !== "--virtual");
-    return ["This runs it as a process:", `  ${formatCommand(otherWay.entry, { ...command, argv })}`];
+    return ["This runs it as a process:", `  ${formatCommand(fallback.entry, { ...command, argv })}`];
   }
   if (guess.isTemplate) return [];
 
