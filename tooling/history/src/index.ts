@@ -136,6 +136,7 @@ export type {
   Preemption,
   SourceLine,
 } from "./trace/concurrency.ts";
+export { datumFromJson, datumToJson } from "./trace/datum-json.ts";
 export type {
   DropEvent,
   DropReason,

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { decodeBatch, encodeBatch } from "./worker-protocol.ts";
 
 const ENVELOPE = { kind: "send", at: 1, id: 2, src: "n0", dest: "n1" } as const;
+const OPERATION = { index: 0, time: 1, type: "ok", process: 0, f: "read", value: null } as const;
 const SOURCE = { file: "main.go", line: 41 };
 
 function transfer(event: TraceEvent): TraceEvent | undefined {
@@ -21,6 +22,16 @@ test.each<[string, TraceEvent]>([
     "an operation with keywords",
     { kind: "op", at: 1, op: { index: 0, time: 1, type: "ok", process: 0, f: "txn", value: [keyword("r")] } },
   ],
+  ["a completion", { kind: "op", at: 1, op: OPERATION, client: "c1", node: "n0", request: 0, reply: 3 }],
+  ["an operation with an error", { kind: "op", at: 1, op: { ...OPERATION, error: keyword("timeout") } }],
+  [
+    "an operation with exact numbers",
+    {
+      kind: "op",
+      at: 1,
+      op: { ...OPERATION, value: new Map([["a", [2n ** 60n, new Float(1), { $set: 1 }]]]) },
+    },
+  ],
 ])("%s reaches the main thread unchanged", (_, event) => {
   expect(transfer(event)).toStrictEqual(event);
 });
@@ -32,4 +43,9 @@ test.each([1, new Float(1)])("a body with the value %o keeps the order of its ke
     "key",
     "type",
   ]);
+});
+
+test("an operation's number beyond 2^53 arrives as a trace has it", () => {
+  const received = transfer({ kind: "op", at: 1, op: { ...OPERATION, value: { ids: [1e18] } } });
+  expect(received).toMatchObject({ op: { value: { ids: [10n ** 18n] } } });
 });

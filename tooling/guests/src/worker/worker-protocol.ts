@@ -3,9 +3,13 @@ import type { Recording, RunConfig } from "@gossip-glomers/engine";
 import {
   createSendEvent,
   type Datum,
+  datumFromJson,
+  datumToJson,
   type ExactJson,
   isJson,
   type Nanoseconds,
+  type Operation,
+  type OperationEvent,
   parseTraceLine,
   printEdn,
   printExactJson,
@@ -108,11 +112,30 @@ type EncodedEvent =
       body: ExactJson,
       source: SourceLocation | null,
     ]
+  | EncodedOperation
   | string;
 
+type EncodedOperation = readonly [
+  kind: "op",
+  at: Nanoseconds,
+  index: number,
+  time: Nanoseconds,
+  type: Operation["type"],
+  process: Operation["process"],
+  f: string,
+  value: ExactJson,
+  client: string | null,
+  node: string | null,
+  request: number | null,
+  reply: number | null,
+];
+
+/** The number of an operation's fields that `EncodedOperation` has. An error, for example, is a further one. */
+const PLAIN_OPERATION_FIELDS = 6;
+
 /**
- * Plain JSON is the cheapest way to send an event, but has neither keywords nor exact numbers. So an event that
- * may have one travels as a line of a trace. Unlike a stored trace, both keep the order of a body's keys.
+ * Plain JSON is the cheapest way to send an event, but has no exact numbers. So a message that has one travels
+ * as a line of a trace, like the rare events. Unlike a stored trace, both keep the order of a body's keys.
  */
 function encodeEvent(event: TraceEvent): EncodedEvent {
   switch (event.kind) {
@@ -126,14 +149,44 @@ function encodeEvent(event: TraceEvent): EncodedEvent {
       const { source, ...fields } = event;
       return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });
     }
+    case "op":
+      return encodeOperation(event);
     default:
       return traceLine(event);
   }
 }
 
+function encodeOperation(event: OperationEvent): EncodedEvent {
+  const { at, op, client = null, node = null, request = null, reply = null } = event;
+  if (Object.keys(op).length > PLAIN_OPERATION_FIELDS) return traceLine(event);
+  const value = datumToJson(op.value);
+  if (hasUnsafeNumber(value)) return traceLine(event);
+  return ["op", at, op.index, op.time, op.type, op.process, op.f, value, client, node, request, reply];
+}
+
+/** A workload may generate a number beyond 2^53. The checkers must see it as a trace and a node's reply have it. */
+function hasUnsafeNumber(json: ExactJson): boolean {
+  if (typeof json === "number") return Math.abs(json) > Number.MAX_SAFE_INTEGER;
+  if (typeof json !== "object" || json === null) return false;
+  return (Array.isArray(json) ? json : Object.values(json)).some(hasUnsafeNumber);
+}
+
+function decodeOperation(encoded: EncodedOperation): OperationEvent {
+  const [, at, index, time, type, process, f, value, client, node, request, reply] = encoded;
+  const op = { index, time, type, process, f, value: datumFromJson(value) };
+  const event: { -readonly [field in keyof OperationEvent]: OperationEvent[field] } = { kind: "op", at, op };
+  if (client !== null) event.client = client;
+  if (node !== null) event.node = node;
+  if (request !== null) event.request = request;
+  if (reply !== null) event.reply = reply;
+  return event;
+}
+
 function decodeEvent(encoded: EncodedEvent): TraceEvent {
   if (typeof encoded === "string") return parseTraceLine(encoded);
   switch (encoded[0]) {
+    case "op":
+      return decodeOperation(encoded);
     case "recv": {
       const [, at, id] = encoded;
       return { kind: "recv", at, id };

@@ -70,10 +70,12 @@ function recordToJson(record: DatumRecord): Json {
  * @throws {Error} if an object has an unknown `$` key, or a malformed value for it
  */
 export function datumFromJson(json: ExactJson): Datum {
-  if (isExactList(json)) return json.map(datumFromJson);
+  if (isExactList(json))
+    return json.some((item) => typeof item === "object") ? json.map(datumFromJson) : json;
   if (!isExactRecord(json)) return json;
-  const [name, ...otherNames] = Object.keys(json);
-  if (name === undefined || otherNames.length > 0 || !name.startsWith("$")) return recordFromJson(json);
+  const names = Object.keys(json);
+  const name = names[0];
+  if (name === undefined || names.length > 1 || !name.startsWith("$")) return recordFromJson(json);
   return taggedFromJson(name, json[name] ?? null);
 }
 
