@@ -107,10 +107,12 @@ describe("on the wire", () => {
 });
 
 describe("isRpcError", () => {
-  test("recognises an error from another copy of the package, unlike instanceof", async () => {
+  test("recognises an error from another copy of the package, as instanceof does", async () => {
     const copy: typeof import("./rpc-error.ts") = await import("./rpc-error.ts?copy" as string);
     const foreign = copy.RpcError.abort("elsewhere");
-    expect(foreign instanceof RpcError).toBe(false);
+    expect(Object.getPrototypeOf(foreign)).not.toBe(RpcError.prototype);
+    expect(foreign instanceof RpcError).toBe(true);
+    expect(foreign instanceof class extends RpcError {}).toBe(false);
     expect(isRpcError(foreign)).toBe(true);
   });
 

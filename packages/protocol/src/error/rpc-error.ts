@@ -30,7 +30,7 @@ export interface NoReply {
 }
 
 // A process may hold two copies of this package, for example when a bundled server runs in the simulator.
-// `instanceof` fails across copies, but a symbol from the global registry does not.
+// The copies have different prototypes, but share a symbol from the global registry.
 const BRAND: symbol = Symbol.for("@gossip-glomers/protocol/RpcError");
 
 /**
@@ -80,6 +80,12 @@ export class RpcError extends Error {
   // The brand is on the prototype, because defining it on every instance is slow.
   static {
     Object.defineProperty(RpcError.prototype, BRAND, { value: true });
+  }
+
+  /** Makes `instanceof RpcError` hold for the errors of any copy of this package. Subclasses keep the usual test. */
+  static [Symbol.hasInstance](value: unknown): boolean {
+    // biome-ignore lint/complexity/noThisInStatic: `this` may be a subclass
+    return this === RpcError ? isRpcError(value) : Function.prototype[Symbol.hasInstance].call(this, value);
   }
 
   /**
