@@ -6,6 +6,7 @@ import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import {
   broadcast,
+  echo,
   gCounter,
   type Json,
   kv,
@@ -45,13 +46,63 @@ describe("simulate", () => {
       }
       process.on("unhandledRejection", (reason) => reported.push(reason));
       rejectInEachIteration();
-      await simulate(server, { workload: "echo", seeds: 2 });
+      await simulate(server, { workload: "echo", seeds: 2 }).catch(({ cause }) => console.error(cause));
       isDone = true;`;
     const args = ["--input-type=module", "--eval", script];
-    const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: import.meta.dirname });
+    const { stdout, stderr } = await promisify(execFile)(process.execPath, args, {
+      cwd: import.meta.dirname,
+    });
+    expect(stderr).toBe("setup\n");
     const { rejected, reported } = JSON.parse(stdout);
     expect(rejected.length).toBeGreaterThan(2);
     expect(reported).toEqual(rejected);
+  });
+
+  /** Echoes, and calls `act` for each request. */
+  const echoAnd = (act: (node: Node) => unknown) => (node: Node) =>
+    node.on(echo.echo, (request) => {
+      act(node);
+      return { echo: request.echo };
+    });
+
+  it.each<[where: string, act: (node: Node, fail: () => never) => unknown]>([
+    ["a promise's callback", (node, fail) => node.sleep(1).then(fail)],
+    ["a timer", (_, fail) => setTimeout(fail, 1)],
+  ])("rejects with an error that a node throws in %s, and with its seed", async (_, act) => {
+    const fail = (): never => {
+      throw new RangeError("out of range");
+    };
+    const simulation = simulate(
+      echoAnd((node) => act(node, fail)),
+      { workload: "echo", seeds: [7] },
+    );
+    const seeded = expect.stringMatching(/out of range\n\nSeed 7\./);
+    await expect(simulation).rejects.toMatchObject({ name: "RangeError", message: seeded, stack: seeded });
+  });
+
+  it("passes although an RPC that nobody awaits fails", async () => {
+    const readMissingKey = (node: Node) => node.rpc("lin-kv", kv.read, { key: "missing" }).then(() => {});
+    await simulate(echoAnd(readMissingKey), { workload: "echo", seeds: 2 });
+  });
+
+  it("gives nodes a clock, timers and random numbers that follow the seed, and leaves the caller's alone", async () => {
+    async function observe(seed: number): Promise<readonly unknown[]> {
+      const seen: unknown[] = [];
+      const look = () => seen.push([Date.now(), performance.now(), Math.random(), crypto.randomUUID()]);
+      const startedAtMs = Date.now();
+      await simulate(
+        echoAnd(() => setTimeout(look, 500)),
+        { workload: "echo", seeds: [seed], timeLimit: 2 },
+        () => {
+          expect(Date.now()).toBeGreaterThanOrEqual(startedAtMs);
+        },
+      );
+      return seen;
+    }
+    const first = await observe(1);
+    expect(first).not.toEqual([]);
+    expect(await observe(1)).toEqual(first);
+    expect(await observe(2)).not.toEqual(first);
   });
 
   it("gives lin-kv its two clients on each node, also under a script of faults", async () => {

@@ -77,6 +77,7 @@ type OwnKind =
   | "test-crashed"
   | "unanswered"
   | "unavailable"
+  | "uncaught-error"
   | "unchecked-model"
   | "undecided"
   | "unexpected-exception"

@@ -113,6 +113,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "logged-data-race": PLAIN,
   unsupported: PLAIN,
   "repeated-error": { ...PLAIN, explainsWait: true },
+  "uncaught-error": PLAIN,
 
   // Missing replies and failed operations.
   "late-reply": NO_REPLY,

@@ -24,6 +24,7 @@ import { explainStorm } from "../triage/explain-storm.ts";
 import { explainRepeatedErrors } from "../triage/repeated-error.ts";
 import { explainServiceRequests } from "../triage/service-request.ts";
 import { triage } from "../triage/triage.ts";
+import { explainUncaughtErrors } from "../triage/uncaught-error.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -73,6 +74,8 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
     ...searches.flatMap((search) => explainSafely(run, search)),
     ...[...verdict.parts.values()].flatMap(explainPart),
     ...explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat)),
+    // This warning comes last, so that it leads a report only if there is nothing else to say.
+    ...explainSafely(run, () => explainUncaughtErrors(run)),
   ];
   if (!options.isCutShort) return triage(run, findings);
   const proven = findings.filter((finding) => !needsEndOfRun(finding));

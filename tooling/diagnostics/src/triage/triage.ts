@@ -105,8 +105,9 @@ function compareByQuestion(a: Finding, b: Finding): number {
 function isRedundant(finding: Finding, findings: readonly Finding[]): boolean {
   if (finding.severity === "error") return false;
   const { kind, signature } = finding;
-  if (kind === "repeated-error")
-    return findings.some((other) => other.kind !== kind && other.signature === signature);
+  const sameError = findings.filter((other) => other.kind !== kind && other.signature === signature);
+  if (kind === "uncaught-error") return sameError.length > 0;
+  if (kind === "repeated-error") return sameError.some((other) => other.kind !== "uncaught-error");
   if (kind === "lost-commit")
     return findings.some((other) => other.kind === kind && other.severity === "error");
   return false;

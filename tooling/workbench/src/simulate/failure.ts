@@ -27,7 +27,13 @@ export function createSimulationError(result: CompletedRun): Error {
 
 /** Adds the seed to the user's own error. It is changed in place, so the runner can still show its diff. */
 export function appendSeed(error: unknown, result: CompletedRun): unknown {
-  if (error instanceof Error) error.message += `\n\n${storeAndDescribe(result)}`;
+  if (!(error instanceof Error)) return error;
+  const { message, stack } = error;
+  const extended = `${message}\n\n${storeAndDescribe(result)}`;
+  // The message of a DOMException has no setter.
+  Object.defineProperty(error, "message", { value: extended, writable: true, configurable: true });
+  // Node's test runner prints only the stack, which has a copy of the message.
+  if (stack !== undefined && message !== "") error.stack = stack.replace(message, () => extended);
   return error;
 }
 

@@ -4,6 +4,7 @@
  */
 
 import "../abort-signal-any.ts";
+import { inspect } from "node:util";
 import {
   exampleNames,
   findWorkload,
@@ -13,6 +14,7 @@ import {
   type Workload,
   workloadNames,
 } from "@gossip-glomers/engine";
+import { isRpcError } from "@gossip-glomers/protocol";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { failureCause } from "../run/cause.ts";
@@ -49,7 +51,11 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
   assertValidLoad(range);
   const swarm = new Swarm(range, workload);
   const sourceRoot = { folder: process.cwd(), directory: process.cwd() };
-  const subject = { kind: "function", server, sourceRoot } as const;
+  const uncaughtErrors: unknown[] = [];
+  function onUncaughtError(_node: string, error: unknown): void {
+    if (uncaughtErrors.length === 0 && !isFailedRpc(error)) uncaughtErrors.push(error);
+  }
+  const subject = { kind: "function", server, sourceRoot, onUncaughtError } as const;
   let hasValidRun = false;
   let firstInconclusive: CompletedRun | null = null;
   for (const seed of listSeeds(options)) {
@@ -58,7 +64,9 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
     const test = { subject, workload, invariants, options: run, seed };
     const result = await runTrial(test, { trace: createEventLogger(run, writeToStderr) });
     const { outcome } = result;
-    if (outcome.kind === "crashed" || failureCause(outcome) !== null) throw await explainRun(result);
+    if (outcome.kind === "crashed" || failureCause(outcome) !== null)
+      throw await explainRun(result, uncaughtErrors[0]);
+    if (uncaughtErrors.length > 0) throw appendSeed(toError(uncaughtErrors[0]), result);
     if (outcome.judged.valid === true) hasValidRun = true;
     else firstInconclusive ??= result;
     try {
@@ -72,8 +80,23 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
   if (firstInconclusive !== null && !hasValidRun) throw await explainRun(firstInconclusive);
 };
 
-async function explainRun(run: CompletedRun): Promise<Error> {
-  return createSimulationError(await withSourceLines(run, {}));
+/** @param uncaughtError - may be the cause of the failure */
+async function explainRun(run: CompletedRun, uncaughtError?: unknown): Promise<Error> {
+  const error = createSimulationError(await withSourceLines(run, {}));
+  if (uncaughtError !== undefined) error.cause = uncaughtError;
+  return error;
+}
+
+/** RPCs time out, get error replies and are aborted in any correct cluster, so that alone fails no test. */
+function isFailedRpc(error: unknown): boolean {
+  return isRpcError(error) || Object(error).name === "AbortError";
+}
+
+/** Only an error has a message that the seed can be added to. */
+function toError(thrown: unknown): Error {
+  return thrown instanceof Error
+    ? thrown
+    : new Error(`A node did not catch ${inspect(thrown)}`, { cause: thrown });
 }
 
 /**

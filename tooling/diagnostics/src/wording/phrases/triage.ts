@@ -114,10 +114,8 @@ export const TRIAGE_WORDING = {
     endSentence(`${node} crashed: ${quote(text)}`),
   "logged-error-repeatedly": (p: { node: string; count: number; text: string }): string =>
     `${p.node} logged ${p.count} errors like ${quote(p.text)}.`,
-  "error-logged": ({ nodes, text, count, frame }: ErrorCount): string => {
-    const place = frame === null ? "" : `, from ${shortenPath(frame.file)}:${frame.line}`;
-    return `${listNodes(nodes)} logged ${count === 1 ? "" : `${count} errors like `}${quote(text)}${place}.`;
-  },
+  "error-logged": (p: ErrorCount): string => `${listNodes(p.nodes)} logged ${describeErrors(p)}.`,
+  "error-uncaught": (p: ErrorCount): string => `${listNodes(p.nodes)} did not catch ${describeErrors(p)}.`,
   "service-error-logged": ({ nodes, text, count }: Omit<ErrorCount, "frame">): string =>
     `${listNodes(nodes)} logged ${count === 1 ? "an error reply of a service:" : `${count} error replies of services, like`} ${quote(text)}.`,
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
@@ -230,3 +228,8 @@ export const TRIAGE_WORDING = {
     `That alone can explain why ${pluralize(params.count, "answer")} did not reach a client in time.`,
   "advice-close-other-programs": "Close other programs and run it again.",
 } as const;
+
+function describeErrors({ text, count, frame }: ErrorCount): string {
+  const place = frame === null ? "" : `, from ${shortenPath(frame.file)}:${frame.line}`;
+  return `${count === 1 ? "" : `${count} errors like `}${quote(text)}${place}`;
+}
