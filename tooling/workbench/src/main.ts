@@ -15,7 +15,6 @@ import { selectInTerminal } from "./cli/select.ts";
 import { runAndReport } from "./commands/run-and-report.ts";
 import { readInputFile } from "./files.ts";
 import { RUNNER_FLAG } from "./process/protocol.ts";
-import { releaseSignalsDuringStalls } from "./process/watchdog.ts";
 import type { ResultReporter } from "./result/reporter.ts";
 import { setEndlessLoopHandler } from "./workload/resolve-workload.ts";
 
@@ -56,7 +55,6 @@ process.stdout.once("error", (error) => {
 // exception, which is reported on stderr, which fails again, forever.
 process.stderr.on("error", () => {});
 interruption.listen(process, (text) => output.printError(text));
-releaseSignalsDuringStalls(interruption);
 // The listeners for `exit` kill the nodes, flush the trace and remove the temporary folders.
 setEndlessLoopHandler((message) => {
   printFatalError(message);
@@ -65,8 +63,7 @@ setEndlessLoopHandler((message) => {
 
 let results: ResultReporter | null = null;
 let hasExitCode = false;
-// A module under test may call process.exit(0), or await a promise that never settles. Node would then
-// exit with 0, which means "valid".
+// A workload's file may call process.exit(0). Node would then exit with 0, which means "valid".
 process.on("exit", () => {
   if (hasExitCode) return;
   printFatalError(
@@ -96,7 +93,7 @@ async function runCommand(commandContext: Context): Promise<ExitCode> {
   }
 }
 
-/** A module under test or a workload's file runs in this process, and may print. */
+/** A server or a workload's file may print, which would corrupt the JSON. */
 function reserveStdout(): void {
   process.stdout.write = process.stderr.write.bind(process.stderr);
 }

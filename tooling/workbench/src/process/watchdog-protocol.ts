@@ -6,8 +6,6 @@ export interface WatchdogData {
   /** The seed of the current run, as its only element. It may exceed 32 bits. */
   readonly seed: Float64Array;
   readonly threadId: number;
-  /** Null unless the process must end with its parent. */
-  readonly parentPid: number | null;
 }
 
 export const SLOT = {
@@ -19,8 +17,7 @@ export const SLOT = {
   workloadCall: 2,
 } as const;
 
-/** The inspector can only evaluate text, so it calls global functions. */
+/** The inspector can only evaluate text, so it calls a global function. */
 export const INTERRUPT_FUNCTION = "glomersStopWorkload";
-export const STALL_FUNCTION = "glomersHandleStall";
 
 export const STDERR_FD = 2;

@@ -4,15 +4,9 @@ import { createRequire } from "node:module";
 import { parentPort, workerData } from "node:worker_threads";
 import { explainStop, Watchdog, type WatchdogLimits } from "@gossip-glomers/engine/watchdog";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "@gossip-glomers/guests/thread-timer";
-import {
-  INTERRUPT_FUNCTION,
-  SLOT,
-  STALL_FUNCTION,
-  STDERR_FD,
-  type WatchdogData,
-} from "./watchdog-protocol.ts";
+import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
 
-const { status, seed, threadId, parentPid }: WatchdogData = workerData;
+const { status, seed, threadId }: WatchdogData = workerData;
 const threadTimer = new ThreadTimer();
 let watchdog = new Watchdog({});
 /** A stall is acted on once, although every sample shows it until it ends. */
@@ -29,12 +23,9 @@ function sample(): void {
   });
   const isNew = !wasStuck;
   wasStuck = cause !== null;
-  if (cause?.kind === "workload" && isNew) callInMainThread(INTERRUPT_FUNCTION);
-  if (cause?.kind !== "step") return;
-  if (parentPid !== null && process.ppid !== parentPid) process.kill(process.pid, "SIGKILL");
   if (!isNew) return;
-  reportBlockedThread(cause.seconds);
-  callInMainThread(STALL_FUNCTION);
+  if (cause?.kind === "workload") interruptMainThread();
+  if (cause?.kind === "step") reportBlockedThread(cause.seconds);
 }
 
 /** Writes straight to the descriptor, because `console.error` goes through the blocked main thread. */
@@ -43,13 +34,13 @@ function reportBlockedThread(seconds: number): void {
   writeSync(STDERR_FD, `glomers: ${problem} ${advice}\n`);
 }
 
-function callInMainThread(name: string): void {
+function interruptMainThread(): void {
   // Node can be built without an inspector, and the event loop must be watched all the same.
   if (!process.features.inspector) return;
   const { Session }: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
   const session = new Session();
   session.connectToMainThread();
-  session.post("Runtime.evaluate", { expression: `globalThis.${name}?.()` });
+  session.post("Runtime.evaluate", { expression: `globalThis.${INTERRUPT_FUNCTION}?.()` });
   session.disconnect();
 }
 

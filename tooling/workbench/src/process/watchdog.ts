@@ -1,30 +1,23 @@
 /**
  * Watches the main thread, from a thread of its own.
  *
- * A module under test and a workload's file run in this process, so an endless loop in either blocks everything,
- * even Ctrl-C, because signal handlers run on the event loop. The watchdog's thread samples two numbers in shared
- * memory, and acts when one of them stays the same for too long:
+ * Two kinds of user code run in the main thread, where an endless loop blocks everything: a workload's file, and the
+ * server that a test passes to `simulate`. The watchdog's thread samples two numbers in shared memory, and acts when
+ * one of them stays the same for too long:
  *
- * - A heartbeat, which a timer advances during a run. The watchdog prints the seed, and has Ctrl-C end the process.
  * - The id of the running call to a workload's function. The watchdog interrupts the main thread through V8's
  *   inspector, without opening a port. That runs on top of the stuck function, so its stack has the loop's line.
+ * - A heartbeat, which a timer advances during a run of `simulate`. The watchdog prints the seed.
  *
  * Guests run in worker threads, which the main thread can watch and end by itself.
  */
 import { closeSync } from "node:fs";
-import { createRequire } from "node:module";
-import { setImmediate } from "node:timers";
 import { Worker } from "node:worker_threads";
 import { explainStuckWorkload, publishRunningCall, runUnguarded } from "@gossip-glomers/engine/data";
 import type { WatchdogLimits } from "@gossip-glomers/engine/watchdog";
+import { isBeingDebugged } from "@gossip-glomers/guests/node";
 import { getThreadId } from "@gossip-glomers/guests/thread-timer";
-import {
-  INTERRUPT_FUNCTION,
-  SLOT,
-  STALL_FUNCTION,
-  STDERR_FD,
-  type WatchdogData,
-} from "./watchdog-protocol.ts";
+import { INTERRUPT_FUNCTION, SLOT, STDERR_FD, type WatchdogData } from "./watchdog-protocol.ts";
 
 /** Prints the message and exits. The stuck function resumes if this returns. */
 export type EndlessLoopHandler = (message: string) => void;
@@ -60,17 +53,6 @@ export function watchRun(seed: number, timeoutMs = STALL_TIMEOUT_MS): () => void
   };
 }
 
-/** While a run blocks the event loop, no listener would hear a signal, so signals get their default action. */
-export function releaseSignalsDuringStalls(signals: {
-  releaseSignals(): void;
-  reclaimSignals(): void;
-}): void {
-  Reflect.set(globalThis, STALL_FUNCTION, () => {
-    signals.releaseSignals();
-    setImmediate(() => signals.reclaimSignals());
-  });
-}
-
 /** Watches all workloads of this thread from now on. */
 export function watchWorkloads(limitSeconds: number, handler: EndlessLoopHandler): void {
   publishRunningCall(status.subarray(SLOT.workloadCall));
@@ -89,11 +71,6 @@ function stopWorkload(limitSeconds: number, handler: EndlessLoopHandler): void {
   handler(error.message);
 }
 
-function isBeingDebugged(): boolean {
-  const inspector: typeof import("node:inspector") = createRequire(import.meta.url)("node:inspector");
-  return inspector.url() !== undefined;
-}
-
 function setLimit(name: keyof WatchdogLimits, value: number): void {
   if (limits[name] === value) return;
   limits[name] = value;
@@ -102,9 +79,7 @@ function setLimit(name: keyof WatchdogLimits, value: number): void {
 }
 
 function startThread(): Worker {
-  // Only a child of `glomers challenges` has an IPC channel, and must not outlive its parent.
-  const parentPid = process.send === undefined ? null : process.ppid;
-  const workerData: WatchdogData = { status, seed: sharedSeed, threadId: getThreadId(), parentPid };
+  const workerData: WatchdogData = { status, seed: sharedSeed, threadId: getThreadId() };
   // The flags of this process, such as --input-type or --import, are not meant for the thread.
   const worker = new Worker(THREAD_URL, { execArgv: [], workerData });
   // If the thread fails, as in a user's bundle that lacks its file, the command goes on unwatched.

@@ -9,14 +9,13 @@ import {
   type TestOptions,
 } from "@gossip-glomers/engine";
 import { printTrace } from "@gossip-glomers/engine/stored";
-import { isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
 import { evaluateLimits } from "@gossip-glomers/playground/limits";
 import { createStoppedRun, type RunResponse } from "@gossip-glomers/playground/messages";
 import { buildPageData } from "@gossip-glomers/report";
 import { getCliName } from "../cli/cli-name.ts";
 import { InputWatcher } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
-import { resolveSubject, resolveSubjectPath } from "../program/resolve-subject.ts";
+import { resolveSubject } from "../program/resolve-subject.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import { runTest } from "../run/run-test.ts";
 import { createBuiltInTest } from "../run/test.ts";
@@ -53,19 +52,11 @@ export class ProgramRunner {
 
   /**
    * @param shutdown - aborts the current run and all watching
-   * @throws {OptionError} if the program does not exist, or is a module that exports a server
+   * @throws {OptionError} if the program does not exist
    */
   static async create(subject: Subject, directory: string, shutdown: AbortSignal): Promise<ProgramRunner> {
     const scope = await findInputScope(subject, join(directory, "store"), directory);
-    const runner = new ProgramRunner(subject, directory, new InputWatcher([scope]), shutdown);
-    const path = await resolveSubjectPath(subject, directory);
-    if (subject.kind === "bin" || isGoProgram(path)) return runner;
-    // The page shows why a program cannot be built, and tries again after an edit.
-    if (await isJavaScriptProgram(path).catch(() => true)) return runner;
-    throw new OptionError(
-      `${subject.file} exports a server, which cannot be loaded again after a change. ` +
-        "Pass the program that runs it, such as the package's bin.",
-    );
+    return new ProgramRunner(subject, directory, new InputWatcher([scope]), shutdown);
   }
 
   /**
