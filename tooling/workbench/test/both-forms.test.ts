@@ -1,9 +1,9 @@
 /** A differential test: a module that exports `server` meets what the same code meets as a program. */
-import { copyFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { fixture, glomers, glomersInChild, readStoredText, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -22,6 +22,12 @@ function createProject(name: string): string {
   writeFileSync(join(path, "server.mjs"), server);
   writeFileSync(join(path, "bin.mjs"), bin.join("\n"));
   return path;
+}
+
+/** Finds the line of the fixture that is marked `// at: name`. */
+function locate(name: string): string {
+  const lines = readFileSync(fixture("both-forms.mjs"), "utf8").split("\n");
+  return `servers.mjs:${lines.findIndex((line) => line.endsWith(`// at: ${name}`)) + 1}`;
 }
 
 function run(project: string, form: string, options: string) {
@@ -52,12 +58,64 @@ test("--latency 0 still lets no requests of a module overlap", async () => {
   expect(code).toBe(exitCode.valid);
 });
 
-test.each(["forgetsCatch", "throwsInMicrotask"])("%s: its node logs the error, and goes on", async (name) => {
-  const project = createProject(name);
+test.each(["forgetsCatch", "throwsInMicrotask", "throwsInTimer"])(
+  "%s: its node logs the error and goes on, and the report names it",
+  async (name) => {
+    const project = createProject(name);
+    for (const form of FORMS) {
+      const { code, out, err } = await run(project, form, "-w echo --log-stderr");
+      expect(code, form).toBe(exitCode.valid);
+      expect(out + err, form).toMatch(/n1: .*Uncaught exception; the node keeps running/);
+      expect(out + err, form).not.toMatch(/n0: .*Uncaught/);
+      expect(out, form).toMatch(/n1 did not catch \d+ errors like|n1 logged \d+ errors like/);
+    }
+  },
+);
+
+test("a storm ends the run, and the report shows its line", async () => {
+  const project = createProject("forwardsAgain");
   for (const form of FORMS) {
-    const { code, out, err } = await run(project, form, "-w echo --log-stderr");
-    expect(code, form).toBe(exitCode.valid);
-    expect(out + err, form).toMatch(/n1: .*Uncaught exception; the node keeps running/);
-    expect(out + err, form).not.toMatch(/n0: .*Uncaught/);
+    const { code, out } = await run(project, form, "-w broadcast");
+    expect(code, form).toBe(exitCode.unknown);
+    expect(out, form).toMatch(/stopped\s+by\s+a\s+storm/);
+    expect(out, form).toContain(locate("forward"));
+  }
+});
+
+test("an endless loop ends the run, and the report shows its line", async () => {
+  const project = createProject("loopsForever");
+  for (const form of FORMS) {
+    const args = `test -w echo --module ${form} --node-count 2 --seed 1`.split(" ");
+    const { code, err } = await glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, project, ...args);
+    expect(code, form).toBe(exitCode.crashed);
+    expect(err, form).toContain("n1 ran for 1 s");
+    expect(err, form).toContain(locate("loop"));
+  }
+});
+
+test("state in the module belongs to one node, and ends with it", async () => {
+  const project = createProject("keepsValuesInModule");
+  for (const form of FORMS) {
+    const runWith = (...faults: readonly string[]) =>
+      glomers(
+        project,
+        ...`test -w broadcast --module ${form} --node-count 3 --time-limit 4 --seed 1`.split(" "),
+        ...faults,
+      );
+    expect(await runWith("--test-count", "2"), form).toMatchObject({ code: exitCode.valid });
+    expect(await runWith("--at", "1-3s cut n0"), form).toMatchObject({ code: exitCode.invalid });
+    expect(await runWith("--at", "3-4s kill n0"), form).toMatchObject({ code: exitCode.invalid });
+  }
+});
+
+test("the clock, timers and randomness work, and follow the seed", async () => {
+  for (const form of FORMS) {
+    const directory = createProject("generatesRandomIds");
+    const recordTrace = async (): Promise<string> => {
+      expect(await run(directory, form, "-w unique-ids"), form).toMatchObject({ code: exitCode.valid });
+      return readStoredText(join(directory, "store/latest/trace.jsonl"));
+    };
+    const first = await recordTrace();
+    expect((await recordTrace()) === first, form).toBe(true);
   }
 });

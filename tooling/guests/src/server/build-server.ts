@@ -58,8 +58,8 @@ export async function buildServerProgram(
 /** @param programFolder - the folder of the entry point's package */
 function isPackageFile(file: string, programFolder: string): boolean {
   const packageFolder = findProgramFolder(file);
-  // Node.js runs no TypeScript in `node_modules`.
-  if (packageFolder === programFolder || isTypeScript(file)) return false;
+  // Node.js runs no TypeScript in `node_modules`, and imports JSON only with the statement's attribute.
+  if (packageFolder === programFolder || isTypeScript(file) || file.endsWith(".json")) return false;
   if (file.split(sep).includes("node_modules")) return true;
   const isBuilt = relative(packageFolder, file).startsWith(`dist${sep}`);
   return isBuilt && LIBRARY_PACKAGES.has(readPackageName(packageFolder));

@@ -94,7 +94,7 @@ function renderServer(title: string, requests: readonly Request[], workload: Wor
  */
 import { ${contract}, type Node, RpcError } from "@gossip-glomers/protocol";
 
-/** Sets up one node. Keep all state in here: in virtual time, the nodes share this module. */
+/** Sets up one node. Keep its state in here: in a test that calls \`simulate\`, the nodes share this module. */
 export function server(node: Node): void {
   node.serve(${contract}, {
 ${handlers.join("\n\n")}

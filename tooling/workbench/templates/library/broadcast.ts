@@ -3,7 +3,7 @@ import { broadcast, type Json, message, type Node } from "@gossip-glomers/protoc
 
 const gossip = message<{ value: Json }>("gossip");
 
-/** Sets up one node. Keep all state in here: in virtual time, the nodes share this module. */
+/** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
 export function server(node: Node): void {
   const messages: Json[] = [];
 

@@ -1,0 +1,183 @@
+/** How the modules of a server are loaded: the author's once for each node, and packages once for all. */
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { expect, test } from "vitest";
+import { exitCode } from "../src/cli/exit-code.ts";
+import { glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+type Files = Readonly<Record<string, string>>;
+
+const ESM_HEADER = 'import { uniqueIds } from "@gossip-glomers/protocol";';
+
+/** Each node must be the first to call the `next` that it sees. */
+const SERVER_BODY = `function server(node) {
+  if (next() !== 1) throw new Error("the counter is shared");
+  node.serve(uniqueIds, { generate: () => ({ id: node.id + " " + next() }) });
+}`;
+
+const ESM_COUNTER = "let count = 0; export const next = () => ++count;";
+const CJS_COUNTER = "let count = 0; exports.next = () => ++count;";
+
+function toEsModule(preamble: string): string {
+  return `${ESM_HEADER}\n${preamble}\nexport ${SERVER_BODY}`;
+}
+
+function createProject(files: Files) {
+  const directory = createDirectory();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory.path, name)), { recursive: true });
+    writeFileSync(join(directory.path, name), text);
+  }
+  mkdirSync(join(directory.path, "node_modules"), { recursive: true });
+  const scope = "node_modules/@gossip-glomers";
+  symlinkSync(join(import.meta.dirname, "..", scope), join(directory.path, scope));
+  return directory;
+}
+
+/** The first file is the entry point. n2 restarts, so it needs a second instance. */
+function listArguments(files: Files): string[] {
+  const options = `test -w unique-ids --module ${Object.keys(files)[0]} --node-count 3 --time-limit 5 --seed 1`;
+  return [...options.split(" "), "--at", "2-3s kill n2", "--at", "4s n2 generate"];
+}
+
+test.each<[kind: string, files: Files]>([
+  [
+    "an ES module",
+    { "server.mjs": toEsModule('import { next } from "./count.mjs";'), "count.mjs": ESM_COUNTER },
+  ],
+  [
+    "TypeScript",
+    {
+      "server.ts": toEsModule('import { type Count, next } from "./count.js";'),
+      "count.ts": `export type Count = number; enum Step { One = 1 }\n${ESM_COUNTER.replace("++count", "(count += Step.One)")}`,
+    },
+  ],
+  [
+    "CommonJS",
+    {
+      "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
+        const { next } = require("./count");
+        if (require.main === module) throw new Error("it runs as a program");
+        exports.server = ${SERVER_BODY}`,
+      "count.js": CJS_COUNTER,
+    },
+  ],
+  [
+    "a module that creates its own require",
+    {
+      "server.mjs": toEsModule(`import { createRequire } from "node:module";
+        const require = createRequire(import.meta.url);
+        const { next } = require("./count.cjs");`),
+      "count.cjs": CJS_COUNTER,
+    },
+  ],
+  [
+    "a module that awaits an import, a file and a timer",
+    {
+      "server.mjs": toEsModule(`import { readFile } from "node:fs/promises";
+        const { next } = await import("./count.mjs");
+        if ((await readFile(new URL("note.txt", import.meta.url), "utf8")) !== "hello") throw new Error("no file");
+        await new Promise((resolve) => setTimeout(resolve, 5));
+        await readFile(import.meta.filename);`),
+      "count.mjs": ESM_COUNTER,
+      "note.txt": "hello",
+    },
+  ],
+  [
+    "a module whose only await is before parentheses",
+    { "server.mjs": toEsModule(`await (0); ${ESM_COUNTER}`) },
+  ],
+  [
+    "a module that imports packages and JSON",
+    {
+      "server.mjs": toEsModule(`import one from "old"; import { two } from "new";
+        import data from "./data.json" with { type: "json" };
+        const computed = await import(["n", "ew"].join(""));
+        if (one + two + computed.two + data.three++ !== 8 || import.meta.main) throw new Error("wrong imports");
+        ${ESM_COUNTER}`),
+      "data.json": '{ "three": 3 }',
+      "node_modules/old/package.json": "{}",
+      "node_modules/old/index.js": "module.exports = 1;",
+      "node_modules/new/package.json": '{ "type": "module", "exports": "./main.js" }',
+      "node_modules/new/main.js": "export const two = await 2;",
+    },
+  ],
+])("each node gets its own instance of %s, and the seed repeats the run", async (_, files) => {
+  const { path, readCurrentRun } = createProject(files);
+  const recordTrace = async (): Promise<string> => {
+    const { out, err } = await glomers(path, ...listArguments(files));
+    expect(err + out).not.toMatch(/Error|Failed/);
+    return readCurrentRun("trace.jsonl");
+  };
+  const trace = await recordTrace();
+  expect(trace).toMatch(/"src":"n2".*"id":"n2 2"/);
+  expect((await recordTrace()) === trace).toBe(true);
+});
+
+test("a package gets the seeded globals too", async () => {
+  const files = {
+    "server.mjs": `${ESM_HEADER} import draw from "ids";
+      export const server = (node) => node.serve(uniqueIds, { generate: () => ({ id: draw() }) });`,
+    "node_modules/ids/package.json": "{}",
+    "node_modules/ids/index.js":
+      "module.exports = () => [Date.now(), Math.random(), crypto.randomUUID()].join();",
+  };
+  const { path, readCurrentRun } = createProject(files);
+  expect(await glomers(path, ...listArguments(files))).toMatchObject({ code: exitCode.valid });
+  const trace = readCurrentRun("trace.jsonl");
+  await glomers(path, ...listArguments(files));
+  expect(readCurrentRun("trace.jsonl") === trace).toBe(true);
+});
+
+test.each<[mistake: string, preamble: string, message: string]>([
+  [
+    "a name that its own file lacks",
+    'import { nxt } from "./count.mjs";',
+    "does not provide an export named 'nxt'",
+  ],
+  ["a name that a package lacks", 'import { seqKv } from "@gossip-glomers/protocol";', "Import seqKv from"],
+  ["a package that is not installed", 'import "absent";', "If it is a package, install it."],
+  ["a file that throws", 'import "./throws.mjs";', "throws.mjs:2"],
+])("importing %s is a bad argument", async (_, preamble, message) => {
+  const files = { "server.mjs": toEsModule(preamble), "count.mjs": ESM_COUNTER, "throws.mjs": "\nnull.x;" };
+  const { code, err } = await glomers(createProject(files).path, ...listArguments(files));
+  expect(err).toContain(message);
+  expect(code).toBe(exitCode.badArguments);
+});
+
+test("a module sees --env, and what it prints comes once for each start of a node", async () => {
+  const files = { "server.mjs": toEsModule(`console.log("hello,", process.env.WHO); ${ESM_COUNTER}`) };
+  const { path } = createProject(files);
+  const { out } = await glomersInChild({}, path, ...listArguments(files), "--env", "WHO=you");
+  expect(out.match(/^hello, you$/gm)).toHaveLength(4);
+});
+
+test("servers that share their values through globalThis get no verdict", async () => {
+  const server = `import { broadcast } from "@gossip-glomers/protocol";
+    const values = (globalThis.values ??= new Set());
+    export const server = (node) => node.serve(broadcast, {
+      topology() {},
+      broadcast: ({ message }) => void values.add(message),
+      read: () => ({ messages: [...values] }),
+    });`;
+  const { path } = createProject({ "server.mjs": server });
+  const { code, err } = await glomers(path, ..."test -w broadcast --module server.mjs --seed 1".split(" "));
+  expect(err).toMatch(/no\s+node\s+had\s+sent\s+it\s+a\s+message/);
+  expect(code).toBe(exitCode.crashed);
+});
+
+test("an error that the host creates is an instance of the server's RpcError", async () => {
+  const server = `import { kv, RpcError, uniqueIds } from "@gossip-glomers/protocol";
+    export const server = (node) => node.serve(uniqueIds, {
+      async generate() {
+        const error = await node.rpc("lin-kv", kv.read, { key: "missing" }).catch((thrown) => thrown);
+        return { id: error instanceof RpcError ? crypto.randomUUID() : "foreign" };
+      },
+    });`;
+  const files = { "server.mjs": server };
+  expect(await glomers(createProject(files).path, ...listArguments(files))).toMatchObject({
+    code: exitCode.valid,
+  });
+});
