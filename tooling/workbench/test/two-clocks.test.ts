@@ -260,6 +260,27 @@ describe("the budget", () => {
     expect(result).toMatchObject({ outcome: "passed", moves: ["official: budget"] });
   });
 
+  it("moves a run of a module that exports a server, with its arguments", async () => {
+    const server = `const echo = { type: "echo", replyType: "echo_ok", checkRequest: null, checkReply: null };
+      const pad = { ...echo, type: "pad", replyType: "pad_ok" };
+      export const options = { works: { type: "boolean", default: false, description: "" } };
+      export const createServer = ({ works }) => (node) => {
+        let count = 0;
+        node.on(pad, () => {});
+        node.on(echo, (request) => {
+          if (++count === 1) node.send(node.id, pad, { pad: "x".repeat(2 ** 24) });
+          return { echo: works ? request.echo : "wrong" };
+        });
+      };
+      export const server = createServer({ works: false });`;
+    const subject = { kind: "module", file: "server.mjs", args: ["--works"] } as const;
+    const result = await runEcho(createFolder({ "server.mjs": server }), "", {
+      subject,
+      isOfficialOnly: true,
+    });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: budget"] });
+  });
+
   it("does not apply under --virtual", async () => {
     const changes = { isOfficialOnly: true, isVirtualOnly: true };
     const result = await runEcho(createFolder({ "node.mjs": STARTS_HEAVILY }), "node.mjs", changes);

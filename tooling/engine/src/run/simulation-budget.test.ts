@@ -28,7 +28,10 @@ it("a run that stays within the budget goes on", () => {
 });
 
 it("a steady excess of messages or of bytes ends a run after a twentieth of it", () => {
-  expect(findEnd({ perSecond: () => 501 })).toEqual([1, expect.stringMatching(/10,020 messages.* 10,000\./)]);
+  expect(findEnd({ perSecond: () => 501 })).toEqual([
+    1,
+    expect.stringMatching(/10,020 messages.* 10,000 messages/),
+  ]);
   expect(findEnd({ perSecond: () => 100, bytes: 1_000 })).toEqual([1, expect.stringContaining("2 MB")]);
 });
 

@@ -78,5 +78,5 @@ export class BudgetMeter {
 
 function describeExcess(projected: number, budget: number, unit: string): string {
   const format = (amount: number): string => Math.ceil(amount).toLocaleString("en-US");
-  return `At this rate the run sends ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)}.`;
+  return `At this rate the run sends ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
 }

@@ -22,7 +22,7 @@ export function explainStop(cause: StopCause, node = "a node"): readonly [proble
     case "run":
       return [
         `The simulation did not finish within ${cause.seconds} s of real time; ${node} ran last`,
-        "Lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
+        "Use --bin, lower --rate or --time-limit, or raise GLOMERS_STEP_SECONDS, which this limit grows with.",
       ];
     case "workload":
       return [

@@ -1,6 +1,6 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
 import { Worker } from "node:worker_threads";
-import { InvalidValue, WorkloadError } from "@gossip-glomers/engine";
+import { InvalidValue, type RealTimeNeed, WorkloadError } from "@gossip-glomers/engine";
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
@@ -36,6 +36,11 @@ const EARLY_EXIT =
   "the process exited before there was a verdict, perhaps because a module called process.exit";
 
 const ERROR_CLASSES = { workload: WorkloadError, program: InvalidValue, unknown: Error } as const;
+
+const TOO_SLOW: RealTimeNeed = {
+  cause: "budget",
+  reason: "Virtual time did not finish the run within its limit.",
+};
 
 export interface JobListener<Note> {
   /** Gets the events of the run that the job ends with. */
@@ -156,7 +161,9 @@ export class GuestWorker {
       const frames = this.#hasEnded ? [] : await this.#collectLastWords().finally(() => this.end());
       const reason = describeStop(resultOrCause, node, frames, this.#program?.language);
       if (resultOrCause.kind === "workload") throw new WorkloadError(reason);
-      const crash = { reason, isNodesFault: true, hasExceededLimit: true };
+      // Each step has ended in time, so nothing but the speed of virtual time has stopped such a run.
+      const realTimeNeed = resultOrCause.kind === "run" ? TOO_SLOW : undefined;
+      const crash = { reason, isNodesFault: true, hasExceededLimit: true, realTimeNeed };
       return { run: { options: job.options, seed: job.seed, crash, files: [], stopReason: null } };
     } finally {
       signal?.removeEventListener("abort", abort);

@@ -99,7 +99,7 @@ export function createTwoClockRunner({ virtual, openRealTime, directory, signal,
       }
       const moved = await moveForNeed(attempt, need, earlier);
       if (moved !== null) return moved;
-      if (need.cause === "lack") return attempt;
+      if (need.cause === "lack" || hasExceededLimit(attempt)) return attempt;
       // The budget only saves time, so virtual time may still finish the run.
       attempt.close();
       return virtual.execute(planned, { earlier });
@@ -126,6 +126,10 @@ function describeMove(subject: string, { reason }: MoveReason): string {
 /** The first run is the simplest, so the others need whatever it needs. */
 function concernsAllRuns({ cause }: MoveReason, earlier: readonly ExecutedRun[]): boolean {
   return cause !== "budget" && earlier.length === 0;
+}
+
+function hasExceededLimit({ run: { outcome } }: ExecutedRun): boolean {
+  return outcome.kind === "crashed" && outcome.hasExceededLimit === true;
 }
 
 /** Whether virtual time has ended the run, as for an endless loop. A process would not exit there, but fall silent. */
