@@ -1,7 +1,13 @@
 /** The entry point of a guest worker: performs the jobs of `guest-jobs.ts`. */
 import "./abort-signal-any.ts";
 import { type Invariants, judgeRecording, type Workload } from "@gossip-glomers/engine";
-import { type JobContext, type RunEnd, type SimulatedRun, serveJobs } from "@gossip-glomers/guests/worker";
+import {
+  type JobContext,
+  type RunEnd,
+  type SimulatedRun,
+  serveJobs,
+  watchRealIo,
+} from "@gossip-glomers/guests/worker";
 import type { Progress } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "./explore/explore.ts";
 import type { ExploreJob, Job, JobNote, JobSummary, RecordJob, RunJob } from "./run/guest-jobs.ts";
@@ -40,6 +46,21 @@ function judge(run: SimulatedRun, { workload, program }: Context, invariants: In
   return judgeRecording({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
 }
 
+async function streamUntilRealIo(
+  config: Parameters<Context["stream"]>[0],
+  context: Context,
+): Promise<RunEnd> {
+  const found = new AbortController();
+  const watch = watchRealIo(() => found.abort());
+  const signal = AbortSignal.any([context.signal, found.signal]);
+  const run = await context
+    .stream({ ...config, signal, ready: async () => watch.start() })
+    .finally(watch.stop);
+  const realTimeNeed = watch.stop();
+  if (realTimeNeed === undefined) return run;
+  return { ...run, crash: { reason: realTimeNeed.reason, isNodesFault: false, realTimeNeed } };
+}
+
 async function performRun(job: RunJob, context: Context): Promise<Result> {
   const { workload, signal, simulate, stream, notify, directory } = context;
   const progress = (latest: Progress): void => notify({ kind: "progress", progress: latest });
@@ -56,6 +77,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
     ...(job.baseline && { baseline: job.baseline }),
     observer: job.reportsProgress ? { progress } : {},
   };
+  if (job.stopsAtRealIo) return { run: await streamUntilRealIo(config, context) };
   if (job.kind === "run") return { run: await stream(config) };
   const run = await simulate(config);
   if (signal.aborted) return { run };

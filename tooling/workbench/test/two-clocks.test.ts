@@ -3,7 +3,7 @@ import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { type Challenge, OptionError, planRuns, withoutTargets } from "@gossip-glomers/engine";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
 import { createExecutor } from "../src/challenges/run/create-executor.ts";
 import { createRunner, executePlan, type Runner } from "../src/challenges/run/execute-plan.ts";
@@ -40,6 +40,12 @@ createInterface({ input: process.stdin }).on("line", async (line) => {
   if (!src.startsWith("c")) return;
   console.log(JSON.stringify({ src: dest, dest: src, body: { type: type + "_ok", in_reply_to: msg_id, echo } }));
 });`;
+}
+
+/** @param onEcho - the body of the handler, which gets `request` */
+function writeServer(onEcho: string): string {
+  return `const echo = { type: "echo", replyType: "echo_ok", checkRequest: null, checkReply: null };
+    export function server(node) { node.on(echo, async (request) => { ${onEcho} }); }`;
 }
 
 function createTask(row: Challenge, file: string, changes: Partial<ChallengeTask> = {}): ChallengeTask {
@@ -163,6 +169,24 @@ describe("a program that uses what virtual time lacks", () => {
     expect([code, out]).toEqual([0, expect.not.stringContaining("WARNING")]);
   });
 
+  it.each([
+    'import("node:fs/promises").then((fs) => fs.stat("."))',
+    'crypto.subtle.digest("SHA-256", new Uint8Array())',
+  ])("moves if it is a server that waits for real I/O: %s", async (operation) => {
+    const folder = createFolder({
+      "server.mjs": writeServer(`await ${operation}; return { echo: request.echo };`),
+    });
+    const result = await runEcho(folder, "server.mjs", { isOfficialOnly: true });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: lack"] });
+  });
+
+  it("is not a server that only forgets to reply", async () => {
+    const folder = createFolder({
+      "server.mjs": writeServer("await node.sleep(5); await new Promise(() => {});"),
+    });
+    expect(await runEcho(folder, "server.mjs")).toMatchObject({ outcome: "failed", moves: [], notices: [] });
+  });
+
   it("runs as a process in TypeScript that Node alone cannot run", async () => {
     const files = { "node.ts": writeEcho("new Blob([Kind.A]);", 'import { Kind } from "./kind";') };
     const folder = createFolder({ ...files, "kind.ts": 'export enum Kind { A = "a" }' });
@@ -202,6 +226,16 @@ describe("a node that crashes in virtual time", () => {
     const { report, ...result } = await runEcho(createFolder({ "node.mjs": writeEcho("echo.no.such;") }));
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
     expect(report.again).toContain("--module");
+  });
+
+  it("keeps the line of an endless loop, which only silences a process", async () => {
+    vi.stubEnv("GLOMERS_STEP_SECONDS", "0.5");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    // As a process, the node sleeps, and so leaves the processor to other tests.
+    const folder = createFolder({ "node.mjs": writeEcho("if (process.env.PATH) return; for (;;);") });
+    const { report, ...result } = await runEcho(folder, "node.mjs", { isOfficialOnly: true });
+    expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+    expect(report.text).toContain("node.mjs:5");
   });
 
   it("gets no second chance if only a fault makes it crash", async () => {

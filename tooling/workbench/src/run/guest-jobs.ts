@@ -16,6 +16,7 @@ export interface RunJob extends TestCase {
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];
   readonly budget: RunConfig["budget"];
+  readonly stopsAtRealIo: boolean;
   readonly reportsProgress: boolean;
 }
 

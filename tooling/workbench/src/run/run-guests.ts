@@ -69,6 +69,7 @@ function createRunJob(kind: "run" | "screen", config: GuestRunConfig): Job {
     ...(baseline && { baseline }),
     maxMessages: config.maxMessages,
     budget: config.budget,
+    stopsAtRealIo: config.stopsAtRealIo === true,
     reportsProgress: observer?.progress !== undefined,
   };
 }

@@ -39,6 +39,8 @@ export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineL
   readonly omitsSourceLines?: boolean;
   /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
   readonly mutesOutput?: boolean;
+  /** Whether a server's run ends, as one that needs real time, once a node begins I/O outside the simulation. */
+  readonly stopsAtRealIo?: boolean;
 }
 
 /** The ways in which a caller observes, steers and ends a run. */

@@ -15,11 +15,13 @@ import {
   hasAnsweredRequest,
   listRequirements,
   type PlannedRun,
+  type RealTimeNeed,
 } from "@gossip-glomers/engine";
 import { type MovedRun, mayBeOverloaded } from "@gossip-glomers/report/terminal";
 import { findCarriedFile } from "../../run/carried-files.ts";
 import { type CrashWatch, watchForCrash } from "../../run/crash-watch.ts";
 import type { UnsavedRun } from "../../run/run-and-store.ts";
+import { findLimitOfVirtualTime } from "./blame.ts";
 import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
 
 /** The clusters that may run at the same time as one of a row. */
@@ -55,6 +57,8 @@ export interface ExecutedRun extends UnsavedRun {
   readonly evidence: Evidence;
   /** An earlier attempt that failed beside other runs, or among their files. */
   readonly disturbed?: { readonly attempt: ExecutedRun; readonly files: readonly string[] };
+  /** Set if the run has met a limit of virtual time. */
+  readonly realTimeNeed?: RealTimeNeed;
   /** Why it was made in real time, although the program was to run in virtual time. */
   readonly moved?: MoveReason;
   /** Of a trial: whether a node has exited, or has not started. */
@@ -144,13 +148,11 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
 
   function examine(planned: PlannedRun, unsaved: UnsavedRun): ExecutedRun {
     const { outcome, machineLoad } = unsaved.run;
-    const need = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
     const evidence = {
       ...examineRun(challenge, planned, unsaved.run),
       machineLoad,
       isOverloaded: isRealTime && mayBeOverloaded(outcome, machineLoad),
       hasOverlapped: isRealTime && (overlapsWith === "other rows" || overlapped.has(planned)),
-      ...(need !== undefined && { virtualTimeLimit: need.reason }),
     };
     return { ...unsaved, planned, evidence };
   }
@@ -195,6 +197,13 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
     return sharedFile === null ? run : { ...run, evidence: { ...run.evidence, sharedFile } };
   }
 
+  async function simulateRun(planned: PlannedRun, hasBudget: boolean): Promise<ExecutedRun> {
+    const run = examine(planned, await executor.start(planned, { isHurried: false, hiddenFiles, hasBudget }));
+    const realTimeNeed = await findLimitOfVirtualTime(run, signal);
+    if (realTimeNeed === undefined) return run;
+    return { ...run, realTimeNeed, evidence: { ...run.evidence, virtualTimeLimit: realTimeNeed.reason } };
+  }
+
   /** A trial takes no shortcut, so its pass counts. It ends at the first sign of a crash. */
   async function tryRun(planned: PlannedRun): Promise<ExecutedRun> {
     const crashWatch = watchForCrash(executor.hasRoom);
@@ -208,9 +217,7 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
       const planned = findInPlan(given);
       executor.onTurn(planned, earlier);
       if (isTrial) return tryRun(planned);
-      if (!isRealTime) {
-        return examine(planned, await executor.start(planned, { isHurried: false, hiddenFiles, hasBudget }));
-      }
+      if (!isRealTime) return simulateRun(planned, hasBudget);
       // Most failures show in the first run, which stays alone so that they need no repeat.
       if (earlier.length > 0) for (const run of later) startAhead(findInPlan(run));
       const isFirstRun = earlier.length === 0;

@@ -10,8 +10,8 @@
  */
 import { OptionError, type PlannedRun, type RealTimeNeed } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
+import { describeCrash, isUnexplainedCrash, mayBeDueToSilence } from "./blame.ts";
 import { type ExecutedRun, hasStarted, type MoveReason, type Runner } from "./execute-plan.ts";
-import { describeCrash, isUnexplainedCrash } from "./unexplained-crash.ts";
 
 interface Clocks {
   readonly virtual: Runner;
@@ -68,16 +68,14 @@ export function createTwoClockRunner({ virtual, openRealTime, directory, signal,
     const runner = await findRealTime();
     if (runner === null) return null;
     const trial = await runner.execute(planned, { earlier, isTrial: true });
-    const hasFailed = trial.evidence.problem !== null;
-    const mayHaveHung = hasFailed && trial.evidence.isProven !== true;
-    if (trial.hasCrashed || (wasStopped(attempt) && mayHaveHung) || signal.aborted) {
+    if (trial.hasCrashed || (wasStopped(attempt) && mayBeDueToSilence(trial)) || signal.aborted) {
       trial.close();
       return null;
     }
     const moved: MoveReason = { cause: "crash", reason: describeCrash(attempt.run, directory) };
     const isWholeRow = concernsAllRuns(moved, earlier);
     announce(planned, moved, isWholeRow);
-    if (!hasFailed) return replace(attempt, trial, moved, isWholeRow);
+    if (trial.evidence.problem === null) return replace(attempt, trial, moved, isWholeRow);
     // A trial is never repeated, and a failure in real time may count only if it recurs.
     trial.close();
     return replace(attempt, await runner.execute(planned, { earlier }), moved, isWholeRow);
@@ -91,8 +89,7 @@ export function createTwoClockRunner({ virtual, openRealTime, directory, signal,
       const { earlier } = turn;
       const attempt = await virtual.execute(planned, { earlier, hasBudget: true });
       if (signal.aborted) return attempt;
-      const { outcome } = attempt.run;
-      const need = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
+      const need = attempt.realTimeNeed;
       if (need === undefined) {
         if (!(await isUnexplainedCrash(attempt, signal))) return attempt;
         return (await moveForCrash(attempt, earlier)) ?? attempt;

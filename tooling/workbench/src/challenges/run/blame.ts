@@ -1,19 +1,47 @@
-/** Tells whether a crash in virtual time may be due to virtual time itself. */
-import { getStatus } from "@gossip-glomers/engine";
+/** Tells whether a failure in virtual time may be due to virtual time itself. */
+import { type Evidence, getStatus, type RealTimeNeed } from "@gossip-glomers/engine";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { describeRun } from "../../result/describe-run.ts";
 import { watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
 import { type CompletedRun, runTrial } from "../../run/run-test.ts";
 import { vary } from "../../run/test.ts";
-import type { ExecutedRun } from "./execute-plan.ts";
+
+interface ExaminedRun {
+  readonly run: CompletedRun;
+  readonly evidence: Evidence;
+}
+
+/** A guest reports what it lacks as it runs. A server's modules are real, so it takes a repeat to find that out. */
+export async function findLimitOfVirtualTime(
+  { run, evidence }: ExaminedRun,
+  signal: AbortSignal,
+): Promise<RealTimeNeed | undefined> {
+  const { subject, outcome } = run;
+  if (outcome.kind === "crashed") return outcome.realTimeNeed;
+  const isServer = subject.kind === "guest" && subject.pool.language === "server";
+  const hasEndedEarly = outcome.judged.interrupted !== null;
+  if (!isServer || !mayBeDueToSilence({ run, evidence }) || hasEndedEarly) return undefined;
+  const repeat = await runTrial(vary(run, {}), { signal, stopsAtRealIo: true, mutesOutput: true });
+  return repeat.outcome.kind === "crashed" ? repeat.outcome.realTimeNeed : undefined;
+}
+
+/** Whether the run has failed in a way that a node which is stuck or very slow can cause. */
+export function mayBeDueToSilence({ run: { outcome }, evidence }: ExaminedRun): boolean {
+  if (evidence.problem === null) return false;
+  if (evidence.isProven !== true || outcome.kind === "crashed") return true;
+  const events = [...outcome.judged.run.operationEvents.values()];
+  return events.some(
+    ({ op, request, reply }) => op.type !== "invoke" && request !== undefined && reply === undefined,
+  );
+}
 
 /**
  * A crash that needs a fault or a pause is the node's own. Real time cannot repeat those exactly, so a pass there
  * would only hide the bug.
  */
 export async function isUnexplainedCrash(
-  { run, evidence }: ExecutedRun,
+  { run, evidence }: ExaminedRun,
   signal: AbortSignal,
 ): Promise<boolean> {
   const { options, outcome } = run;
@@ -28,6 +56,7 @@ export async function isUnexplainedCrash(
   const calm = await runTrial(calmTest, {
     signal: AbortSignal.any([signal, crashWatch.signal]),
     trace: crashWatch,
+    mutesOutput: true,
     // With the baseline, messages keep their latencies and clients their turns, so the repeat cannot pass by luck.
     baseline: { sends: listBaselineSends(outcome.events), nemesisTurns: listNemesisTurns(outcome.events) },
   });

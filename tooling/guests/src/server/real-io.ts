@@ -1,0 +1,37 @@
+/**
+ * Finds out whether a server waits for something outside the simulation, such as a file, a socket or `crypto.subtle`.
+ * A server's built-in modules are real, and the virtual clock does not wait for them. So their results come seconds
+ * too late, and a correct node seems to ignore its clients.
+ */
+import { asyncWrapProviders, createHook } from "node:async_hooks";
+import type { RealTimeNeed } from "@gossip-glomers/engine";
+
+export interface RealIoWatch {
+  /** Call this once the nodes are ready, because loading their packages reads files. */
+  start(): void;
+  /** Returns what the nodes need, if any has begun such an operation. */
+  stop(): RealTimeNeed | undefined;
+}
+
+/** An async hook slows every promise of the thread, so this is only for the repeat of a failure. */
+export function watchRealIo(onFound: () => void): RealIoWatch {
+  let need: RealTimeNeed | undefined;
+  const hook = createHook({
+    init(_id, type) {
+      // The providers are the kinds of resources that Node implements natively. Timers are not among them.
+      if (need !== undefined || type === "PROMISE" || !(type in asyncWrapProviders)) return;
+      need = {
+        cause: "lack",
+        reason: `A node uses real I/O (${type}), which virtual time does not wait for.`,
+      };
+      onFound();
+    },
+  });
+  return {
+    start: () => void hook.enable(),
+    stop() {
+      hook.disable();
+      return need;
+    },
+  };
+}
