@@ -89,9 +89,11 @@ export class StandardStreams {
   }
 
   #takeSender(line: string): SourceLocation | undefined {
+    // Even a lookup in an empty map would hash the whole line.
+    if (this.#locator === null) return undefined;
     const sender = this.#senders.get(line);
     if (this.#senders.delete(line) || line === "") return sender;
-    return this.#locator?.locateSender(null, this.#calls);
+    return this.#locator.locateSender(null, this.#calls);
   }
 
   #createOutput(descriptor: 1 | 2): Writable {
