@@ -10,7 +10,7 @@ import { isWithin } from "../files/project-files.ts";
 import { DiskCache, statIfPresent } from "./disk-cache.ts";
 import { listInputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
-import { selectCode, selectData, selectFolders } from "./select-inputs.ts";
+import { selectOwnInputs } from "./select-inputs.ts";
 
 /** A save is noticed after one to two intervals. */
 const MIN_POLL_INTERVAL_MS = 25;
@@ -69,18 +69,18 @@ export class InputWatcher {
     const data = new Set<string>();
     const versions: string[] = [];
     for (const scope of this.#scopes) {
-      const inputs = listInputs(scope, disk);
+      const own = selectOwnInputs(listInputs(scope, disk), scope, disk);
       // A build may generate a source anew in each round, so its time says nothing.
       const comparesContent = runsCommand(scope.subject, scope.directory);
-      const code = new Set(selectCode(inputs, scope, disk));
-      for (const file of code) {
+      // A neighbour may be imported by a name that the code computes.
+      for (const file of [...own.code, ...own.neighbours]) {
         sentinels.add(file);
         versions.push(comparesContent ? `${file} ${disk.hashFile(file)}` : stampFile(file));
         if (isWithin(file, scope.store)) sentinels.add(dirname(file));
       }
-      const folders = selectFolders(inputs, scope).flatMap((folder) => disk.listFiles(folder).folders);
+      const folders = own.folders.flatMap((folder) => disk.listFiles(folder).folders);
       for (const folder of folders.filter((path) => !isWithin(path, scope.store))) sentinels.add(folder);
-      for (const file of selectData(inputs, scope, disk)) if (!code.has(file)) data.add(file);
+      for (const file of own.data) data.add(file);
     }
     this.#sentinels = [...sentinels];
     this.#dataFiles = [...data];

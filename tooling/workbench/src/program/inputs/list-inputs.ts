@@ -44,7 +44,7 @@ export interface Inputs {
   readonly mentions: readonly Mentions[];
   /** The folders that count as a whole. */
   readonly folders: readonly string[];
-  /** The entries of the project's other nodes, which are no part of this program. */
+  /** The entries of the project's other nodes. `files` has only those that this program may import. */
   readonly otherEntries: readonly string[];
   /** False if there are too many files to know them all. The list then has those nearest to the program. */
   readonly isComplete: boolean;
@@ -84,6 +84,7 @@ class InputSearch {
 
   run(): Inputs {
     const { subject, directory, root, codeRoot, path } = this.#scope;
+    const otherEntries = [...this.#otherEntries];
     if (this.#isComplete) this.#addFolder(root);
     if (statIfPresent(codeRoot)?.isDirectory()) this.#addFolder(codeRoot);
     this.#addNamed(path);
@@ -115,7 +116,7 @@ class InputSearch {
       namedFiles: files.filter((file) => this.#namedPaths.has(file) && !NOTES.test(file)),
       mentions,
       folders: [...this.#folders],
-      otherEntries: [...this.#otherEntries],
+      otherEntries,
       isComplete: this.#isComplete && this.#texts.size <= MAX_SOURCES,
     };
   }

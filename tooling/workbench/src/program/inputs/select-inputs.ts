@@ -1,63 +1,93 @@
 /**
  * Tells a program's own code and data from the rest of its inputs. The list of inputs errs on the side of a file too
- * many. But an edit of the program next door should neither start a round of `--watch` nor mark a pass as outdated.
+ * many. But an edit of the program next door should not mark a pass as outdated.
  */
 import { dirname } from "node:path";
+import { isGoProgram } from "@gossip-glomers/guests/node";
 import { listNamedFiles } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
-import { createSourceTree, isManifest, isSource } from "../files/source-tree.ts";
+import { createSourceTree, isManifest, isSource, readSource } from "../files/source-tree.ts";
 import { type DiskCache, statIfPresent } from "./disk-cache.ts";
+import { getStem } from "./file-kinds.ts";
+import { listImportedPackages } from "./go-imports.ts";
 import type { Inputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
 
 /** Logs and backups change without an edit. */
 const BY_PRODUCTS = /(\.log|~)$/;
 
+const IMPORT_LINE = /^.*\b(import|require|require_relative|include|use|mod|load|source)\b.*$/gm;
+
 /** Bounds the polling, because a script may be in the user's home directory. */
 const MAX_DATA_FILES = 1_000;
 
-/** Returns the program's sources and manifests, and the executable if it has no build. */
-export function selectCode(inputs: Inputs, scope: InputScope, disk: DiskCache): readonly string[] {
-  const { subject, directory, path, root } = scope;
-  const otherGoPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
+/** All paths are absolute. */
+export interface OwnInputs {
+  /** The sources and manifests, and the executable if it has no build. */
+  readonly code: readonly string[];
+  /** The sources of other nodes in the same folders. */
+  readonly neighbours: readonly string[];
+  /** The other files that Git does not ignore. A build or a command line writes such files, so it has only those that it names. */
+  readonly data: readonly string[];
+  /** The folders in which a new file would count too. A compiled executable has none. */
+  readonly folders: readonly string[];
+}
+
+export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCache): OwnInputs {
+  const { subject, directory, path, root, codeRoot, store } = scope;
+  const isCommand = runsCommand(subject, directory);
+  const isGo = subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path);
+  const outsideFolders = inputs.folders.filter((folder) => !isWithin(folder, root));
+  // A guest's build follows its imports out of the project. For a process, such references are only our guess.
+  let dependencies = subject.kind === "module" ? outsideFolders : [];
+  if (isGo) dependencies = [...listImportedPackages(root, inputs.files, disk)];
+
+  function isOwnCode(file: string): boolean {
+    if (!isSource(file) && !isManifest(file)) return false;
+    if (!isWithin(file, root)) return isGo ? dependencies.includes(dirname(file)) : subject.kind === "module";
+    // A command may have generated an ignored source, with the time of day in it.
+    return isWithin(file, codeRoot) && (!isCommand || disk.listUnignored(root).has(file));
+  }
+  const sources = [...new Set([...inputs.files, ...inputs.otherEntries])].filter(isOwnCode);
+  const neighbours = selectNeighbours(sources, inputs, path);
+  const code = new Set(sources.filter((file) => !neighbours.includes(file)));
+
+  // With a build, the files that a command line names are its products.
+  const commandFiles =
+    isCommand && subject.build === undefined ? listNamedFiles(subject.file, directory) : [];
+  const named = createSourceTree("/", commandFiles);
+  for (const file of [...named.sources, ...named.executables]) code.add(file);
+  if (!isCommand && statIfPresent(path)?.isDirectory() !== true) code.add(path);
+
+  const folders = inputs.folders.includes(codeRoot) ? [codeRoot, ...dependencies] : dependencies;
+  const workspaceFiles = isGo ? inputs.files.filter((file) => file.endsWith("/go.work")) : [];
+  const others = isCommand ? commandFiles : folders.flatMap((folder) => [...disk.listUnignored(folder)]);
+  const isData = (file: string): boolean =>
+    !code.has(file) && !neighbours.includes(file) && !isWithin(file, store) && !BY_PRODUCTS.test(file);
+  const data = [...workspaceFiles, ...others].filter(isData).slice(0, MAX_DATA_FILES);
+  return { code: [...code], neighbours, data, folders };
+}
+
+/** Returns the entries of other nodes that no code imports, and the rest of their Go packages. */
+function selectNeighbours(sources: readonly string[], inputs: Inputs, path: string): readonly string[] {
+  const goPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
   // Go programs that share a folder are single files.
-  otherGoPackages.delete(isGoFile(path) ? dirname(path) : path);
-  const code = inputs.files
-    .filter((file) => (isSource(file) || isManifest(file)) && isOwn(file, scope))
-    .filter((file) => !(isGoFile(file) && otherGoPackages.has(dirname(file))));
-  if (!runsCommand(subject, directory))
-    return statIfPresent(path)?.isDirectory() ? code : [...new Set([...code, path])];
-
-  // The command may have generated an ignored source, with the time of day in it.
-  const unignored = disk.listUnignored(root);
-  const handwritten = code.filter((file) => unignored.has(file) || !isWithin(file, root));
-  const { sources, executables } = createSourceTree("/", listCommandFiles(scope));
-  return [...new Set([...handwritten, ...sources, ...executables])];
+  goPackages.delete(isGoFile(path) ? dirname(path) : path);
+  const reached = sources.filter((file) => inputs.files.includes(file));
+  const isImported = (entry: string): boolean =>
+    reached.includes(entry) && reached.some((file) => file !== entry && hasImportOf(file, entry));
+  return sources.filter((file) => {
+    if (isGoFile(file) && goPackages.has(dirname(file))) return true;
+    return inputs.otherEntries.includes(file) && !isImported(file);
+  });
 }
 
-/** Returns the folders whose files are the program's own. A compiled executable has none. */
-export function selectFolders({ folders }: Inputs, scope: InputScope): readonly string[] {
-  const isDependency = (folder: string): boolean => !isWithin(folder, scope.root) && isOwn(folder, scope);
-  return folders.filter((folder) => folder === scope.codeRoot || isDependency(folder));
-}
-
-/** Returns the files beside the code that Git does not ignore. A command writes such files, so only those that it names count. */
-export function selectData(inputs: Inputs, scope: InputScope, disk: DiskCache): readonly string[] {
-  const files = runsCommand(scope.subject, scope.directory)
-    ? listCommandFiles(scope)
-    : selectFolders(inputs, scope).flatMap((folder) => [...disk.listUnignored(folder)]);
-  const data = files.filter((file) => !isWithin(file, scope.store) && !BY_PRODUCTS.test(file));
-  return data.slice(0, MAX_DATA_FILES);
-}
-
-/** A guest's build follows imports and `replace` directives to other projects. For a process, those are only guesses. */
-function isOwn(path: string, { subject, root, codeRoot }: InputScope): boolean {
-  return isWithin(path, codeRoot) || (subject.kind === "module" && !isWithin(path, root));
-}
-
-/** With a build, the files that a command line names are its products. */
-function listCommandFiles({ subject, directory }: InputScope): readonly string[] {
-  return subject.build === undefined ? listNamedFiles(subject.file, directory) : [];
+/** The search for inputs takes any mention of a node's name for an import, but many nodes handle `echo`. */
+function hasImportOf(importer: string, entry: string): boolean {
+  const stem = getStem(entry);
+  if (/^(index|__init__|mod)$/.test(stem)) return true;
+  const lines = readSource({ root: "/" }, importer).match(IMPORT_LINE) ?? [];
+  return lines.some((line) => line.includes(stem));
 }
 
 function isGoFile(path: string): boolean {

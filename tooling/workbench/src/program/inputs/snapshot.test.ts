@@ -6,7 +6,7 @@ import { createProject, type Files } from "../files/project.fixture.ts";
 import { snapshotInputs } from "./snapshot.ts";
 
 const PROTOCOL = '"init_ok echo_ok in_reply_to"';
-const GO_MAIN = `package main\nfunc main() { read(os.Stdin, ${PROTOCOL}) }`;
+const GO_MAIN = `package main\nimport "shared"\nfunc main() { read(os.Stdin, ${PROTOCOL}) }`;
 const PYTHON_MAIN = `#!/bin/sh\nif __name__ == "__main__": print(sys.stdin, ${PROTOCOL})`;
 
 const FILES: Files = {
@@ -37,6 +37,7 @@ const FILES: Files = {
   "first.py": PYTHON_MAIN,
   "second.py": `${PYTHON_MAIN}\nimport first\nos.environ["INTERVAL"]`,
   "third.py": PYTHON_MAIN,
+  "fourth.py": `${PYTHON_MAIN}\nhandle("third")`,
   "run.sh": "#!/bin/sh\njava -cp out Main",
   "out/Main.class": "",
   "node.c": "",
@@ -54,6 +55,7 @@ const SUBJECTS = {
   "a nested module": { kind: "module", file: "shared/cmd", args: [] },
   Python: { kind: "bin", file: "second.py", args: [] },
   "a dispatcher": { kind: "bin", file: "first.py", args: ["third"] },
+  "a script that says another's name": { kind: "bin", file: "fourth.py", args: [] },
   "a launcher": { kind: "bin", file: "run.sh", args: [] },
   C: { kind: "bin", file: "build/node", build: "make", args: [] },
   "a script in a subfolder": { kind: "bin", file: "py/node.py", args: [] },
@@ -96,8 +98,13 @@ it.each([
 });
 
 it.each([
-  ["Go", "go/a/main.go go/a/new.go shared/shared.go", "go/b/main.go go/b/handler.go go/a/notes.txt"],
+  [
+    "Go",
+    "go/a/main.go go/a/new.go shared/shared.go",
+    "go/b/main.go go/b/handler.go go/a/notes.txt shared/cmd/main.go",
+  ],
   ["Python", "second.py first.py", "third.py"],
+  ["a script that says another's name", "fourth.py", "third.py"],
   ["a script in a subfolder", "py/node.py py/store/log.py", "node.c first.py"],
   ["an ignored module", "out/node.mjs out/lib.mjs", "first.py"],
   ["C", "node.c", "out/version.c js/local.c"],

@@ -10,7 +10,7 @@ import { isWithin } from "../files/project-files.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
 import { type Inputs, listInputs } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";
-import { selectCode } from "./select-inputs.ts";
+import { selectOwnInputs } from "./select-inputs.ts";
 
 /** A shell changes these by itself. */
 const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHLVL"]);
@@ -52,7 +52,9 @@ export async function snapshotInputs(
   if (scope === null) return null;
   const inputs = listInputs(scope, disk);
   // Without their folders in the digest, a copy of the code is recognised.
-  const code = selectCode(inputs, scope, disk).map((path) => `${basename(path)} ${disk.hashFile(path)}`);
+  const code = selectOwnInputs(inputs, scope, disk).code.map(
+    (path) => `${basename(path)} ${disk.hashFile(path)}`,
+  );
   const snapshot = { scope, codeDigest: hashJson(code.sort()), olderDigests: new Map() };
   if (!inputs.isComplete) return { ...snapshot, digest: null, namedDigest: null, hashes: new Map() };
 
