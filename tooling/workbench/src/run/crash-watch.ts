@@ -1,5 +1,5 @@
 /** Ends a run that is made only to see whether a node crashes, as soon as one has. */
-import type { TraceEvent, TraceSink } from "@gossip-glomers/history";
+import type { OperationEvent, TraceEvent, TraceSink } from "@gossip-glomers/history";
 
 /**
  * Nodes that are not ready after this many samples with an idle core, or about 2 s, are waiting for something else
@@ -8,13 +8,20 @@ import type { TraceEvent, TraceSink } from "@gossip-glomers/history";
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
 export interface CrashWatch extends TraceSink {
-  /** Is aborted when a node exits, or does not start. */
+  /** Is aborted when a node exits, does not start, or falls silent. */
   readonly signal: AbortSignal;
   stop(): void;
 }
 
-/** @param hasIdleCore - takes one sample. Without it, only an exit ends the run. */
-export function watchForCrash(hasIdleCore?: () => Promise<boolean>): CrashWatch {
+/** Without these, only an exit ends the run. */
+interface CrashWatchOptions {
+  /** Takes one sample. With it, a node that does not start ends the run. */
+  readonly hasIdleCore?: () => Promise<boolean>;
+  /** Whether a request without a reply ends the run. That is all that a process in an endless loop shows. */
+  readonly endsAtTimeout?: boolean;
+}
+
+export function watchForCrash({ hasIdleCore, endsAtTimeout = false }: CrashWatchOptions = {}): CrashWatch {
   const controller = new AbortController();
   let isInSetup = true;
 
@@ -28,6 +35,8 @@ export function watchForCrash(hasIdleCore?: () => Promise<boolean>): CrashWatch 
 
   function write(event: TraceEvent): void {
     if (event.kind === "op") isInSetup = false;
+    if (endsAtTimeout && event.kind === "op" && hasTimedOut(event))
+      controller.abort("stopped because a node did not reply");
     if ("fault" in event && event.fault.fault === "exited") controller.abort("stopped because a node exited");
   }
 
@@ -37,4 +46,8 @@ export function watchForCrash(hasIdleCore?: () => Promise<boolean>): CrashWatch 
 
   if (hasIdleCore !== undefined) void watchSetup(hasIdleCore);
   return { signal: controller.signal, write, stop };
+}
+
+export function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
+  return op.type !== "invoke" && request !== undefined && reply === undefined;
 }

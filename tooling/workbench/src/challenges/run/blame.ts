@@ -2,7 +2,7 @@
 import { type Evidence, getStatus, type RealTimeNeed } from "@gossip-glomers/engine";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { describeRun } from "../../result/describe-run.ts";
-import { watchForCrash } from "../../run/crash-watch.ts";
+import { hasTimedOut, watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
 import { type CompletedRun, runTrial } from "../../run/run-test.ts";
 import { vary } from "../../run/test.ts";
@@ -30,10 +30,7 @@ export async function findLimitOfVirtualTime(
 export function mayBeDueToSilence({ run: { outcome }, evidence }: ExaminedRun): boolean {
   if (evidence.problem === null) return false;
   if (evidence.isProven !== true || outcome.kind === "crashed") return true;
-  const events = [...outcome.judged.run.operationEvents.values()];
-  return events.some(
-    ({ op, request, reply }) => op.type !== "invoke" && request !== undefined && reply === undefined,
-  );
+  return [...outcome.judged.run.operationEvents.values()].some(hasTimedOut);
 }
 
 /**

@@ -61,7 +61,7 @@ export interface ExecutedRun extends UnsavedRun {
   readonly realTimeNeed?: RealTimeNeed;
   /** Why it was made in real time, although the program was to run in virtual time. */
   readonly moved?: MoveReason;
-  /** Of a trial: whether a node has exited, or has not started. */
+  /** Of a trial: whether a node has exited, has not started, or has fallen silent. */
   readonly hasCrashed?: boolean;
 }
 
@@ -73,6 +73,8 @@ interface Turn {
   readonly later?: readonly PlannedRun[];
   /** Whether the run is to find out if a node crashes in real time. */
   readonly isTrial?: boolean;
+  /** Whether a trial also ends at the first request that gets no reply. */
+  readonly endsAtTimeout?: boolean;
   readonly hasBudget?: boolean;
 }
 
@@ -205,18 +207,18 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
   }
 
   /** A trial takes no shortcut, so its pass counts. It ends at the first sign of a crash. */
-  async function tryRun(planned: PlannedRun): Promise<ExecutedRun> {
-    const crashWatch = watchForCrash(executor.hasRoom);
+  async function tryRun(planned: PlannedRun, endsAtTimeout: boolean): Promise<ExecutedRun> {
+    const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
     const conditions = { isHurried: false, hiddenFiles, crashWatch };
     const trial = examine(planned, await executor.start(planned, conditions).finally(crashWatch.stop));
     return { ...trial, hasCrashed: crashWatch.signal.aborted || trial.evidence.status === "crashed" };
   }
 
   return {
-    async execute(given, { earlier, later = [], isTrial = false, hasBudget = false }) {
+    async execute(given, { earlier, later = [], isTrial = false, endsAtTimeout = false, hasBudget = false }) {
       const planned = findInPlan(given);
       executor.onTurn(planned, earlier);
-      if (isTrial) return tryRun(planned);
+      if (isTrial) return tryRun(planned, endsAtTimeout);
       if (!isRealTime) return simulateRun(planned, hasBudget);
       // Most failures show in the first run, which stays alone so that they need no repeat.
       if (earlier.length > 0) for (const run of later) startAhead(findInPlan(run));

@@ -10,6 +10,7 @@
  */
 import { OptionError, type PlannedRun, type RealTimeNeed } from "@gossip-glomers/engine";
 import { escapeControls } from "@gossip-glomers/report/terminal";
+import { listFaultNames } from "../../run/fault-options.ts";
 import { describeCrash, isUnexplainedCrash, mayBeDueToSilence } from "./blame.ts";
 import { type ExecutedRun, hasStarted, type MoveReason, type Runner } from "./execute-plan.ts";
 
@@ -67,7 +68,9 @@ export function createTwoClockRunner({ virtual, openRealTime, directory, signal,
     const { planned } = attempt;
     const runner = await findRealTime();
     if (runner === null) return null;
-    const trial = await runner.execute(planned, { earlier, isTrial: true });
+    // Under a fault, a correct node may leave a request unanswered too.
+    const endsAtTimeout = wasStopped(attempt) && listFaultNames(attempt.run.options).length === 0;
+    const trial = await runner.execute(planned, { earlier, isTrial: true, endsAtTimeout });
     if (trial.hasCrashed || (wasStopped(attempt) && mayBeDueToSilence(trial)) || signal.aborted) {
       trial.close();
       return null;
