@@ -1,9 +1,11 @@
 /** How the modules of a server are loaded: the author's once for each node, and packages once for all. */
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import { bin, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -180,4 +182,28 @@ test("an error that the host creates is an instance of the server's RpcError", a
   expect(await glomers(createProject(files).path, ...listArguments(files))).toMatchObject({
     code: exitCode.valid,
   });
+});
+
+test("a debugger that knows only the main thread stops at a breakpoint in a server", async () => {
+  const files = { "server.ts": toEsModule(ESM_COUNTER) };
+  const { path } = createProject(files);
+  const child = spawn(process.execPath, ["--inspect-brk=0", bin, ...listArguments(files)], { cwd: path });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  const [banner] = await once(child.stderr, "data");
+  const socket = new (Reflect.get(globalThis, "WebSocket"))(/ws:\S+/.exec(String(banner))?.[0]);
+  await once(socket, "open");
+  const send = (method: string, params = {}): void => socket.send(JSON.stringify({ id: 1, method, params }));
+  const functionName = new Promise((resolve) => {
+    socket.onmessage = ({ data }: { data: string }) => {
+      const { method, params } = JSON.parse(data);
+      if (method !== "Debugger.paused") return;
+      if (params.hitBreakpoints.length > 0) resolve(params.callFrames[0].functionName);
+      else send("Debugger.resume");
+    };
+  });
+  send("Debugger.enable");
+  // Lines count from 0, and this one checks the counter.
+  send("Debugger.setBreakpointByUrl", { url: `file://${path}/server.ts`, lineNumber: 3 });
+  send("Runtime.runIfWaitingForDebugger");
+  expect(await functionName).toBe("server");
 });
