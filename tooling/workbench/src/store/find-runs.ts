@@ -1,6 +1,6 @@
 /** Finds the stored runs that a path on the command line refers to. */
 
-import { existsSync, readdirSync, realpathSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
 import { findRuns, isFile, isRun } from "@gossip-glomers/history/store";
@@ -60,10 +60,17 @@ function findHistoryFiles(folder: string): readonly string[] {
     .sort();
 }
 
-/** Node 20.0 ignores the option `recursive`. */
-function listPaths(folder: string): readonly string[] {
-  return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
-    const path = join(folder, entry.name);
-    return entry.isDirectory() ? listPaths(path) : [path];
+/**
+ * Follows symbolic links, as the option `recursive` does, which Node 20.0 ignores.
+ *
+ * @param ancestors - the real paths of the folders above, to which a link may lead back
+ */
+function listPaths(folder: string, ancestors: readonly string[] = []): readonly string[] {
+  const realPath = realpathSync(folder);
+  if (ancestors.includes(realPath)) return [];
+  return readdirSync(folder).flatMap((name) => {
+    const path = join(folder, name);
+    const isFolder = existsSync(path) && statSync(path).isDirectory();
+    return isFolder ? listPaths(path, [...ancestors, realPath]) : [path];
   });
 }
