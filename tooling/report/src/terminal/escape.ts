@@ -35,22 +35,48 @@ export function escapeControlsExceptColours(text: string): string {
   return parts.map((part, index) => (index % 2 === 1 ? part : escapeControls(part))).join("");
 }
 
-/**
- * The character that makes a line a command for GitHub's runner: the second colon of `::name` after any spaces,
- * or the bracket of `##[` anywhere.
- */
-const COMMAND_TRIGGER = /:(?<=^[\s\u0085]*::)(?![:\s])|\[(?<=##\[)/gm;
+/** The commands of GitHub's runner, in any case. It ignores a line with another name, such as `::std::io` or `::1`. */
+const COMMAND_NAMES = [
+  "add-mask",
+  "add-matcher",
+  "add-path",
+  "debug",
+  "echo",
+  "endgroup",
+  "error",
+  "group",
+  "internal-set-repo-path",
+  "notice",
+  "remove-matcher",
+  "save-state",
+  "set-env",
+  "set-output",
+  "stop-commands",
+  "warning",
+];
+
+/** The last character of what may begin a command: of `::` after any spaces, or of `##[` anywhere in a line. */
+const COMMAND_TRIGGER = /:(?<=^[\s\u0085]*::)(?=([\w-]*))|\[(?<=##\[)/gm;
 
 /**
- * Escapes that character as JSON would, so that JSON keeps its value.
+ * Escapes one character of each command for GitHub's runner. It does so as JSON would, so that JSON keeps its value.
  *
  * @param before - the part of the first line that has been printed already
  */
 export function escapeWorkflowCommands(text: string, before: string = ""): string {
-  const escaped = (before + text).replace(COMMAND_TRIGGER, (character, index: number) =>
-    index < before.length ? character : toUnicodeEscape(character),
-  );
+  const whole = before + text;
+  const escaped = whole.replace(COMMAND_TRIGGER, (character, name: string | undefined, index: number) => {
+    if (index < before.length) return character;
+    if (name === undefined) return toUnicodeEscape(character);
+    const endsText = index + character.length + name.length === whole.length;
+    return mayNameCommand(name.toLowerCase(), endsText) ? toUnicodeEscape(character) : character;
+  });
   return escaped.slice(before.length);
+}
+
+/** @param isUnfinished - whether the text that is printed next may continue the name */
+function mayNameCommand(name: string, isUnfinished: boolean): boolean {
+  return COMMAND_NAMES.some((command) => (isUnfinished ? command.startsWith(name) : command === name));
 }
 
 function toUnicodeEscape(character: string): string {

@@ -6,7 +6,7 @@
  */
 import { escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 
-type Write = (text: string, ...rest: never[]) => boolean;
+type Write = (chunk: string | Uint8Array, ...rest: never[]) => boolean;
 
 /** Returns a function that writes a workflow command of our own, such as `::error::…`. */
 export function guardStream(stream: { write: Write }): (command: string) => void {
@@ -19,7 +19,8 @@ export function guardStream(stream: { write: Write }): (command: string) => void
     const text = typeof chunk === "string" ? chunk : decoder.decode(chunk, { stream: true });
     const escaped = escapeWorkflowCommands(text, unfinishedLine);
     unfinishedLine = abridgeLastLine(unfinishedLine + escaped);
-    return write(escaped, ...rest);
+    // Bytes that are no UTF-8 would not survive the decoder.
+    return write(escaped === text ? chunk : escaped, ...rest);
   };
 
   return (command) => {
