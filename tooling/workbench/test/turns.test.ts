@@ -1,5 +1,5 @@
 /** Clients take turns as Maelstrom's do, except in the repeat of a run in which they did not. */
-import { cpSync, readFileSync, symlinkSync } from "node:fs";
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/history/store";
@@ -79,4 +79,16 @@ test("challenges passes --even-turns on to its runs", async () => {
   const args = ["--module", fixture("one-slot-outbox.mjs"), "--official", "--seed", "1"];
   expect((await glomers(path, "challenges", "3b", ...args)).code).toBe(exitCode.invalid);
   expect((await glomers(path, "challenges", "3b", ...args, "--even-turns")).code).toBe(exitCode.valid);
+});
+
+test("the command of an older release's run starts this copy, since that release lacks --even-turns", async () => {
+  const { path } = createDirectory();
+  cpSync(fixture("../released/0f13afb/swept-run"), join(path, "old/run"), { recursive: true });
+  for (const name of ["run.json", "failure.json"]) {
+    const file = join(path, "old/run", name);
+    writeFileSync(file, readFileSync(file, "utf8").replace("glomers test", "node older/bin.js test"));
+  }
+  expect((await glomers(path, "failures", "old")).out).toMatch(/^glomers test --even-turns /m);
+  const page = new URL((await glomers(path, "open", "old/run")).out.trim());
+  expect(readFileSync(page, "utf8")).toContain("glomers test --even-turns ");
 });

@@ -4,10 +4,16 @@ import { existsSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
-import { printTrace, readJudgedRun } from "@gossip-glomers/engine/stored";
+import {
+  hasFormerDefaults,
+  printTrace,
+  readJudgedRun,
+  readRecordedOptions,
+} from "@gossip-glomers/engine/stored";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
 import { buildPageData, buildShrunkPage, type PageData, withExecutedLines } from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
+import { startWithThisCopy } from "../cli/cli-name.ts";
 import { debugCommandFor } from "./blame.ts";
 import { toBrowserUrl } from "./browser.ts";
 import { readCodeFile } from "./code-file.ts";
@@ -24,7 +30,7 @@ const MAX_TRACE_BYTES = 150_000_000;
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
-  const page = buildPageData(judged, debugCommand);
+  const page = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
   const data = {
     ...page,
     findings: withExecutedLines(page.findings, code),
@@ -51,11 +57,19 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
   }
 }
 
+/** The command of an older release's run has gained options that only this release knows. */
+function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
+  if (judged.again === null || !hasFormerDefaults(readRecordedOptions(runPath, disk))) return judged;
+  return { ...judged, again: startWithThisCopy(judged.again) };
+}
+
 function loadShrunkRun(runPath: string): Pick<PageData, "shrunk"> {
   const folder = join(runPath, SHRUNK_FOLDER);
   if (!existsSync(folder)) return {};
   try {
-    return { shrunk: buildShrunkPage(readJudgedRun(folder, disk), readCodeFile(folder)) };
+    return {
+      shrunk: buildShrunkPage(withCurrentCommand(folder, readJudgedRun(folder, disk)), readCodeFile(folder)),
+    };
   } catch {
     // The original run keeps its page, whatever has happened to this one.
     return {};

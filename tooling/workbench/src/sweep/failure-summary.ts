@@ -2,9 +2,10 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
-import { readRecordedOptions, updateRepeatCommand } from "@gossip-glomers/engine/stored";
+import { hasFormerDefaults, readRecordedOptions, updateRepeatCommand } from "@gossip-glomers/engine/stored";
 import { disk, findRuns } from "@gossip-glomers/history/store";
 import { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "@gossip-glomers/report/terminal";
+import { startWithThisCopy } from "../cli/cli-name.ts";
 import { type FailureRecord, readFailureRecord } from "../shrink/failure-record.ts";
 
 interface StoredFailure extends FailureRecord {
@@ -26,7 +27,7 @@ export function summarizeFailures(root: string, directory: string): readonly str
     if (record === null) continue;
     const title = formatTitle(record);
     const group = groups.get(title) ?? [];
-    const command = updateRepeatCommand(record.again, readRecordedOptions(folder, disk));
+    const command = updateCommand(record.again, folder);
     group.push({ ...record, command, folder: relative(directory, folder) });
     groups.set(title, group);
   }
@@ -74,4 +75,9 @@ function formatGroup(title: string, failures: readonly StoredFailure[]): string 
 /** The failure with the shortest command is the easiest to reason about. */
 function withShortestCommand(failures: readonly StoredFailure[]): StoredFailure {
   return failures.reduce((best, failure) => (failure.again.length < best.again.length ? failure : best));
+}
+
+function updateCommand(stored: string, folder: string): string {
+  const recorded = readRecordedOptions(folder, disk);
+  return hasFormerDefaults(recorded) ? startWithThisCopy(updateRepeatCommand(stored, recorded)) : stored;
 }

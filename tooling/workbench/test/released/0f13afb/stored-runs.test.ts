@@ -33,6 +33,7 @@ it("the command that failures prints for a sweep's run repeats it", () => {
   const folder = createFolder();
   cpSync(join(import.meta.dirname, "swept-run"), join(folder, "old/run"), { recursive: true });
   cpSync(join(import.meta.dirname, "swept-run/race.mjs"), join(folder, "race.mjs"));
-  const [, command = ""] = /^glomers (test .*)$/m.exec(glomers(folder, "failures old").out) ?? [];
+  const [, command = ""] =
+    /^(?:glomers|node \S+) (test .*)$/m.exec(glomers(folder, "failures old").out) ?? [];
   expect(glomers(folder, command).code).toBe(1);
 });
