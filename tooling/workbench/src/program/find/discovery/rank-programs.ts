@@ -77,30 +77,57 @@ const LOOKALIKES: ReadonlyMap<string, string> = new Map([
 /** Returns every program, the best first. One that the owner runs with different arguments has an entry for each. */
 export function rankPrograms(contents: FolderContents, goal: Goal): readonly RankedProgram[] {
   const projects = listTemplateProjects(contents, goal);
-  const own = projects.find(({ folder }) => folder === ".");
-  const candidates = contents.candidates.filter(
-    ({ entry }) => contents.templates.has(entry) || !projects.some(({ folder }) => isWithin(entry, folder)),
-  );
-  // The owner's command may still give the node arguments.
-  const eligible = own === undefined ? candidates : [own.node];
-  const ranked = weighEvidence(eligible, contents.targets, goal);
+  if (projects.length === 0) return weighEvidence(contents.candidates, contents.targets, goal);
+  return rankAmongTemplates(contents, projects, goal);
+}
+
+/** A project from `glomers new` whose node serves the goal's workload. */
+interface TemplateProject {
+  readonly folder: string;
+  readonly node: Candidate;
+}
+
+/** A project's node hides the other programs in its folder, unless the owner's command runs one on this part. */
+function rankAmongTemplates(
+  contents: FolderContents,
+  projects: readonly TemplateProject[],
+  goal: Goal,
+): readonly RankedProgram[] {
+  const rootProject = projects.find(({ folder }) => folder === ".");
+  const visible = rootProject === undefined ? omitHidden(contents, projects) : [rootProject.node];
+  // Even a single node is weighed, because the owner's command may give it arguments.
+  const ranked = weighEvidence(visible, contents.targets, goal);
   const [best, ...others] = ranked;
-  if (best === undefined || projects.length === 0) return ranked;
-  const nodes = projects.map(({ node }) => node);
-  const isTemplateBest = nodes.some(({ entry }) => entry === best.candidate.entry);
-  const commanded = rankCommandedNodes(contents, nodes, goal);
-  const wanted = commanded[0]?.candidate.entry ?? best.candidate.entry;
-  const isWeighed = !isTemplateBest && eligible.some(({ entry }) => entry === wanted);
-  if (wanted !== best.candidate.entry && !isWeighed) return commanded;
-  if (!isTemplateBest) return ranked;
+  if (best === undefined) return ranked;
+
+  const templateNodes = projects.map(({ node }) => node);
+  const commanded = rankCommandedNodes(contents, templateNodes, goal);
+  const commandedEntry = commanded[0]?.candidate.entry;
+  if (!hasEntry(templateNodes, best.candidate.entry)) {
+    // No template's node has won, so the ranking stands, unless it has not seen the commanded node.
+    const isCommandedHidden = commandedEntry !== undefined && !hasEntry(visible, commandedEntry);
+    return isCommandedHidden ? commanded : ranked;
+  }
+  if (commandedEntry !== undefined && commandedEntry !== best.candidate.entry) return commanded;
+
   // The owner may mean a program that is named for the part, and must not take the node's pass for its pass.
-  const displaced = contents.candidates.filter(
-    (candidate) => candidate.isNode && !eligible.includes(candidate),
-  );
-  const rival = weighEvidence(displaced, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
+  const hidden = contents.candidates.filter((candidate) => candidate.isNode && !visible.includes(candidate));
+  const rival = weighEvidence(hidden, contents.targets, goal).find(({ isForThisPart }) => isForThisPart);
   const evidence: Evidence = { kind: "template", rival: rival?.candidate.entry ?? null };
-  if (own !== undefined) return [{ ...best, evidence }];
+  if (rootProject !== undefined) return [{ ...best, evidence }];
   return rival === undefined || best.evidence === null ? ranked : [{ ...best, evidence }, ...others];
+}
+
+function hasEntry(candidates: readonly Candidate[], entry: string): boolean {
+  return candidates.some((candidate) => candidate.entry === entry);
+}
+
+function omitHidden(
+  { candidates, templates }: FolderContents,
+  projects: readonly TemplateProject[],
+): readonly Candidate[] {
+  const isInProject = (entry: string): boolean => projects.some(({ folder }) => isWithin(entry, folder));
+  return candidates.filter(({ entry }) => templates.has(entry) || !isInProject(entry));
 }
 
 /** Ranks the nodes that the owner's own commands run on this very part. Only they displace a template's node. */
@@ -109,32 +136,34 @@ function rankCommandedNodes(
   templateNodes: readonly Candidate[],
   goal: Goal,
 ): readonly RankedProgram[] {
-  // A command for the node also leads to a copy of the same name, or to any copy while the node is half written.
-  function mayBeMistaken({ command, candidate }: CommandTarget): boolean {
-    if (templateNodes.includes(candidate)) return false;
-    if (targets.some((other) => other.command === command && templateNodes.includes(other.candidate)))
-      return true;
-    return templateNodes.some(({ isNode }) => !isNode) && !command.bin.endsWith(candidate.entry);
-  }
-  const owners = targets.filter((target) => {
-    const { command, candidate } = target;
-    const isOurs = command.file === templates.get(candidate.entry)?.readme;
-    return (
-      candidate.isNode &&
-      candidate.canReply &&
-      isForGoal(command, goal) &&
-      !command.isComment &&
-      !isOurs &&
-      !mayBeMistaken(target)
-    );
-  });
-  const nodes = new Set(owners.map(({ candidate }) => candidate));
-  return weighEvidence([...nodes], owners, goal).filter(({ score }) => score.hasPartCommand);
+  const isOwnersWord = ({ command, candidate }: CommandTarget): boolean =>
+    !command.isComment && command.file !== templates.get(candidate.entry)?.readme;
+  const commanded = targets
+    .filter(({ command, candidate }) => isForGoal(command, goal) && candidate.isNode && candidate.canReply)
+    .filter(isOwnersWord)
+    .filter((target) => !mayMeanTemplateNode(target, targets, templateNodes));
+  const nodes = new Set(commanded.map(({ candidate }) => candidate));
+  return weighEvidence([...nodes], commanded, goal).filter(({ score }) => score.hasPartCommand);
+}
+
+/** Whether a command that leads to some other program may have been written for a template's node. */
+function mayMeanTemplateNode(
+  { command, candidate }: CommandTarget,
+  targets: readonly CommandTarget[],
+  templateNodes: readonly Candidate[],
+): boolean {
+  if (templateNodes.includes(candidate)) return false;
+  // `--bin node.mjs` leads to the template's node, and also to a copy such as `3c/node.mjs`.
+  const programs = targets.filter((target) => target.command === command).map((target) => target.candidate);
+  if (programs.some((program) => templateNodes.includes(program))) return true;
+  // While a template's code is half written, it counts as no node, and its command leads to any copy that does.
+  const isHalfWritten = templateNodes.some(({ isNode }) => !isNode);
+  return isHalfWritten && !command.bin.endsWith(candidate.entry);
 }
 
 /** A node may have been rewritten for another workload, so its code counts before its title. */
 function listTemplateProjects({ candidates, templates }: FolderContents, { workload }: Goal) {
-  const projects: { readonly folder: string; readonly node: Candidate }[] = [];
+  const projects: TemplateProject[] = [];
   for (const node of candidates) {
     const template = templates.get(node.entry);
     if (template === undefined) continue;
