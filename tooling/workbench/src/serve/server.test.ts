@@ -82,6 +82,19 @@ describe("glomers serve", () => {
     expect(text).toContain("glomers test --even-turns -w g-counter");
   });
 
+  it("serves an older release's page as it is, if its run cannot be judged again", async () => {
+    const folder = join(root, "store/g-counter/damaged");
+    cpSync(fileURLToPath(new URL("../../test/released/0f13afb/swept-run", import.meta.url)), folder, {
+      recursive: true,
+    });
+    writeFileSync(join(folder, "trace.jsonl.gz"), "damaged");
+    writeFileSync(join(folder, "page.html"), "stored");
+    const reply = await sendRequest("/run/g-counter/damaged/").finally(() =>
+      rmSync(folder, { recursive: true }),
+    );
+    expect(reply).toEqual({ status: 200, text: "stored" });
+  });
+
   it("escapes HTML in the name of a run", async () => {
     const { text } = await sendRequest("/rows");
     expect(text).toContain("&lt;img src=x");

@@ -53,6 +53,14 @@ export function createStoreServer({ store, displayName, allowedHosts }: StoreSer
 function loadPage(directory: string): string {
   const path = join(directory, PAGE_FILE);
   const isStored = existsSync(path) && lstatSync(path).isFile();
-  if (isStored && !hasFormerDefaults(readRecordedOptions(directory, disk))) return readFileSync(path, "utf8");
-  return renderRunPage(directory, readJudgedRun(directory, disk));
+  const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
+  if (!isStored) return render();
+  if (!hasFormerDefaults(readRecordedOptions(directory, disk))) return readFileSync(path, "utf8");
+  // The command on an older release's page would now make another run.
+  try {
+    return render();
+  } catch {
+    // The page has its own copy of the trace, and outlasts damage to the run's other files.
+    return readFileSync(path, "utf8");
+  }
 }
