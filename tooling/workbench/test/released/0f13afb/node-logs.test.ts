@@ -8,8 +8,11 @@ const LINE_COUNT = 2_000;
 /** Prints 20 MB. */
 const FLOOD = `for (let index = 0; index < ${LINE_COUNT}; index++) log(String(index).padStart(10_000));`;
 
+/** Node queues what does not fit into a pipe, and the queue dies with the process. So the program empties it first. */
+const AWAIT_STDERR = 'await new Promise((resolve) => process.stderr.write("", resolve));';
+
 const FILES = {
-  "program.mjs": `#!/usr/bin/env node\nconst log = console.error;\n${FLOOD}\n${WRONG_ECHO}`,
+  "program.mjs": `#!/usr/bin/env node\nconst log = console.error;\n${FLOOD}\n${AWAIT_STDERR}\n${WRONG_ECHO}`,
   "server.mjs": `export function server(node) {
     const log = (line) => node.log.info(line);
     node.onInit(() => { ${FLOOD} });
