@@ -83,7 +83,7 @@ export class RpcError extends Error {
   }
 
   /** Makes `instanceof RpcError` hold for the errors of any copy of this package. Subclasses keep the usual test. */
-  static [Symbol.hasInstance](value: unknown): boolean {
+  static override [Symbol.hasInstance](value: unknown): boolean {
     // biome-ignore lint/complexity/noThisInStatic: `this` may be a subclass
     return this === RpcError ? isRpcError(value) : Function.prototype[Symbol.hasInstance].call(this, value);
   }
