@@ -42,6 +42,7 @@ export type HeadlineId =
   | "envelope-invalid"
   | "error-code-missing"
   | "error-code-unknown"
+  | "error-uncaught"
   | "exited-silently"
   | "exited-with-message"
   | "exited-without-handler"

@@ -44,6 +44,12 @@ interface Promised {
   "envelope-invalid": { node: string };
   "error-code-missing": { node: string };
   "error-code-unknown": { node: string; excerpt: string };
+  "error-uncaught": {
+    nodes: readonly string[];
+    text: string;
+    count: number;
+    frame: { file: string; line: number } | null;
+  };
   "exited-silently": { node: string; status: number };
   "exited-with-message": { node: string; status: number; text: string };
   "exited-without-handler": { node: string; type: string };
