@@ -190,7 +190,7 @@ test("a debugger that knows only the main thread stops at a breakpoint in a serv
   const child = spawn(process.execPath, ["--inspect-brk=0", bin, ...listArguments(files)], { cwd: path });
   onTestFinished(() => void child.kill("SIGKILL"));
   const [banner] = await once(child.stderr, "data");
-  const socket = new (Reflect.get(globalThis, "WebSocket"))(/ws:\S+/.exec(String(banner))?.[0]);
+  const socket = new (Reflect.get(globalThis, "WebSocket"))(/ws:\S+/.exec(String(banner))?.[0] ?? "");
   await once(socket, "open");
   const send = (method: string, params = {}): void => socket.send(JSON.stringify({ id: 1, method, params }));
   const functionName = new Promise((resolve) => {

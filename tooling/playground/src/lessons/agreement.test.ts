@@ -43,6 +43,7 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     seed: 1,
     testArguments: [],
     isOfficialOnly: false,
+    isVirtualOnly: true,
     overlapsWith: "none",
     store: "store",
     storesPasses: false,
