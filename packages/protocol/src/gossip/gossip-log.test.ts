@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createLogCluster } from "../../test/log-cluster.ts";
-import { probe } from "../testing/index.ts";
+import { probe, TestRuntime } from "../testing/index.ts";
 import { GossipLog } from "./gossip-log.ts";
 
 const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
@@ -176,6 +176,31 @@ test("an entry is delivered even if a restarted node has repeated its timestamp"
   await advance(2_000);
   expect(node("n1").values).toEqual([2, 1]);
   expect(node("n2").values).toEqual([1, 2]);
+});
+
+test("replies do not multiply on a network that duplicates and reorders messages", async () => {
+  const dice = new TestRuntime({ seed: 1 });
+  const drawLatency = (): number => 50 + 600 * dice.random();
+  const options = { intervalMs: 50, fullMesh: true };
+  const { node, advance, dropMessages } = await createLogCluster(3, options, drawLatency);
+  const entryCount = 150;
+  // Each of the six links has a flush in every round, and each flush may cause a few replies.
+  const maxMessages = 6 * entryCount * 4;
+  let sentCount = 0;
+  dropMessages(({ src, dest, body }) => {
+    sentCount += 1;
+    if (sentCount > maxMessages) return true;
+    const { testNode } = node(dest);
+    testNode.world.clock.setTimer(drawLatency(), () => testNode.deliver(src, body));
+    return false;
+  });
+  for (let value = 0; value < entryCount; value++) {
+    node(`n${value % 3}`).log.append(value);
+    await advance(options.intervalMs);
+  }
+  await advance(5_000);
+  expect(sentCount).toBeLessThan(maxMessages);
+  for (const id of ["n0", "n1", "n2"]) expect(node(id).values, id).toHaveLength(entryCount);
 });
 
 test("countAcks does not count an unreachable peer after a failover", async () => {

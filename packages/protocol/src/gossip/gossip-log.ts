@@ -196,10 +196,14 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.rewind();
 
+    const isNewest = sender.link.isNewest(gossip.seq);
     const delta = sender.link.receive(gossip);
     const mayHaveRestarted = delta !== undefined && isBehind(delta.known, sender.reportedVersion);
     if (delta !== undefined) this.#receiveDelta(sender, { ...gossip, ...delta }, now);
     if (isNewHub) this.#greetHub(sender, now);
+
+    // A reply may cause another one. If duplicate and overtaken messages did too, replies would multiply.
+    if (!isNewest) return;
 
     // An ack normally travels with the next flush, but not if entries are held up, or the peer may time out.
     const awaitsAck = gossip.wantsAnswer && sender.isOwedAck;

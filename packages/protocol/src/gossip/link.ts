@@ -54,6 +54,8 @@ export class Link {
   #wasLastSentTruncated = false;
 
   // Their direction
+  /** The highest `seq` that has arrived from the peer's current incarnation, readable or not. */
+  #newestSeq: number | undefined;
   /** The latest packet that we have read, and the peer's version vector in it. */
   #receivedSeq: number | undefined;
   #receivedVersion: VersionVector = {};
@@ -80,6 +82,11 @@ export class Link {
   /** The `seq` of our latest packet. */
   get latestSeq(): number {
     return this.#nextSeq - 1;
+  }
+
+  /** Whether a packet that arrives now is neither a duplicate nor overtaken. */
+  isNewest(seq: number): boolean {
+    return !isOutdated(seq, this.#newestSeq);
   }
 
   /** Gives up on the packets sent so far. The next one repeats all that the peer has not acknowledged. */
@@ -109,9 +116,10 @@ export class Link {
 
   /** Returns a packet's delta, unless it is incremental and does not continue what we have read. */
   receive<T>(packet: Packet<T>): Delta<T> | undefined {
+    if (this.isNewest(packet.seq)) this.#newestSeq = packet.seq;
     const since = packet.since ?? this.#inferSince(packet);
     const delta = since === undefined ? undefined : decodeDelta(packet, since);
-    if (this.#isOutdated(packet.seq)) return delta;
+    if (isOutdated(packet.seq, this.#receivedSeq)) return delta;
     if (delta === undefined) this.#requestResync(packet.seq);
     else this.#recordRead(packet, delta.known);
     return delta;
@@ -133,12 +141,6 @@ export class Link {
     const ackedVersion = ack === undefined ? {} : this.#sentVersions.get(ack);
     if (ackedVersion === undefined) return undefined;
     return joinVersions(this.#receivedVersion, ackedVersion);
-  }
-
-  /** Whether a packet is a duplicate or has been overtaken. A distant number is another incarnation's. */
-  #isOutdated(seq: number): boolean {
-    if (this.#receivedSeq === undefined) return false;
-    return seq <= this.#receivedSeq && seq > this.#receivedSeq - WINDOW_IN_PACKETS;
   }
 
   #requestResync(seq: number): void {
@@ -178,4 +180,10 @@ export class Link {
       this.#sentVersions.delete(seq);
     }
   }
+}
+
+/** Whether a packet repeats `latestSeq`, or was overtaken by it. A distant number is another incarnation's. */
+function isOutdated(seq: number, latestSeq: number | undefined): boolean {
+  if (latestSeq === undefined) return false;
+  return seq <= latestSeq && seq > latestSeq - WINDOW_IN_PACKETS;
 }
