@@ -94,6 +94,16 @@ export class Link {
     this.#sentEnd = undefined;
   }
 
+  /** @deprecated Use `isReplyDue`. */
+  get isRepairDue(): boolean {
+    return this.isReplyDue;
+  }
+
+  /** @deprecated Use `rewind`. */
+  reset(): void {
+    this.rewind();
+  }
+
   /** Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. */
   createPacket<T extends Json>(replica: Replica<T>, presumedVersion: VersionVector): Packet<T> {
     const { version } = replica;

@@ -1,0 +1,9 @@
+import { GossipLog } from "@gossip-glomers/protocol/gossip";
+
+export class ResettableLog extends GossipLog<number> {
+  resetLinks(): void {
+    for (const { link } of this.peers) {
+      if (!link.isRepairDue) link.reset();
+    }
+  }
+}
