@@ -92,6 +92,40 @@ test.each<[kind: string, files: Files]>([
     { "server.mjs": toEsModule(`await (0); ${ESM_COUNTER}`) },
   ],
   [
+    "modules that import each other through an index",
+    {
+      "server.mjs": toEsModule('import { next } from "./index.mjs";'),
+      "index.mjs": 'export * from "./count.mjs";\nexport { next } from "./next.mjs";',
+      "count.mjs": "export class Counter { count = 0; }",
+      "next.mjs": `import { Counter } from "./index.mjs";
+        const counter = new Counter();
+        export const next = () => ++counter.count;`,
+    },
+  ],
+  [
+    "a module whose function is called by an import as that loads",
+    {
+      "server.mjs": toEsModule(`import {
+          first, // The comment must not hide the rest.
+        } from "./first.mjs";
+        import { next } from "./count.mjs";
+        export default function getFirst() { return first; }
+        export { getFirst as "get-first" };`),
+      "first.mjs": "export const first = 1;",
+      "count.mjs": `import getFirst from "./server.mjs";
+        let count = getFirst();
+        export const next = () => count++;`,
+    },
+  ],
+  [
+    "a module that declares a variable named exports",
+    { "server.mjs": toEsModule(`const exports = {}; ${ESM_COUNTER}`) },
+  ],
+  [
+    "a module that imports a file with a query",
+    { "server.mjs": toEsModule(`import "./empty.mjs?v=2"; ${ESM_COUNTER}`), "empty.mjs": "" },
+  ],
+  [
     "a module that imports packages and JSON",
     {
       "server.mjs": toEsModule(`import one from "old"; import { two } from "new";

@@ -14,7 +14,7 @@ import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
 import { readSource } from "../files.ts";
 import { buildModules, ModuleGraph } from "../javascript/build/build.ts";
-import { listExportedDeclarations } from "../javascript/build/hoist-exports.ts";
+import { listLocalExports } from "../javascript/build/hoist-exports.ts";
 import { findProgramFolder } from "../javascript/build/program-folder.ts";
 import { resolveSpecifier } from "../javascript/build/resolve.ts";
 import { isTypeScript, type SourceFile } from "../javascript/build/source-file.ts";
@@ -88,6 +88,8 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
 
 async function resolveUrl(importer: string, specifier: string): Promise<string | null> {
   if (isBuiltin(specifier) || URL.canParse(specifier)) return specifier;
+  // A query asks Node.js for another instance of a file, and is no part of its path.
+  if (/^\.\.?\/.*\?/.test(specifier)) return new URL(specifier, pathToFileURL(importer)).href;
   const file = await resolveSpecifier(importer, specifier, "import");
   return file === null ? null : pathToFileURL(file).href;
 }
@@ -108,9 +110,7 @@ function assertOwnExports(module: CompiledModule, graph: ModuleGraph): void {
 function mayExport({ hasEsSyntax, exportedNames, code }: SourceFile, name: string): boolean {
   if (!hasEsSyntax || exportedNames.includes(name) || /\bexport\s*\*/.test(code)) return true;
   // The lexer overlooks `b` in `export const a = 1, b = 2`.
-  return listExportedDeclarations(code)
-    .flatMap(({ names }) => names)
-    .includes(name);
+  return listLocalExports(code).includes(name);
 }
 
 /** Lists the names in the braces of the module's `import` statements for this specifier. */

@@ -1,37 +1,95 @@
 /**
- * Exports a module's declarations through getters, so that the bindings are live. Sucrase would assign them
- * instead, and of `export const a = 1, b = 2` only the first.
+ * Moves a module's imports and exports before its first statement, because ES modules are linked before they run.
+ *
+ * Its own bindings are exported through getters, so that they are live. Sucrase would assign them instead, and of
+ * `export const a = 1, b = 2` only the first.
  */
-import { type Declaration, type Pattern, parse } from "acorn";
+import {
+  type Declaration,
+  type Identifier,
+  type Literal,
+  type Pattern,
+  type Program,
+  parse,
+  tokenizer,
+} from "acorn";
+import { IMPORTS_END, IMPORTS_START, MODULE_HELPERS } from "../run/program.ts";
 
-/** Returns the module without `export` before its declarations. Every line keeps its number. */
-export function hoistExports(code: string): string {
-  const declarations = listExportedDeclarations(code);
-  let rewritten = code;
-  for (const { start } of declarations) {
-    // The semicolon ends a previous statement that relied on the keyword for that.
-    const blank = ";".padEnd("export".length);
-    rewritten = rewritten.slice(0, start) + blank + rewritten.slice(start + blank.length);
-  }
-  const names = declarations.flatMap((declaration) => declaration.names);
-  const getters = names.map((name) => `${name}: { enumerable: true, get: () => ${name} }`);
-  return `globalThis.Object.defineProperties(exports, { ${getters.join(", ")} }); ${rewritten}`;
+type Statement = Program["body"][number];
+
+/** An export of the module's own bindings. */
+interface LocalExport {
+  /** The offset up to which the statement is removed. A declaration stays. */
+  readonly end: number;
+  readonly bindings: readonly { readonly exported: string; readonly local: string }[];
 }
 
-/** Lists the statements such as `export const a = 1`, with their offsets in the code. */
-export function listExportedDeclarations(
-  code: string,
-): { readonly start: number; readonly names: string[] }[] {
-  const { body } = parse(code, {
-    ecmaVersion: "latest",
-    sourceType: "module",
-    allowReturnOutsideFunction: true,
-  });
-  return body.flatMap((statement) =>
-    statement.type === "ExportNamedDeclaration" && statement.declaration
-      ? { start: statement.start, names: listDeclaredNames(statement.declaration) }
-      : [],
-  );
+/** Every statement that stays keeps its line and its column, but for the columns of the first line. */
+export function hoistExports(code: string): string {
+  const imports: string[] = [];
+  const getters: string[] = [];
+  let body = "";
+  function remove(start: number, end: number): void {
+    // The semicolon ends a previous statement that relied on the keyword for that.
+    body += `${code.slice(body.length, start)};${code.slice(start + 1, end).replace(/./g, " ")}`;
+  }
+  for (const statement of parseModule(code)) {
+    if ("source" in statement && statement.source) {
+      imports.push(`${toOneLine(code.slice(statement.start, statement.end))};`);
+      remove(statement.start, statement.end);
+      continue;
+    }
+    const localExport = readLocalExport(statement);
+    if (localExport === null) continue;
+    for (const { exported, local } of localExport.bindings) {
+      getters.push(`${JSON.stringify(exported)}: { enumerable: true, get: () => ${local} }`);
+    }
+    remove(statement.start, localExport.end);
+  }
+  body += code.slice(body.length);
+  const exports = `globalThis.Object.defineProperties(${MODULE_HELPERS.exports}, { ${getters.join(", ")} });`;
+  return `${exports} ${IMPORTS_START} ${imports.join(" ")} ${IMPORTS_END} ${body}`;
+}
+
+/** Lists the names under which the module exports its own bindings. */
+export function listLocalExports(code: string): string[] {
+  return parseModule(code)
+    .flatMap((statement) => readLocalExport(statement)?.bindings ?? [])
+    .map(({ exported }) => exported);
+}
+
+function parseModule(code: string): readonly Statement[] {
+  return parse(code, { ecmaVersion: "latest", sourceType: "module", allowReturnOutsideFunction: true }).body;
+}
+
+/** Drops the statement's comments and line breaks. */
+function toOneLine(statement: string): string {
+  const tokens = [...tokenizer(statement, { ecmaVersion: "latest" })];
+  return tokens.map(({ start, end }) => statement.slice(start, end)).join(" ");
+}
+
+/** Returns null for any other statement, and for a default export without a name. */
+function readLocalExport(statement: Statement): LocalExport | null {
+  if (statement.type === "ExportDefaultDeclaration") {
+    const { declaration } = statement;
+    if (declaration.type !== "FunctionDeclaration" || !declaration.id) return null;
+    return { end: declaration.start, bindings: [{ exported: "default", local: declaration.id.name }] };
+  }
+  if (statement.type !== "ExportNamedDeclaration" || statement.source) return null;
+  const { declaration, specifiers } = statement;
+  if (declaration) {
+    const bindings = listDeclaredNames(declaration).map((name) => ({ exported: name, local: name }));
+    return { end: declaration.start, bindings };
+  }
+  const bindings = specifiers.map(({ exported, local }) => ({
+    exported: getName(exported),
+    local: getName(local),
+  }));
+  return { end: statement.end, bindings };
+}
+
+function getName(node: Identifier | Literal): string {
+  return node.type === "Identifier" ? node.name : String(node.value);
 }
 
 function listDeclaredNames(declaration: Declaration): string[] {

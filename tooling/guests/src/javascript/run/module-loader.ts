@@ -4,12 +4,21 @@
  * The builder has turned ES modules into functions that get their imports synchronously. So the loader first
  * evaluates an ES module's imports, in order, and then calls it. Such a function is `async` only if the module
  * has a top-level `await`, because `require` can load any other.
+ *
+ * In a cycle, a module runs before one that it imports, and may already use that one's functions and re-exports. So
+ * any other ES module is a generator, which can be *linked*: it binds its imports and exports, and then yields.
  */
 import { isBuiltin } from "node:module";
 import { posix } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { Script } from "node:vm";
-import { type CompiledModule, MODULE_HELPERS, PROGRAM_DIRECTORY } from "./program.ts";
+import {
+  type CompiledModule,
+  IMPORTS_END,
+  IMPORTS_START,
+  MODULE_HELPERS,
+  PROGRAM_DIRECTORY,
+} from "./program.ts";
 import type { Realm } from "./realm.ts";
 
 /** A module's code, compiled once for all processes. */
@@ -35,19 +44,29 @@ export function compileModule(module: CompiledModule, variables: readonly string
   const body =
     module.format === "json" ? `module.exports = JSON.parse(${JSON.stringify(module.code)});` : module.code;
   // The inner function lets a module declare its own `require` or `__dirname`.
-  const compile = (prefix: string): Script =>
-    new Script(`${scope}(${parameters.join(", ")}) => ${prefix} function () {\n${body}\n}`, {
+  const compile = (keyword: string, code: string): Script =>
+    new Script(`${scope}(${parameters.join(", ")}) => ${keyword} () {\n${code}\n}`, {
       filename: module.path,
       lineOffset: -1,
     });
   try {
     // A function would take `await (x)` for a call, but a static block rejects any `await` of its own.
     if (hasEsSyntax(module) && /\bawait\s*[([`]/.test(body)) new Script(`(class { static {${body}\n} })`);
-    return { module, script: compile(""), hasTopLevelAwait: false };
+    const script = hasEsSyntax(module)
+      ? compile("function*", toGeneratorBody(body))
+      : compile("function", body);
+    return { module, script, hasTopLevelAwait: false };
   } catch (error) {
     if (module.format === "commonjs") throw error;
-    return { module, script: compile("async"), hasTopLevelAwait: true };
+    return { module, script: compile("async function", body), hasTopLevelAwait: true };
   }
+}
+
+/** Each step binds the imports anew, because more of their modules have run. */
+function toGeneratorBody(code: string): string {
+  return code
+    .replace(IMPORTS_START, "for (;;) {")
+    .replace(IMPORTS_END, () => `if (!${MODULE_HELPERS.isLinking}()) break; yield; }`);
 }
 
 /** The `module` object of CommonJS. */
@@ -82,6 +101,9 @@ export class ModuleLoader {
   readonly #instances = new Map<ModuleScript, Instance>();
   /** The modules that are waiting for a top-level `await`, their own or that of an import. */
   readonly #pending = new Map<ModuleScript, Promise<unknown>>();
+  /** The generators of the ES modules that have not begun to run. One that is being linked is left out meanwhile. */
+  readonly #waiting = new Map<ModuleScript, Generator>();
+  #isLinking = false;
 
   /** @param scripts - the entry point first */
   constructor(scripts: readonly ModuleScript[], host: LoaderHost) {
@@ -124,6 +146,16 @@ export class ModuleLoader {
     this.#instances.set(script, instance);
     // In a cycle, an importer tests this before the module has run.
     if (hasEsSyntax(module)) Object.defineProperty(instance.exports, "__esModule", { value: true });
+    const body = this.#createBody(script, instance);
+    const generator: Generator | null =
+      hasEsSyntax(module) && !script.hasTopLevelAwait ? Object(body()) : null;
+    if (generator !== null) this.#waiting.set(script, generator);
+    const run = (): unknown => {
+      this.#waiting.delete(script);
+      const result = generator === null ? body() : generator.next().value;
+      instance.loaded = true;
+      return result;
+    };
     try {
       const waits: Promise<unknown>[] = [];
       for (const specifier of module.staticImports) {
@@ -131,23 +163,38 @@ export class ModuleLoader {
         const wait = this.#evaluate(this.#resolve(module, specifier, "imports"));
         if (wait !== undefined) waits.push(wait);
       }
-      const run = (): unknown => this.#runBody(script, instance);
       if (waits.length === 0 && !script.hasTopLevelAwait) {
         run();
         return undefined;
       }
-      const body = waits.length === 0 ? Promise.resolve(run()) : Promise.all(waits).then(run);
-      const completion = body.then(() => this.#pending.delete(script));
+      const result = waits.length === 0 ? Promise.resolve(run()) : Promise.all(waits).then(run);
+      const completion = result.then(() => this.#pending.delete(script));
       this.#pending.set(script, completion);
       return completion;
     } catch (error) {
       // As in Node, the next `require` tries again.
       this.#instances.delete(script);
+      this.#waiting.delete(script);
       throw error;
     }
   }
 
-  #runBody(script: ModuleScript, instance: Instance): unknown {
+  /** Binds the imports and exports of a module that has not begun to run. */
+  #link(script: ModuleScript): void {
+    const generator = this.#waiting.get(script);
+    if (generator === undefined) return;
+    const wasLinking = this.#isLinking;
+    this.#waiting.delete(script);
+    this.#isLinking = true;
+    try {
+      generator.next();
+    } finally {
+      this.#isLinking = wasLinking;
+      this.#waiting.set(script, generator);
+    }
+  }
+
+  #createBody(script: ModuleScript, instance: Instance): () => unknown {
     const { module } = script;
     const { exports, filename } = instance;
     const dirname = posix.dirname(filename);
@@ -162,6 +209,8 @@ export class ModuleLoader {
     const createBody = Object(this.#host.realm.run(script.script));
     const body = createBody(
       exports,
+      exports,
+      () => this.#isLinking,
       (specifier: string) => this.#getImport(module, specifier),
       (specifier: unknown) => this.#importDynamically(module, String(specifier)),
       meta,
@@ -170,9 +219,7 @@ export class ModuleLoader {
       filename,
       dirname,
     );
-    const result = body.call(module.format === "commonjs" ? exports : undefined);
-    instance.loaded = true;
-    return result;
+    return body.bind(module.format === "commonjs" ? exports : undefined);
   }
 
   #createRequire(from: CompiledModule): unknown {
@@ -209,13 +256,14 @@ export class ModuleLoader {
     return hasEsSyntax(script.module) ? exports : toNamespace(exports);
   }
 
-  /** Returns a module that `#evaluate` has already begun to evaluate. */
+  /** Evaluates nothing. While `from` is being linked, a module that it imports later is still empty. */
   #getImport(from: CompiledModule, specifier: string): unknown {
     if (isBuiltin(specifier)) return this.#host.getBuiltin(specifier);
     const packages = this.#getPackagesFor(from, specifier, "imports");
     if (packages) return packages.getImported(from.path, specifier);
     const script = this.#resolve(from, specifier, "imports");
-    const exports = this.#instances.get(script)?.exports;
+    this.#link(script);
+    const { exports } = this.#instances.get(script) ?? { exports: {} };
     return from.format === "module" && !hasEsSyntax(script.module) ? toNamespace(exports) : exports;
   }
 

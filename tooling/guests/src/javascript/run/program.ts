@@ -43,7 +43,13 @@ export interface CompiledModule {
 
 /** The identifiers that replace the syntax of ES modules. The last two keep the columns of what they replace. */
 export const MODULE_HELPERS = {
+  exports: "$exports",
+  isLinking: "$isLinking",
   staticImport: "$importStatic",
   dynamicImport: "$mport",
   importMeta: "$importMeta",
 } as const;
+
+/** These enclose the imports of an ES module. Sucrase keeps a comment only if no import follows it directly. */
+export const IMPORTS_START = "/* glomers:imports */;";
+export const IMPORTS_END = "/* glomers:body */;";
