@@ -109,7 +109,10 @@ export async function streamRun(
     if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
     if (limited.signal?.aborted !== true) {
-      const run = runOfEvents(listEvents());
+      config.onCrash?.();
+      const realTimeNeed = stormLimit.isStormRising ? undefined : findRealTimeNeed(error);
+      // The events of a run that is too large explain nothing, and may not fit into the memory.
+      const run = runOfEvents(realTimeNeed?.cause === "budget" ? [] : listEvents());
       const mutesNodes = config.options.maelstromCompat;
       return {
         crash: {
@@ -118,7 +121,7 @@ export async function streamRun(
           signature: identifyCrash(error, run),
           isNodesFault: !mayBeSlowStart(error, run),
           hasSetupFailed: error instanceof SetupError,
-          ...(stormLimit.isStormRising ? { isStorm: true } : { realTimeNeed: findRealTimeNeed(error) }),
+          ...(stormLimit.isStormRising ? { isStorm: true } : { realTimeNeed }),
         },
         stopReason: null,
       };

@@ -52,6 +52,8 @@ export interface RunConfig {
   readonly maxMessages?: number | undefined;
   /** Ends the run as soon as it is heading past this budget, for a caller who can make it in real time instead. */
   readonly budget?: SimulationBudget | undefined;
+  /** Is called when a crash has ended the simulation, before the crash is explained. */
+  readonly onCrash?: () => void;
   /** Decides in which order messages arrive; in virtual time only. */
   readonly scheduler?: MessageScheduler;
   /** For an experiment, the run that it repeats. Messages keep their latencies and faults, and clients their turns. */

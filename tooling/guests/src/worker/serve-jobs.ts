@@ -138,7 +138,9 @@ async function runGuests<End>(
   const createNodes = recordedNodes ?? loaded.prepareRun(options, config.omitsSourceLines);
   const { environment, listFiles } = createNodes(noteStep);
   unsentEvents = [];
-  const end = await whileWatched(() => run({ ...config, environment, limitsStorms: true }));
+  // Explaining the crash of a long run takes seconds, which the watchdog would blame on the last node.
+  const onCrash = (): void => void Atomics.store(status, SLOT.run, 0);
+  const end = await whileWatched(() => run({ ...config, environment, limitsStorms: true, onCrash }));
   return { ...end, options, seed, files: listFiles() };
 }
 
