@@ -139,6 +139,16 @@ describe("a program that uses what virtual time lacks", () => {
     expect(code).toBe(1);
   });
 
+  it("is a bin in --json if it was our guess", async () => {
+    const folder = createFolder({ "echo.mjs": writeEcho('new Blob([]); echo = "wrong"; /* "init_ok" */') });
+    const { out } = await glomers(folder, "challenges", "1", "--json");
+    expect(JSON.parse(out).tests[0].program).toMatchObject({
+      kind: "bin",
+      name: "node echo.mjs",
+      origin: "guessed",
+    });
+  });
+
   it("is not judged under --virtual", async () => {
     const folder = createFolder({ "node.mjs": USES_LOCKS });
     const { code, out } = await glomers(folder, "challenges", "1", "--module", "node.mjs", "--virtual");
@@ -226,6 +236,22 @@ describe("a node that crashes in virtual time", () => {
     const { report, ...result } = await runEcho(createFolder({ "node.mjs": writeEcho("echo.no.such;") }));
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
     expect(report.again).toContain("--module");
+  });
+
+  it("fails if only the official run is long enough for its bug", async () => {
+    const folder = createFolder({ "node.mjs": writeEcho("if (count === 50) echo.no.such;") });
+    const { report, ...result } = await runEcho(folder);
+    expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+  });
+
+  it("gets no second chance if only some seeds make it crash", async () => {
+    // The first number is 0.36 with seed 3, and 0.71 with seed 1.
+    const folder = createFolder({
+      "node.mjs": writeEcho("if (count === 1 && Math.random() < 0.5) echo.no.such;"),
+    });
+    const task = createTask(SHORT_ECHO, "node.mjs", { isOfficialOnly: true, seed: 3 });
+    const runs = await runBesideStandIn(task, folder, forbidRealTime);
+    expect(runs.map(({ evidence }) => evidence.problem)).toEqual(["crash"]);
   });
 
   it("keeps the line of an endless loop, which only silences a process", async () => {
@@ -319,6 +345,16 @@ describe("the budget", () => {
     const changes = { isOfficialOnly: true, isVirtualOnly: true };
     const result = await runEcho(createFolder({ "node.mjs": STARTS_HEAVILY }), "node.mjs", changes);
     expect(result).toMatchObject({ outcome: "passed", moves: [] });
+  });
+
+  it("leaves a row not judged under --virtual if its run outgrows the limit on stdout", async () => {
+    const folder = createFolder({ "node.mjs": writeEcho('process.stdout.write(" ".repeat(2 ** 22));') });
+    const row = { ...SHORT_ECHO, args: "-w echo --node-count 1 --time-limit 20 --rate 5" };
+    const result = await runEcho(folder, "node.mjs", { row, isOfficialOnly: true, isVirtualOnly: true });
+    expect(result).toMatchObject({
+      outcome: "not judged",
+      report: { text: expect.stringContaining("256 MB") },
+    });
   });
 
   it("does not apply to a program that cannot be built as a process", async () => {

@@ -20,6 +20,8 @@ export interface DecidedRow extends Decision {
   readonly report: Report;
   /** Absent unless a run has moved from virtual to real time. */
   readonly movedRuns?: readonly MovedRun[];
+  /** Set if the program needs real time from the first run on. */
+  readonly hasRowMoved?: true;
 }
 
 /** Describes the run that a verdict names. */

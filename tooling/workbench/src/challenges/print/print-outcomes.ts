@@ -13,7 +13,7 @@ import type { Context } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import { printChoice, toResultProgram } from "../../program/describe-program.ts";
 import { introduceEntries, listProgramCommands, suggestEntry } from "../../program/find/ask-for-program.ts";
-import { adviseOnFalseStart, type FalseStart } from "../../program/find/wrong-guess.ts";
+import { adviseOnFalseStart, type FalseStart, findFallback } from "../../program/find/wrong-guess.ts";
 import { createLocationResolver } from "../../result/locate.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { warnOfLargeStore } from "../../store/size.ts";
@@ -248,7 +248,10 @@ function listOtherFailures(
 }
 
 function addTestResult(row: RowOutcome, context: Context): void {
-  const { subject, origin } = row.outcome.program;
+  const { program } = row.outcome;
+  // Nobody chose the clock of a guess, so it is named as it has run.
+  const asProcess = findDecided(row)?.hasRowMoved ? findFallback(program) : null;
+  const { subject, origin } = asProcess ?? program;
   context.results?.setProgram(toResultProgram(subject, origin));
   context.results?.add(() => describeRow(row, context), findAttempt(row)?.tookMs ?? 0);
 }

@@ -4,8 +4,8 @@ import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { describeRun } from "../../result/describe-run.ts";
 import { hasTimedOut, watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
-import { type CompletedRun, runTrial } from "../../run/run-test.ts";
-import { vary } from "../../run/test.ts";
+import { type CompletedRun, type RunControls, runTrial } from "../../run/run-test.ts";
+import { type Test, vary } from "../../run/test.ts";
 
 interface ExaminedRun {
   readonly run: CompletedRun;
@@ -34,8 +34,8 @@ export function mayBeDueToSilence({ run: { outcome }, evidence }: ExaminedRun): 
 }
 
 /**
- * A crash that needs a fault or a pause is the node's own. Real time cannot repeat those exactly, so a pass there
- * would only hide the bug.
+ * A crash that needs a fault, a pause or one seed's order of events is the node's own. Real time cannot repeat those
+ * exactly, so a pass there would only hide the bug.
  */
 export async function isUnexplainedCrash(
   { run, evidence }: ExaminedRun,
@@ -46,18 +46,28 @@ export async function isUnexplainedCrash(
   if (outcome.kind === "crashed" && outcome.isStorm === true) return false;
   const faults = listFaultNames(options);
   const hasPauses = outcome.events.some(({ kind }) => kind === "preempt");
-  if (faults.length === 0 && !hasPauses) return true;
-
-  const crashWatch = watchForCrash();
   const calmTest = vary(run, { options: { ...withoutFaults(options, faults), preemptMs: 0 } });
-  const calm = await runTrial(calmTest, {
-    signal: AbortSignal.any([signal, crashWatch.signal]),
-    trace: crashWatch,
-    mutesOutput: true,
+  if (faults.length > 0 || hasPauses) {
     // With the baseline, messages keep their latencies and clients their turns, so the repeat cannot pass by luck.
-    baseline: { sends: listBaselineSends(outcome.events), nemesisTurns: listNemesisTurns(outcome.events) },
-  });
-  return getStatus(calm.outcome) === "crashed";
+    const baseline = {
+      sends: listBaselineSends(outcome.events),
+      nemesisTurns: listNemesisTurns(outcome.events),
+    };
+    if (!(await endsInCrash(calmTest, { signal, baseline }))) return false;
+  }
+  // To exceed a limit a second time would take as long as the first.
+  if (outcome.kind === "crashed" && outcome.hasExceededLimit === true) return true;
+  return endsInCrash(vary(calmTest, { seed: run.seed === 1 ? 2 : 1 }), { signal });
+}
+
+async function endsInCrash(
+  test: Test,
+  controls: RunControls & { readonly signal: AbortSignal },
+): Promise<boolean> {
+  const crashWatch = watchForCrash();
+  const signal = AbortSignal.any([controls.signal, crashWatch.signal]);
+  const { outcome } = await runTrial(test, { ...controls, signal, trace: crashWatch, mutesOutput: true });
+  return getStatus(outcome) === "crashed";
 }
 
 export function describeCrash(run: CompletedRun, directory: string): string {

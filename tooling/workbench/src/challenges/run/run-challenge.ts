@@ -11,7 +11,7 @@ import { createRunner, executePlan, listEvidence, type Runner } from "./execute-
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
-import { createTwoClockRunner, moveAllRuns } from "./two-clocks.ts";
+import { createTwoClockRunner, hasRowMoved, moveAllRuns } from "./two-clocks.ts";
 
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
@@ -57,6 +57,7 @@ export async function runChallenge(
     falseStart,
     report: isPostponed ? EMPTY_REPORT : await explain(onProgress),
     ...(movedRuns.length > 0 && { movedRuns }),
+    ...(hasRowMoved(runs) && { hasRowMoved: true }),
   };
 }
 

@@ -3,8 +3,8 @@
  *
  * - `lack`: the program uses something that virtual time lacks.
  * - `budget`: the run sends so much that real time is faster.
- * - `crash`: a node crashes with no fault or pause to explain it, and does not crash in real time. This covers the
- *   lacks that nobody has foreseen.
+ * - `crash`: a node crashes with no fault, pause or seed to explain it, and does not crash in real time. This covers
+ *   the lacks that nobody has foreseen.
  *
  * Invariant: a limit of virtual time never fails a row. If its run cannot move, the row is not judged.
  */
@@ -117,6 +117,10 @@ export function moveAllRuns(realTime: Runner, moved: MoveReason, notify: Clocks[
     execute: async (planned, turn) => ({ ...(await realTime.execute(planned, turn)), moved }),
     close: realTime.close,
   };
+}
+
+export function hasRowMoved([first]: readonly ExecutedRun[]): boolean {
+  return first?.moved !== undefined && concernsAllRuns(first.moved, []);
 }
 
 function describeMove(subject: string, { reason }: MoveReason): string {
