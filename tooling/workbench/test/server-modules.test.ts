@@ -126,6 +126,25 @@ test.each<[kind: string, files: Files]>([
     { "server.mjs": toEsModule(`import "./empty.mjs?v=2"; ${ESM_COUNTER}`), "empty.mjs": "" },
   ],
   [
+    "plugins that are loaded by computed names",
+    {
+      "server.mjs": toEsModule(`import { plugins } from "./plugins.mjs";
+        for (const name of ["count.ts"]) await import(new URL("plugins/" + name, import.meta.url));
+        const [next] = plugins;`),
+      "plugins.mjs": "export const plugins = [];",
+      "plugins/count.ts": `import { plugins } from "../plugins.mjs"; ${ESM_COUNTER} plugins.push(next);`,
+    },
+  ],
+  [
+    "a file that is required by a computed name",
+    {
+      "server.cjs": `const { uniqueIds } = require("@gossip-glomers/protocol");
+        const { next } = require(__dirname + "/count");
+        exports.server = ${SERVER_BODY}`,
+      "count.js": CJS_COUNTER,
+    },
+  ],
+  [
     "a module that imports packages and JSON",
     {
       "server.mjs": toEsModule(`import one from "old"; import { two } from "new";

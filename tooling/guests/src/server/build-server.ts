@@ -29,15 +29,20 @@ const LIBRARY_PACKAGES: ReadonlySet<unknown> = new Set([
   "@gossip-glomers/kv-client",
 ]);
 
-/** @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or imports what does not exist */
+/**
+ * @param computedFiles - files that the server loads, although no string literal names them
+ * @throws {InvalidValue} with the reason and a remedy, if a file has a syntax error or imports what does not exist
+ */
 export async function buildServerProgram(
   path: string,
   args: readonly string[],
   directory: string,
+  computedFiles: readonly string[] = [],
 ): Promise<ServerProgram> {
   const entry = realpathSync(path);
   const folder = findProgramFolder(entry);
   const graph = new ModuleGraph(entry, (file) => isPackageFile(file, folder));
+  for (const file of computedFiles) graph.add(file);
   const hasSource = (file: string): boolean => isAuthorsFile(entry, folder) && isAuthorsFile(file, folder);
   const modules = (await buildModules(graph, directory)).map((module): CompiledModule => {
     const file = join(folder, module.path);

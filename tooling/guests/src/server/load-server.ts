@@ -21,6 +21,7 @@ import { compileModule, ModuleLoader, type Packages } from "../javascript/run/mo
 import type { CompiledModule } from "../javascript/run/program.ts";
 import { SourceLocator } from "../javascript/run/source-locator.ts";
 import type { Recorder } from "../record/recorder.ts";
+import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer } from "./configure-server.ts";
 import { createNodeScope, SCOPED_GLOBALS } from "./node-scope.ts";
 import { importPackages } from "./packages.ts";
@@ -49,14 +50,10 @@ type Evaluate = (
  *
  * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
  */
-export async function loadServer(program: ServerProgram): Promise<LoadedServer> {
-  Object.assign(process.env, program.env);
-  const explainError = (error: unknown): never => {
-    throw describeImportError(program, error);
-  };
-  const packages = await importPackages(program.packageImports).catch(explainError);
+export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
+  Object.assign(process.env, built.env);
+  const { program, packages, exports } = await evaluateWhole(built, new Set());
   const evaluate = compileModules(program.modules, packages);
-  const { exports } = await evaluateOutsideRun(evaluate).catch(explainError);
   const getServer = await configureServer(exports, program.args, program.env);
 
   function instantiate(instance: ReturnType<Evaluate>): Server | Promise<Server> {
@@ -97,6 +94,35 @@ export async function loadServer(program: ServerProgram): Promise<LoadedServer> 
       };
     },
   };
+}
+
+/**
+ * Evaluates the program, and adds the files that it loads meanwhile by computed paths. Left to Node.js, such a file
+ * would import other instances of the author's modules than the node has.
+ */
+async function evaluateWhole(
+  program: ServerProgram,
+  computedFiles: Set<string>,
+): Promise<{ readonly program: ServerProgram; readonly packages: Packages; readonly exports: unknown }> {
+  const packages = await importPackages(program.packageImports).catch((error: unknown) => {
+    throw describeImportError(program, error);
+  });
+  const knownCount = computedFiles.size;
+  const evaluate = compileModules(program.modules, collectComputedImports(packages, computedFiles));
+  const [result] = await Promise.allSettled([evaluateOutsideRun(evaluate)]);
+  const [entry] = program.modules;
+  if (computedFiles.size > knownCount && entry !== undefined) {
+    const { buildServerProgram } = await import("./build-server.ts");
+    const { modules, packageImports } = await buildServerProgram(
+      entry.path,
+      program.args,
+      program.root.directory,
+      [...computedFiles],
+    );
+    return evaluateWhole({ ...program, modules, packageImports }, computedFiles);
+  }
+  if (result.status === "rejected") throw describeImportError(program, result.reason);
+  return { program, packages, exports: result.value.exports };
 }
 
 /** Formats the program's frames on the current stack, innermost first. */

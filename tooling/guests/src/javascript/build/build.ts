@@ -96,12 +96,18 @@ export class ModuleGraph {
     const links = new Map<string, number>();
     for (const specifier of specifiers) {
       const file = isBuiltin(specifier) ? null : await resolveSpecifier(importer, specifier, condition);
-      if (file === null || !(isJavaScriptExtension(file) || file.endsWith(".json"))) continue;
-      if (this.#isExternal?.(file) === true) continue;
-      if (!this.files.includes(file)) this.files.push(file);
-      links.set(specifier, this.files.indexOf(file));
+      const index = file === null ? null : this.add(file);
+      if (index !== null) links.set(specifier, index);
     }
     return links;
+  }
+
+  /** Returns the file's number, or null if it is not to be compiled. */
+  add(file: string): number | null {
+    if (!(isJavaScriptExtension(file) || file.endsWith(".json"))) return null;
+    if (this.#isExternal?.(file) === true) return null;
+    if (!this.files.includes(file)) this.files.push(file);
+    return this.files.indexOf(file);
   }
 }
 

@@ -1,0 +1,32 @@
+/** Finds the files that a server names by a computed path, as in `import(join(folder, name))`. No build can see those. */
+import { createRequire } from "node:module";
+import { fileURLToPath } from "node:url";
+import type { Packages } from "../javascript/run/module-loader.ts";
+
+/** Returns the same packages, which add to `files` each file that they are asked for by its path. */
+export function collectComputedImports(packages: Packages, files: Set<string>): Packages {
+  function note(importer: string | URL, specifier: string): void {
+    if (!/^([./]|file:)/.test(specifier)) return;
+    try {
+      const path = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
+      files.add(createRequire(importer).resolve(path));
+    } catch {
+      // The import itself reports a missing file.
+    }
+  }
+  return {
+    ...packages,
+    importDynamically(importer, specifier) {
+      note(importer, specifier);
+      return packages.importDynamically(importer, specifier);
+    },
+    createRequire(importer) {
+      const require = packages.createRequire(importer);
+      const noteAndRequire = (specifier: string): unknown => {
+        note(importer, specifier);
+        return require(specifier);
+      };
+      return Object.assign(noteAndRequire, require);
+    },
+  };
+}
