@@ -17,6 +17,7 @@ const PROGRAMS =
 
 /** The reader's files that a shell looks for itself: for a redirection, or to match a pattern. */
 const EXISTING_FILES = [
+  "Counter/test.sh",
   "gossip-glomers-protocol-0.tgz",
   "PORCUPINE/test_data/kv/history",
   "my-raft/leader.ts",
