@@ -24,6 +24,14 @@ interface ClusterOptions {
   readonly loses: (message: { readonly src: string; readonly dest: string }) => boolean;
 }
 
+/** A backlog of several messages, and the time in which a restarted node must have it at 10 ms of latency. */
+export const BACKLOG = {
+  entryCount: 15_000,
+  /** A second, and a round trip for every 5,000 entries. */
+  catchUpMs: 1_000 + 3 * 20,
+  runs: 4,
+} as const;
+
 export interface Subject<C extends Cluster> {
   readonly nodeCounts: readonly number[];
   start(options: ClusterOptions): Promise<C>;
@@ -55,13 +63,15 @@ interface History {
   readonly nodeId: string;
 }
 
+/** @param defaultRuns - the number of histories, which a costly check lowers */
 export async function checkAfterRandomFaults<C extends Cluster>(
   subject: Subject<C>,
   check: (aftermath: Aftermath<C>) => Promise<void>,
+  defaultRuns = DEFAULT_RUNS,
 ): Promise<void> {
   const histories = fc.constantFrom(...subject.nodeCounts).chain(drawHistory);
   const property = fc.asyncProperty(histories, async (history) => check(await play(subject, history)));
-  await fc.assert(property, { numRuns: Number(process.env.FAULT_RUNS ?? DEFAULT_RUNS) });
+  await fc.assert(property, { numRuns: Number(process.env.FAULT_RUNS ?? defaultRuns) });
 }
 
 function drawHistory(nodeCount: number): fc.Arbitrary<History> {

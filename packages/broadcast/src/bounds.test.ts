@@ -1,5 +1,10 @@
 /** The README's bounds on time, each after a random history of partitions and restarts. */
-import { checkAfterRandomFaults, type Subject } from "@gossip-glomers/config/random-faults";
+import {
+  type Aftermath,
+  BACKLOG,
+  checkAfterRandomFaults,
+  type Subject,
+} from "@gossip-glomers/config/random-faults";
 import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
 import { read, write } from "../test/line.ts";
@@ -48,5 +53,18 @@ describe.each([
       await cluster.advance(1_000);
       expect(new Set(await read(cluster, nodeId))).toEqual(new Set(values));
     });
+  });
+
+  test("a restarted node takes one more round trip for every 5,000 values", async () => {
+    async function check({ cluster, nodeId, heal }: Aftermath<Cluster>): Promise<void> {
+      heal();
+      for (let index = 0; index < BACKLOG.entryCount; index++) await write(cluster, nodeId, `value ${index}`);
+      await cluster.advance(SETTLE_MS);
+      const values = await read(cluster, nodeId);
+      await cluster.node(nodeId).restart();
+      await cluster.advance(BACKLOG.catchUpMs);
+      expect(await read(cluster, nodeId)).toHaveLength(values.length);
+    }
+    await checkAfterRandomFaults(createSubject(10, [2, 3]), check, BACKLOG.runs);
   });
 });

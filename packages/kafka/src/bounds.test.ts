@@ -1,5 +1,10 @@
 /** The README's bounds on time, each after a random history of partitions and restarts. */
-import { checkAfterRandomFaults, type Subject } from "@gossip-glomers/config/random-faults";
+import {
+  type Aftermath,
+  BACKLOG,
+  checkAfterRandomFaults,
+  type Subject,
+} from "@gossip-glomers/config/random-faults";
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { type Json, kafka } from "@gossip-glomers/protocol";
 import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
@@ -61,4 +66,23 @@ test("a restarted node has caught up within a second", async () => {
     expect(await poll(cluster, nodeId)).toEqual(before);
     expect(cluster.world.now, "a poll waits while its node recovers").toBe(polledAt);
   });
+});
+
+test("a restarted node takes one more round trip for every 5,000 entries", async () => {
+  async function check({ cluster, nodeId, heal }: Aftermath<Cluster>): Promise<void> {
+    heal();
+    await cluster.advance(SETTLE_MS);
+    for (let msg = 0; msg < BACKLOG.entryCount; msg++) {
+      await cluster.node(nodeId).request("c1", kafka.send, { key: "backlog", msg });
+    }
+    await write(cluster, nodeId, LAST_MESSAGE);
+    await cluster.advance(SETTLE_MS);
+    await cluster.node(nodeId).restart();
+    await cluster.advance(BACKLOG.catchUpMs);
+
+    const polledAt = cluster.world.now;
+    expect(await poll(cluster, nodeId)).toContain(LAST_MESSAGE);
+    expect(cluster.world.now, "a poll waits while its node recovers").toBe(polledAt);
+  }
+  await checkAfterRandomFaults(createSubject(10, [2, 3]), check, BACKLOG.runs);
 });

@@ -1,5 +1,10 @@
 /** The README's bounds on time, each after a random history of partitions and restarts. */
-import { checkAfterRandomFaults, type Subject } from "@gossip-glomers/config/random-faults";
+import {
+  type Aftermath,
+  BACKLOG,
+  checkAfterRandomFaults,
+  type Subject,
+} from "@gossip-glomers/config/random-faults";
 import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { server } from "./index.ts";
@@ -47,4 +52,17 @@ test("a restarted node has all writes again within a second", async () => {
     await cluster.advance(1_000);
     expect(await read(cluster, nodeId, keys)).toEqual(before);
   });
+});
+
+test("a restarted node takes one more round trip for every 5,000 transactions", async () => {
+  async function check({ cluster, nodeId, heal }: Aftermath<Cluster>): Promise<void> {
+    heal();
+    for (let value = 1; value <= BACKLOG.entryCount; value++) await write(cluster, nodeId, value);
+    await write(cluster, nodeId, LAST_VALUE);
+    await cluster.advance(SETTLE_MS);
+    await cluster.node(nodeId).restart();
+    await cluster.advance(BACKLOG.catchUpMs);
+    expect(await read(cluster, nodeId, [LAST_VALUE])).toEqual([["r", LAST_VALUE, LAST_VALUE]]);
+  }
+  await checkAfterRandomFaults(createSubject(10, [2, 3]), check, BACKLOG.runs);
 });
