@@ -260,3 +260,18 @@ test("a debugger that knows only the main thread stops at a breakpoint in a serv
   send("Runtime.runIfWaitingForDebugger");
   expect(await functionName).toBe("server");
 });
+
+test("Ctrl-C ends a run that is simulated faster than it is stored", async () => {
+  const files = {
+    "server.mjs": toEsModule(`setTimeout(() => console.log("under way"), 20_000); ${ESM_COUNTER}`),
+  };
+  const args = "test -w unique-ids --module server.mjs --time-limit 100000 --rate 1000 --seed 1".split(" ");
+  const child = spawn(process.execPath, [bin, ...args], { cwd: createProject(files).path });
+  onTestFinished(() => void child.kill("SIGKILL"));
+  await new Promise<void>((resolve) => {
+    child.stdout.on("data", (chunk) => String(chunk).includes("under way") && resolve());
+  });
+  child.kill("SIGINT");
+  const [code] = await once(child, "exit");
+  expect(code).toBe(exitCode.interrupted);
+});

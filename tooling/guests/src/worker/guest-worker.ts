@@ -142,6 +142,11 @@ export class GuestWorker {
       if (report.kind === "log-file") onLogFile?.(report.node, report.text);
       if (report.kind === "output" && !mutesOutput) print(report);
       if (report.kind !== "events") return;
+      // Node handles no signal while messages keep arriving, so the worker may go on only in the next turn.
+      setImmediate(() => {
+        Atomics.sub(this.#status, SLOT.pendingBatches, 1);
+        Atomics.notify(this.#status, SLOT.pendingBatches);
+      });
       for (const event of decodeBatch(report.batch)) onEvent(event);
     };
     const abort = (): void => this.#send({ kind: "abort", reason: describeReason(signal?.reason) });

@@ -38,6 +38,9 @@ import {
 /** Events are sent in batches, which the main thread stores while the simulation goes on. */
 const EVENTS_PER_BATCH = 2_000;
 
+/** A simulation that got further ahead of the main thread would fill the memory, and delay Ctrl-C. */
+const MAX_PENDING_BATCHES = 16;
+
 const REPORT_INTERVAL_MS = 100;
 
 export type SimulatedRun = Recording & RunEnd;
@@ -82,15 +85,28 @@ function report(message: Report<unknown, unknown>): void {
 
 /** Returns the batches that it has sent. */
 function sendEvents(): readonly Uint8Array[] {
+  const { status }: WorkerData = workerData;
   const events = unsentEvents;
   unsentEvents = [];
   const batches: Uint8Array[] = [];
   for (let start = 0; start < events.length; start += EVENTS_PER_BATCH) {
     const batch = encodeBatch(events.slice(start, start + EVENTS_PER_BATCH));
+    Atomics.add(status, SLOT.pendingBatches, 1);
     report({ kind: "events", batch });
     batches.push(batch);
   }
   return batches;
+}
+
+function waitForMainThread(): void {
+  const { status }: WorkerData = workerData;
+  for (;;) {
+    const pending = Atomics.load(status, SLOT.pendingBatches);
+    if (pending < MAX_PENDING_BATCHES) return;
+    Atomics.wait(status, SLOT.pendingBatches, pending, REPORT_INTERVAL_MS);
+    // The watchdog must not take the wait for a node that is stuck.
+    Atomics.add(status, SLOT.step, 1);
+  }
 }
 
 function createNotifier(): (note: unknown) => void {
@@ -115,7 +131,9 @@ function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
   const sentBatches: Uint8Array[] = [];
   const write = (event: TraceEvent): void => {
     unsentEvents.push(event);
-    if (unsentEvents.length >= EVENTS_PER_BATCH) sentBatches.push(...sendEvents());
+    if (unsentEvents.length < EVENTS_PER_BATCH) return;
+    sentBatches.push(...sendEvents());
+    waitForMainThread();
   };
   const listEvents = () => [...sentBatches.flatMap(decodeBatch), ...unsentEvents];
   return runGuests({ ...config, trace: { write } }, (runConfig) => streamRun(runConfig, listEvents));

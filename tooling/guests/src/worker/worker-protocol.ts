@@ -41,6 +41,8 @@ export const SLOT = {
   workloadCall: 4,
   /** The operating system's id of the worker's thread, or 0 if it is unknown. */
   threadId: 5,
+  /** The number of batches of events that the main thread has yet to handle. */
+  pendingBatches: 6,
 } as const;
 
 /** The name of a global function in the worker, which the main thread calls before it ends the worker. */
