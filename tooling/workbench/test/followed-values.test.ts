@@ -124,7 +124,7 @@ test.each([
   ["server.mjs", "process.exit(3)"],
 ])("%s keeps its verdict if only its recording runs %s", async (file, statement) => {
   const sabotage = (source: string) =>
-    source.replace("let total = 0;", `$& if ("$glomers" in globalThis) ${statement};`);
+    source.replace("let total = 0;", `$& if (typeof $glomers === "object") ${statement};`);
   const { code, out, recorded } = await runFixture(file, ADDS_AT_TWO_NODES, sabotage);
   expect([code, recorded.executions]).toEqual([1, []]);
   expect(out).toContain("the adds sum to 7");
