@@ -177,6 +177,12 @@ export class GuestWorker {
     }
   }
 
+  #changeDirectory(path: string): void {
+    process.chdir(path);
+    Atomics.store(this.#status, SLOT.awaitsChdir, 0);
+    Atomics.notify(this.#status, SLOT.awaitsChdir);
+  }
+
   #send(request: Request): void {
     this.#thread.postMessage(request);
   }
@@ -204,6 +210,7 @@ export class GuestWorker {
       };
       const onReport = (report: Report<unknown, Summary>): void => {
         if (report.kind === "result") finish(report.result);
+        if (report.kind === "chdir") this.#changeDirectory(report.path);
         if (report.kind !== "failed") return;
         this.end();
         onError(new ERROR_CLASSES[report.culprit](report.message));

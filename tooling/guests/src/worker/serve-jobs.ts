@@ -4,6 +4,8 @@
  * A guest may loop forever or exhaust its memory. Only a thread of its own can be ended then, which
  * `guest-worker.ts` does from the main thread.
  */
+import { accessSync, constants } from "node:fs";
+import { resolve } from "node:path";
 import { parentPort, workerData } from "node:worker_threads";
 import {
   explainStuckWorkload,
@@ -181,6 +183,7 @@ async function load(program: GuestProgram): Promise<void> {
   }
   forwardOutput("stdout");
   forwardOutput("stderr");
+  process.chdir = changeDirectory;
   // If the module awaits what nothing settles, the thread then exits, as a process would.
   parentPort?.unref();
   try {
@@ -201,6 +204,20 @@ function forwardOutput(stream: "stdout" | "stderr"): void {
     if (typeof callback === "function") process.nextTick(callback);
     return true;
   };
+}
+
+/**
+ * Only the main thread may change the working directory. All nodes share it, so each resolves a relative path from
+ * the command's directory, and not from where the node before it has gone.
+ */
+function changeDirectory(target: string): void {
+  const { directory, status }: WorkerData = workerData;
+  const path = resolve(directory, target);
+  // This throws in the node's own thread if the path is no folder that we may enter.
+  accessSync(`${path}/`, constants.X_OK);
+  Atomics.store(status, SLOT.awaitsChdir, 1);
+  report({ kind: "chdir", path });
+  Atomics.wait(status, SLOT.awaitsChdir, 1);
 }
 
 function reportFailure(error: unknown): void {

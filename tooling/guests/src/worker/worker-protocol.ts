@@ -43,6 +43,8 @@ export const SLOT = {
   threadId: 5,
   /** The number of batches of events that the main thread has yet to handle. */
   pendingBatches: 6,
+  /** 1 while the worker waits for the main thread to change the working directory. */
+  awaitsChdir: 7,
 } as const;
 
 /** The name of a global function in the worker, which the main thread calls before it ends the worker. */
@@ -79,6 +81,7 @@ export type Report<Note, Summary> =
   | { readonly kind: "events"; readonly batch: Uint8Array }
   | { readonly kind: "log-file"; readonly node: string; readonly text: string }
   | { readonly kind: "note"; readonly note: Note }
+  | { readonly kind: "chdir"; readonly path: string }
   | { readonly kind: "last-words"; readonly frames: readonly string[] }
   | {
       readonly kind: "failed";
