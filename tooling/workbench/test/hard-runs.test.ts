@@ -119,7 +119,7 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
     isVirtualOnly: true,
     overlapsWith: "none",
     store: "store",
-    storesPasses: false,
+    storesPassingRuns: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
   };
   const context = { directory: directory.path, interruption: new Interruption(() => {}), version: "0" };

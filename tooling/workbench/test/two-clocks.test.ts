@@ -59,7 +59,7 @@ function createTask(row: Challenge, file: string, changes: Partial<ChallengeTask
     isVirtualOnly: false,
     overlapsWith: "none",
     store: "store",
-    storesPasses: false,
+    storesPassingRuns: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
     ...changes,
   };

@@ -46,7 +46,7 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     isVirtualOnly: true,
     overlapsWith: "none",
     store: "store",
-    storesPasses: false,
+    storesPassingRuns: false,
     presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
   };
   const server = loadServer(compiled.code, NULL_OBSERVER);

@@ -69,7 +69,10 @@ export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot 
   return { current, outdated: listRows(passes).filter((id) => !current.includes(id)) };
 }
 
-/** A pass is outdated once the program's code has changed, or a file that it names. A new report in its folder is neither. */
+/**
+ * A pass stays current while the program's code, and the data files that this code names, are unchanged. Other files,
+ * such as a new report in its folder, do not matter.
+ */
 function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
   if (hasSameInputs(pass, snapshot)) return true;
   const knowsInputs = pass.inputs !== undefined && snapshot.digest !== null;

@@ -13,7 +13,7 @@ import { isBlamedByInvariant } from "../debug/recheck.ts";
 import { describeAttempt, describeStopPoints } from "../debug/render.ts";
 import { reproduceMistake } from "../debug/reproduce.ts";
 import { runDebugSession } from "../debug/session.ts";
-import { requireWorkload, resolveProgram, selectTarget } from "../debug/stored-run.ts";
+import { requireWorkload, resolveReplayedProgram, selectTarget } from "../debug/stored-run.ts";
 import { findLatestRun } from "../store/find-runs.ts";
 import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
@@ -57,7 +57,7 @@ Exit codes:
     // Only the workload can tell whether the node repeats its mistake, so fail before starting it.
     requireWorkload(checked);
     const target = selectTarget(checked, options.node);
-    const program = await resolveProgram(checked, options.bin, context);
+    const program = await resolveReplayedProgram(checked, options.bin, context);
     const summary = checked.findings[0]?.summary;
     if (summary !== undefined)
       output.print(`${wrapText(escapeControls(summary), output.columns).join("\n")}\n`);

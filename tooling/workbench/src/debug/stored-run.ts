@@ -45,7 +45,7 @@ export function selectTarget(
  * @param bin - the user's replacement for the recorded path, if any
  * @throws {OptionError} if the run names no program, or the program cannot be started
  */
-export async function resolveProgram(
+export async function resolveReplayedProgram(
   checked: CheckedRun,
   bin: string | null,
   context: Context,

@@ -21,7 +21,7 @@ export interface Program extends ChosenProgram {
   /** The version that was built. Null if its passes are not stored. */
   readonly inputs: InputSnapshot | null;
   /**
-   * Returns the code that `runTest` runs. Only the first call does any work.
+   * Returns the code that `runTrial` runs. Only the first call does any work.
    *
    * @throws {OptionError} if it does not compile, or cannot be started
    */

@@ -80,7 +80,7 @@ export function createExecutor(
       observer,
       trace: { write },
     } satisfies RunControls;
-    const isAlwaysStored = task.storesPasses && planned.kind === "official" && background === undefined;
+    const isAlwaysStored = task.storesPassingRuns && planned.kind === "official" && background === undefined;
     const run = isAlwaysStored ? runIntoStore : runInMemory;
     return withHiddenFiles(subject, hiddenFiles, (program) =>
       run(createBuiltInTest(program, options, seed), controls, storeConfig),

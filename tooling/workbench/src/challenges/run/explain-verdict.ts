@@ -109,12 +109,12 @@ function describeObjection(verdict: Verdict, runs: readonly ExecutedRun[]): Resu
 async function describeValidRuns(
   official: ExecutedRun,
   others: readonly ExecutedRun[],
-  { row, storesPasses }: ChallengeTask,
+  { row, storesPassingRuns }: ChallengeTask,
   directory: string,
   signal: AbortSignal,
 ): Promise<Report> {
   const run = await withSourceLines(official.run, { signal });
-  const folder = storesPasses ? official.save(run) : null;
+  const folder = storesPassingRuns ? official.save(run) : null;
   const pageUrl =
     folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
   const result = describeRun(run, folder, directory);

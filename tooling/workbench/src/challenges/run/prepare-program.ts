@@ -32,7 +32,7 @@ export async function prepareProgram(
   // Loaded now, a guest that does not compile is a bad argument. Loaded by its rows, it fails each of them.
   const compile = () => compileGuest(program, isVirtualOnly, context);
   const isFromFolder = origin === "guessed" || origin === "configured";
-  // A command that names its program may have its stderr checked, so it logs no notice.
+  // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
   if (subject.kind === "module" && isGoProgram(path)) await showBuild(compile, origin !== "named", context);
   else if (subject.kind === "module" && isFromFolder) await compile();
 

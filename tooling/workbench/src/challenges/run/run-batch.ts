@@ -41,7 +41,7 @@ export async function runBatch(
   const isOwn = rows.some(({ program }) => program.origin !== "solutions");
   const isRealTime = rows.some(({ program }) => program.subject.kind === "bin");
   // Solutions in virtual time are run often, and writing their passes would be a third of the work.
-  const storesPasses = isOwn || isRealTime;
+  const storesPassingRuns = isOwn || isRealTime;
   // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
   const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
   const jobs = options.jobs ?? defaultJobs;
@@ -60,7 +60,7 @@ export async function runBatch(
     isRealTime,
     // A row in virtual time may move to real time, where only `--jobs 1` limits it to one cluster.
     mayOverlapRuns: options.jobs !== 1,
-    isSlow: storesPasses,
+    isSlow: storesPassingRuns,
     defersFailures,
     hasOtherRows: options.hasOtherRows,
   };
@@ -68,7 +68,7 @@ export async function runBatch(
 
   async function runRow({ row, program }: RowJob, onProgress: ProgressListener, overlapsWith: Overlap) {
     const { id } = row;
-    const task = { ...describeTask(row, program, options, context), overlapsWith, storesPasses };
+    const task = { ...describeTask(row, program, options, context), overlapsWith, storesPassingRuns };
     const rowContext = { ...context, isWorthShrinking: () => isWorthShrinking(id) };
     const recordOutcome = failureOrder.start(id);
     const listener: ProgressListener = (progress) => {

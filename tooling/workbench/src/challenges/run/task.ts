@@ -17,8 +17,8 @@ export interface ChallengeTask {
   readonly isVirtualOnly: boolean;
   readonly overlapsWith: Overlap;
   readonly store: string;
-  /** Whether a pass is stored, too, with its page. Writing is a third of the work in virtual time. */
-  readonly storesPasses: boolean;
+  /** Whether a run that passes gets a folder in the store, with its page. Writing is a third of the work in virtual time. */
+  readonly storesPassingRuns: boolean;
   readonly presentation: Presentation;
 }
 

@@ -2,7 +2,7 @@
  * Makes each run of a row in virtual time if it can, and otherwise in real time. A run moves for one of three causes:
  *
  * - `lack`: the program uses something that virtual time lacks.
- * - `budget`: the run sends so much that real time is faster.
+ * - `budget`: the run sends so much that real time is faster, or it exceeds a hard limit on its output or duration.
  * - `crash`: a node crashes with no fault, pause or seed to explain it, and does not crash in real time. This covers
  *   the lacks that nobody has foreseen.
  *
