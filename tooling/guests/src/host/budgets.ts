@@ -3,10 +3,11 @@ import type { GuestProgram } from "../guest-program.ts";
 
 /**
  * For each kind of guest, the traffic that costs about 30 s of CPU time in virtual time. That is how long an official
- * run takes in real time. The workbench's `bench/budgets.ts` measures these.
+ * run takes in real time. The workbench's `bench/budgets.ts` measures these, to within about a third. The megabytes
+ * also stay below the 256 that a run may print, because its trace is kept in memory.
  */
 export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
-  server: { messages: 1_200_000, megabytes: 250 },
+  server: { messages: 700_000, megabytes: 250 },
 };
