@@ -1,9 +1,9 @@
 /**
  * A differential test: each of the project's nodes gets the same verdict with `--module` as with `--bin`.
  *
- * No verdict here depends on the machine's speed. Operations are scripted, a client sends them one after another,
- * and those that must overlap wait behind a pause. A node that replicates in the background runs alone, because
- * a short recovery would be a race against it.
+ * Operations are scripted, a client sends them one after another, and those that must overlap wait behind a pause.
+ * A node that replicates in the background runs alone, because a short recovery would be a race against it.
+ * Only the clients' timeouts still depend on the machine's speed, so a run that reports a busy machine is repeated.
  */
 import { execFile } from "node:child_process";
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -15,7 +15,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { resolveLanguage, type TemplateName } from "../src/new/project.ts";
-import { createTempDirectory, environment, fixture, glomers } from "./glomers.ts";
+import { createTempDirectory, environment, fixture, glomers, repeatWhileBusy } from "./glomers.ts";
 
 const GO_RACES = join(import.meta.dirname, "../../guests/test/fixtures/go-races");
 
@@ -93,7 +93,8 @@ async function expectVerdict(
   const scriptFlags = script.flatMap((line) => ["--at", line]);
   for (const way of ["module", "bin"] as const) {
     const command = ["test", ...flags, ...scriptFlags, `--${way}`, node[way], "--store", createFolderName()];
-    const { code, out, err } = await glomers(directory.path, ...command, "--", ...(node.args ?? []));
+    const args = [...command, "--", ...(node.args ?? [])];
+    const { code, out, err } = await repeatWhileBusy(() => glomers(directory.path, ...args));
     expect(code, `with --${way}:\n${out}${err}`).toBe(expected);
   }
 }
@@ -123,8 +124,9 @@ async function createFromTemplate(
 
 describe.for<TemplateName>(["js", "ts", "go", "library"])("the template %s", (name) => {
   const test = it.skipIf(name === "go" && !hasGo);
-  // A module that exports `server` runs in this thread, and would hold up the runs in real time.
-  const options = { timeout: GO_BUILD_TIMEOUT_MS, concurrent: name !== "library" };
+  // Several builds at once would take the processors from the runs in real time.
+  const needsBuild = name === "go" || name === "library";
+  const options = { timeout: GO_BUILD_TIMEOUT_MS, concurrent: !needsBuild };
 
   test.for(workloadNames)("is valid for %s both ways", options, async (workload) => {
     await expectVerdict(await createFromTemplate(name, workload), inSequence(workload));

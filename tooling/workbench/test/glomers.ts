@@ -91,6 +91,20 @@ export function scriptOperations(...operations: readonly string[]): string[] {
   return ["--time-limit", String(HANG_TIMEOUT_MS / 1000), ...lines];
 }
 
+const MAX_ATTEMPTS_WHILE_BUSY = 4;
+
+/**
+ * Repeats a command while it reports a busy machine, since such a run in real time says nothing about the node.
+ * Whether the result is the expected one plays no part.
+ */
+export async function repeatWhileBusy(run: () => Promise<CliResult>): Promise<CliResult> {
+  let result = await run();
+  for (let attempt = 1; attempt < MAX_ATTEMPTS_WHILE_BUSY && /^BUSY /m.test(result.out); attempt += 1) {
+    result = await run();
+  }
+  return result;
+}
+
 /** Returns a factory for directories that are removed after the file's last test. */
 export function useTempDirectories(): () => TempDirectory {
   const directories: TempDirectory[] = [];
