@@ -1,5 +1,5 @@
 /**
- * The kinds of program that run as guests, in virtual time: Go, JavaScript, and a module that exports `server`. Each has
+ * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, and a module that exports `server`. Each has
  * two steps:
  *
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
@@ -12,13 +12,15 @@ import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
+import type { PythonProgram } from "./python/program.ts";
 import type { ServerProgram } from "./server/program.ts";
 
 /**
  * A built program. It must survive `structuredClone`: plain data, typed arrays and a `WebAssembly.Module` do,
  * functions and instances of classes do not.
  */
-export type GuestProgram = ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | ServerProgram;
+export type GuestProgram =
+  ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | ServerProgram;
 
 interface BuildOptions {
   /** The user's working directory. Source locations are paths from there. */
@@ -53,6 +55,10 @@ export async function buildGuestProgram(
       const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
       return buildJavaScriptProgram(path, args, options.directory);
     }
+    case "python": {
+      const { buildPythonProgram } = await import("./python/build/build.ts");
+      return buildPythonProgram(path, args, options.directory);
+    }
     case "server": {
       const { buildServerProgram } = await import("./server/build-server.ts");
       return buildServerProgram(path, args, options.directory);
@@ -62,6 +68,7 @@ export async function buildGuestProgram(
 
 async function detectLanguage(path: string): Promise<GuestProgram["language"]> {
   if (isGoProgram(path)) return "go";
+  if (extname(path) === ".py") return "python";
   return (await isJavaScriptProgram(path)) ? "javascript" : "server";
 }
 

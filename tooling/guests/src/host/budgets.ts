@@ -9,5 +9,6 @@ import type { GuestProgram } from "../guest-program.ts";
 export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
+  python: { messages: 100_000, megabytes: 40 },
   server: { messages: 700_000, megabytes: 250 },
 };

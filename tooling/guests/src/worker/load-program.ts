@@ -10,6 +10,7 @@ import type { CreateGuest } from "../host/guest.ts";
 import type { GuestHost } from "../host/guest-host.ts";
 import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
+import { loadPython } from "../python/run/python-guest.ts";
 import type { Recorder } from "../record/recorder.ts";
 import { describeServerStack, loadServer } from "../server/load-server.ts";
 
@@ -65,6 +66,15 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
           asProcesses((system) => createGuest(system, omitsSourceLines)),
         prepareRecording: async (_options, recorder) => asProcesses(await prepareRecording(recorder)),
         describeStack,
+      };
+    }
+    case "python": {
+      const { prepareRun } = loadPython(program);
+      return {
+        prepareRun: ({ preemptMs }) => asProcesses(prepareRun(preemptMs ?? 0)),
+        prepareRecording: async ({ preemptMs }, recorder) =>
+          asProcesses(prepareRun(preemptMs ?? 0, recorder)),
+        describeStack: () => [],
       };
     }
     case "server": {

@@ -55,9 +55,9 @@ export function withSubjectDefaults(test: Test): Test {
   return vary(test, { options: isPreemptible(test.subject) ? withDefaultPreemption(options) : options });
 }
 
-/** Whether the subject has goroutines, to which `--preempt` applies. */
+/** Whether the subject has goroutines or threads, to which `--preempt` applies. */
 export function isPreemptible(subject: TestSubject): boolean {
-  return subject.kind === "guest" && subject.pool.language === "go";
+  return subject.kind === "guest" && ["go", "python"].includes(subject.pool.language);
 }
 
 /** Returns a note if `--preempt` was given for JavaScript. The options have their own note for `--bin`. */

@@ -32,6 +32,8 @@ import type { GoProcess } from "../run/go-guest.ts";
 /** The name under which a line shows an error that it does not assign. */
 const DROPPED_ERROR = "ignored error";
 
+type RecordedProcess = Pick<GoProcess, "listOwnFrames" | "toUserPath">;
+
 interface Goroutine {
   /** Null for one that serves the whole node. */
   readonly owner: Draft | null;
@@ -47,7 +49,7 @@ interface Turn {
 }
 
 export class ProcessRecorder implements ProcessObserver {
-  readonly #process: GoProcess;
+  readonly #process: RecordedProcess;
   readonly #log: ProcessLog;
   readonly #goroutines = new Map<number, Goroutine>();
   readonly #statements = new Map<string, Statement>();
@@ -58,7 +60,7 @@ export class ProcessRecorder implements ProcessObserver {
   /** The goroutine of the latest record. */
   #current = MAIN_GOROUTINE;
 
-  constructor(process: GoProcess, log: ProcessLog) {
+  constructor(process: RecordedProcess, log: ProcessLog) {
     this.#process = process;
     this.#log = log;
   }

@@ -1,0 +1,23 @@
+import type { SourceLocation } from "@gossip-glomers/history";
+import type { Effect } from "./protocol.ts";
+
+/** The process pauses a thread for `pauseMs`, once it has passed `steps` sites in this turn. */
+export interface PlannedPause {
+  readonly steps: number;
+  readonly pauseMs: number;
+}
+
+/**
+ * The simulator's half of what a runner knows about its language: source lines, pauses and records. There is one for
+ * each process. A method may throw a `ProtocolError`.
+ */
+export interface ProcessInstrumentation {
+  /** @param messages - the ids of the messages that the turn puts on stdin */
+  beginTurn(messages: readonly number[]): PlannedPause | null;
+  /** Returns the line that has caused an effect `out` or `unsupported`, whose items from index 2 on say where it was. */
+  locate(effect: Effect): SourceLocation | undefined;
+  /** Returns the payload that answers an effect `ask`. */
+  answer(effect: Effect): Uint8Array;
+  /** Gets each effect that the guest does not know. */
+  apply(effect: Effect): void;
+}

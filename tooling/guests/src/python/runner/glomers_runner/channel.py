@@ -1,0 +1,65 @@
+"""The node's side of the protocol in `process/protocol.ts`."""
+
+from __future__ import annotations
+
+import json
+import os
+from typing import NoReturn
+
+REQUESTS_FD = 3
+REPLIES_FD = 4
+READ_BYTES = 1 << 16
+ONLY_FOR_INPUT = -1
+
+# The originals, before other modules of the runner replace them.
+_read = os.read
+_write = os.write
+exit_process = os._exit
+
+_encode = json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
+
+#: What the node has done since its last reply.
+effects: list[tuple[object, ...]] = []
+
+
+def emit(*effect: object) -> None:
+    """Adds an effect to the next reply. The first item is its kind, and all items must be JSON values."""
+    effects.append(effect)
+
+
+def ask(*question: object) -> bytes:
+    """Asks the simulator for something that it has and the node lacks. No time passes, and no other thread runs."""
+    emit("ask", *question)
+    reply(ONLY_FOR_INPUT)
+    return receive()[1]
+
+
+def finish(*effect: object) -> NoReturn:
+    """Ends the process with a last effect."""
+    effects.append(effect)
+    reply(ONLY_FOR_INPUT)
+    exit_process(0)
+
+
+def reply(wake_at: int) -> None:
+    data = (_encode((wake_at, effects)) + "\n").encode()
+    effects.clear()
+    while data:
+        data = data[_write(REPLIES_FD, data) :]
+
+
+def receive() -> tuple[list[bytes], bytes]:
+    """Waits for a request, and returns the words of its head and its payload."""
+    data = _read_or_exit()
+    while b"\n" not in data:
+        data += _read_or_exit()
+    head, _, payload = data.partition(b"\n")
+    words = head.split()
+    length = int(words.pop())
+    while len(payload) < length:
+        payload += _read_or_exit()
+    return words, payload
+
+
+def _read_or_exit() -> bytes:
+    return _read(REQUESTS_FD, READ_BYTES) or exit_process(0)

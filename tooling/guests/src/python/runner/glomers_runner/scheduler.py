@@ -1,0 +1,186 @@
+"""Real threads, of which only one runs: the one that holds the baton.
+
+A thread that must wait passes the baton to a ready one, which the seed chooses. If none is ready, it ends the node's
+turn, and blocks until the simulator begins the next.
+"""
+
+from __future__ import annotations
+
+import _thread
+import heapq
+import random
+from typing import Callable
+
+from . import channel
+
+# The originals, before `threads.py` replaces them.
+allocate_real_lock = _thread.allocate_lock
+start_real_thread = _thread.start_new_thread
+get_real_ident = _thread.get_ident
+
+MAIN_IDENT = 1
+#: About what a line of Python takes. With less, two results of `time.time()` would be the same float.
+READING_NS = 1_000
+
+
+class Thread:
+    def __init__(self, ident: int) -> None:
+        self.ident = ident
+        #: The thread's key in `sys._current_frames()`.
+        self.real_ident = 0
+        self.baton = allocate_real_lock()
+        self.baton.acquire()
+        #: Names the current wait. It is 0 while the thread is running or ready.
+        self.wait_id = 0
+        #: These three describe the latest wait. Its subject is a lock, a queue, a thread's handle or a pipe.
+        self.waits_for: object = None
+        self.waits_since = 0
+        self.has_deadline = False
+        self.has_timed_out = False
+        #: The calls that could have waited and did not, and the rounds of `while` loops, since the thread last waited.
+        self.polls = 0
+        self.rounds = 0
+        self.on_end: list[Callable[[], None]] = []
+
+
+current = Thread(MAIN_IDENT)
+current.real_ident = get_real_ident()
+#: The threads that have not ended, by their idents.
+threads = {MAIN_IDENT: current}
+#: The number of threads that were ever started, with the main one.
+thread_count = 1
+#: Virtual time, in nanoseconds since the run began.
+now = 0
+#: The wall clock shows `now + wall_offset`.
+wall_offset = 0
+turn_count = 0
+is_in_turn = True
+chance = random.Random(0)
+
+#: Called as a turn begins, with the new bytes of stdin, and the planned pause: its steps, or -1, and its milliseconds.
+on_turn: list[Callable[[bytes, int, int], None]] = []
+#: Called at the end of the run, while all threads wait. It may emit effects, but must not wait.
+on_inspect: list[Callable[[], None]] = []
+
+_ready: list[Thread] = []
+#: A heap of (deadline, wait_id, thread). An entry is stale once the thread has another `wait_id`.
+_timers: list[tuple[int, int, Thread]] = []
+_wait_count = 0
+
+
+def read_clock() -> int:
+    global now
+    now += READING_NS
+    return now
+
+
+def wait(seconds: float | None = None, subject: object = None) -> bool:
+    """Suspends the current thread until `wake`. Returns False if the time ran out first."""
+    global _wait_count
+    me = current
+    _wait_count += 1
+    if seconds is not None:
+        heapq.heappush(_timers, (now + int(seconds * 1e9) + 1, _wait_count, me))
+    me.wait_id = _wait_count
+    me.waits_for = subject
+    me.waits_since = now
+    me.has_deadline = seconds is not None
+    me.has_timed_out = False
+    me.polls = me.rounds = 0
+    if _pass_baton() is not me:
+        me.baton.acquire()
+    return not me.has_timed_out
+
+
+def wait_in(waiters: list[Thread], seconds: float | None = None, subject: object = None) -> bool:
+    """Like `wait`, in a queue for `wake_one` and `wake_all`."""
+    me = current
+    waiters.append(me)
+    if wait(seconds, subject):
+        return True
+    if me in waiters:
+        waiters.remove(me)
+    return False
+
+
+def wake(thread: Thread) -> None:
+    if thread.wait_id:
+        thread.wait_id = 0
+        _ready.append(thread)
+
+
+def wake_one(waiters: list[Thread]) -> None:
+    while waiters:
+        thread = waiters.pop(0)
+        if thread.wait_id:
+            wake(thread)
+            return
+
+
+def wake_all(waiters: list[Thread]) -> None:
+    for thread in waiters:
+        wake(thread)
+    waiters.clear()
+
+
+def spawn(function: Callable[[], None]) -> Thread:
+    global thread_count
+    thread_count += 1
+    thread = Thread(thread_count)
+
+    def run() -> None:
+        thread.baton.acquire()
+        try:
+            function()
+        finally:
+            for callback in thread.on_end:
+                callback()
+            del threads[thread.ident]
+            _pass_baton()
+
+    thread.real_ident = start_real_thread(run, ())
+    threads[thread.ident] = thread
+    _ready.append(thread)
+    return thread
+
+
+def _pass_baton() -> Thread:
+    global current
+    me = current
+    while not _ready:
+        _end_turn()
+        begin_turn()
+    chosen = current = _ready.pop(chance.randrange(len(_ready)) if len(_ready) > 1 else 0)
+    if chosen is not me:
+        chosen.baton.release()
+    return chosen
+
+
+def _end_turn() -> None:
+    global is_in_turn
+    while _timers and _timers[0][2].wait_id != _timers[0][1]:
+        heapq.heappop(_timers)
+    is_in_turn = False
+    channel.reply(_timers[0][0] if _timers else channel.ONLY_FOR_INPUT)
+
+
+def begin_turn() -> None:
+    global now, wall_offset, turn_count, is_in_turn
+    words, text = channel.receive()
+    turn_count += 1
+    is_in_turn = True
+    at = int(words[1])
+    now = max(now, at)
+    if words[0] == b"inspect":
+        for inspect in on_inspect:
+            inspect()
+        return
+    wall_ms, wall_ns, steps, pause_ms = map(int, words[2:])
+    wall_offset = wall_ms * 1_000_000 + wall_ns - at
+    while _timers and _timers[0][0] <= now:
+        _, wait_id, thread = heapq.heappop(_timers)
+        if thread.wait_id == wait_id:
+            thread.has_timed_out = True
+            wake(thread)
+    for callback in on_turn:
+        callback(text, steps, pause_ms)
