@@ -50,8 +50,22 @@ jobs:
       - name: zsh for the docs' commands, and serde_json, with which the Rust template builds offline
         if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh librust-serde-json-dev
+      - name: The oldest Python on which the runner is tested
+        id: oldest
+        uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        with:
+          python-version: "3.9"
+          update-environment: false
+      - name: The newest Python on which the runner is tested
+        id: newest
+        uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        with:
+          python-version: "3.14"
+          update-environment: false
       - run: npx -y pnpm@12 test
       - run: npx -y pnpm@12 test:all
+        env:
+          GLOMERS_TEST_PYTHONS: ${{ steps.oldest.outputs.python-path }}:${{ steps.newest.outputs.python-path }}
       - name: Runs in virtual time, on the toolchain's Node and on this machine's
         run: bash .ci/repeats
       - name: The bins on the oldest Node that we support, and on older ones
@@ -97,7 +111,7 @@ jobs:
       - run: npx -y pnpm@12 run test:browsers
 
   workflows:
-    name: Workflows and shell
+    name: Workflows, shell and Python
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
@@ -115,6 +129,12 @@ jobs:
           echo "$(go env GOPATH)/bin" >>"$GITHUB_PATH"
       - run: npx -y pnpm@12 install --frozen-lockfile
       - run: npx -y pnpm@12 run check:workflows --need-tools
+      # The image has Miniconda.
+      - name: Ruff and mypy
+        run: |
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/linters" --override-channels -c conda-forge --file .ci/python-linters.txt
+          echo "$RUNNER_TEMP/linters/bin" >>"$GITHUB_PATH"
+      - run: bash .ci/python --need-tools
 
   bins:
     # The toolchain has its own Node, so this job runs the built programs on the versions that
