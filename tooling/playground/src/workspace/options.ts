@@ -49,6 +49,12 @@ export function getPartition(options: string): Partition | null {
 }
 
 export function withPartition(options: string, partition: Partition | null): string {
-  if (partition === null || partition.links.length === 0) return withOption(options, "--at", null);
+  if (partition === null || partition.links.length === 0) return withoutPartitions(options);
   return withOption(options, "--at", formatPartition(partition, listNodes(options)));
+}
+
+/** The controls show only the first partition, but a hard run may have several in a row. */
+function withoutPartitions(options: string): string {
+  const rest = withOption(options, "--at", null);
+  return getPartition(rest) === null ? rest : withoutPartitions(rest);
 }

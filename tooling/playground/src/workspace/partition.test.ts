@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { withPartition } from "./options.ts";
 import {
   formatPartition,
   getLinkKey,
@@ -43,3 +44,8 @@ test.each(["3s kill n0", "2-6s cut n9", "2-6s cut n0->n1", "2s cut n0"])(
   "%s cannot be drawn, and parses to null",
   (script) => expect(parsePartition(script, nodes)).toBeNull(),
 );
+
+test("healing the network removes every partition of a run that has several", () => {
+  const options = "--node-count 3 --at '0-1s cut n0' --at '1-2s cut n1' --at '2-3s cut n2' --rate 5";
+  expect(withPartition(options, null)).toBe("--node-count 3 --rate 5");
+});
