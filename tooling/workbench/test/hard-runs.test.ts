@@ -142,6 +142,23 @@ async function runHardOnly(id: string, mode: string, { isRealTime = false, seed 
   });
 }
 
+describe("the rolling partition finds an acknowledgement that removes another entry of a retry queue", () => {
+  it.each([
+    ["3c", "removes-by-stale-index", 1],
+    ["3c", "removes-by-stale-index", 2],
+    ["3c", "removes-by-stale-index", 3],
+    ["3d", "leaf-clears-queue", 1],
+  ])("%s: %s, with seed %i", async (id, mode, seed) => {
+    const completed = await runHardOnly(id, mode, { seed });
+    expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: "invalid" });
+  });
+
+  it("and passes a queue that removes just the acknowledged one", async () => {
+    const completed = await runHardOnly("3c", "retry-queue");
+    expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: null });
+  });
+});
+
 it("a run whose node exits has crashed, and no load can excuse that", async () => {
   const completed = await runHardOnly("1", "exit", { file: fixture("misbehave.mjs") });
   expect(completed.at(-1)?.evidence).toMatchObject({ status: "crashed", isProven: true });
@@ -229,7 +246,7 @@ describe("the short recovery of real time", () => {
 
   it("does not accuse a node that gossips every few seconds", async () => {
     expect(await runHurried("slow-gossip")).toEqual(
-      [11, 29, 13, 13].map((seconds) => `passed after ${seconds} s`),
+      [11, 29, 13, 13, 28].map((seconds) => `passed after ${seconds} s`),
     );
   });
 

@@ -47,7 +47,29 @@ describe.each(CHALLENGES)("the hard runs of $id", (challenge) => {
   it("have partitions if and only if the official run has, or the page asks for them", () => {
     const verbs = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []).map(({ verb }) => verb);
     const isAsked = officialArgs.includes("--nemesis") || hasDemand(challenge, "partition tolerance");
-    expect(verbs).toEqual(isAsked ? ["cut", "cut"] : []);
+    expect(new Set(verbs)).toEqual(new Set(isAsked ? ["cut"] : []));
+  });
+
+  it("make one partition at a time, of a size that Maelstrom's nemesis makes", () => {
+    for (const { args } of hardRuns) {
+      const { nodes, script } = parse(args);
+      const sizes = [1, Math.floor(nodes.length / 2), Math.floor((nodes.length - 1) / 3)];
+      let healedAt = 0;
+      for (const { from, to, targets } of script?.faults ?? []) {
+        expect(sizes).toContain(targets.length);
+        expect(from).toBeGreaterThanOrEqual(healedAt);
+        healedAt = to;
+      }
+    }
+  });
+
+  it("make no more broadcasts than the official run", () => {
+    const official = parse(officialArgs);
+    if (official.workload !== "broadcast") return;
+    for (const { args } of hardRuns) {
+      const { rate, timeLimitSeconds } = parse(args);
+      expect(rate * timeLimitSeconds).toBeLessThanOrEqual(official.rate * official.timeLimitSeconds);
+    }
   });
 
   it("include one that assigns as Maelstrom 0.2.3 does, if the workload is kafka", () => {
@@ -75,3 +97,15 @@ describe.each(CHALLENGES)("the hard runs of $id", (challenge) => {
     }
   });
 });
+
+it.each(["3c", "3d", "3e"])(
+  "the rolling partition of %s cuts off each node once, and heals under load",
+  (id) => {
+    const hardRuns = CHALLENGES.filter((challenge) => challenge.id === id).flatMap(listHardRuns);
+    const rolling = hardRuns.find(({ name }) => name === "rolling partition");
+    const { nodes, script, timeLimitSeconds } = parse(rolling?.args ?? []);
+    const cuts = script?.faults ?? [];
+    expect(cuts.flatMap(({ targets }) => targets).toSorted()).toEqual(nodes.toSorted());
+    expect(cuts.at(-1)?.to).toBeLessThan(timeLimitSeconds * 1e9);
+  },
+);

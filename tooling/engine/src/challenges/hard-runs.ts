@@ -18,7 +18,14 @@ import { type Challenge, hasDemand } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
 export type HardRunName =
-  "smoke" | "stale reads" | "last add" | "contention" | "slow node" | "healed partition" | "final partition";
+  | "smoke"
+  | "stale reads"
+  | "last add"
+  | "contention"
+  | "slow node"
+  | "healed partition"
+  | "final partition"
+  | "rolling partition";
 
 export interface HardRun {
   readonly name: HardRunName;
@@ -49,6 +56,18 @@ const SLOW_NODE_DELAY_MS = 50;
  * refused cas can all be up to date by chance. Of n0's last two adds, the second at least succeeds.
  */
 const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add 4", "0.4s n0 add 4"];
+
+/** A node of 25 then gets about three requests during its turn in a rolling partition. */
+const ROLLING_RATE = 200;
+
+/**
+ * A rolling partition cuts off each group of nodes for this long. It is no round number, so that a new value can
+ * follow a heal before a node's timer resends the lost ones.
+ */
+const TURN_MS = 370;
+
+/** The load lasts this long for each turn, so that it goes on after the last heal. */
+const LOAD_PER_TURN_MS = 400;
 
 type Changes = Partial<TestOptions>;
 
@@ -137,6 +156,13 @@ const RECIPES: readonly Recipe[] = [
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "1-3s cut n1"),
   },
+  {
+    name: "rolling partition",
+    difference: "Partitions cut off every node in turn, while many values are in flight.",
+    appliesTo: (official, challenge) =>
+      official.workload === "broadcast" && mustToleratePartitions(official, challenge),
+    plan: planRollingPartition,
+  },
 ];
 
 /** Returns the hard runs of a challenge, in the order in which to make them. */
@@ -205,6 +231,41 @@ function planPartition(official: TestOptions, scriptLine: string): Plan {
     script: [scriptLine],
     hasPartition: true,
   };
+}
+
+/**
+ * A retry queue that drops the wrong entry loses a value only if it holds a lost message when another one is
+ * acknowledged, and if no second path brings the value. Any link may be the only path in a node's overlay, so each
+ * is cut and healed under load.
+ */
+function planRollingPartition(official: TestOptions): Plan {
+  const groups = groupForTurns(official.nodes);
+  const seconds = (groups.length * LOAD_PER_TURN_MS) / 1000;
+  const officialRequests = official.rate * official.timeLimitSeconds;
+  const script = groups.map(
+    (group, turn) => `${turn * TURN_MS}-${(turn + 1) * TURN_MS}ms cut ${group.join(" ")}`,
+  );
+  return {
+    rate: Math.min(ROLLING_RATE, officialRequests / seconds),
+    seconds,
+    changes: addLatency(official),
+    script,
+    hasPartition: true,
+  };
+}
+
+/**
+ * The first node is often a hub, and is cut off alone. The others go in groups of the size of Maelstrom's
+ * `minority-third` (MAELSTROM.md 6). They are dealt out like cards, which parts the neighbours in a grid of 25.
+ */
+function groupForTurns(nodes: readonly string[]): readonly (readonly string[])[] {
+  const others = nodes.slice(1);
+  const groupSize = Math.max(1, Math.floor(others.length / 3));
+  const groupCount = Math.ceil(others.length / groupSize);
+  const groups = Array.from({ length: groupCount }, (_, group) =>
+    others.filter((_, index) => index % groupCount === group),
+  );
+  return [nodes.slice(0, 1), ...groups];
 }
 
 /**

@@ -81,3 +81,21 @@ test("a narrow pass gets the terminal's warning", async () => {
 test("every step has a wrong solution", () => {
   expect(new Set(WRONG_SOLUTIONS.map(({ step }) => step))).toEqual(new Set(STEPS.map(({ id }) => id)));
 });
+
+test("step 3c finds an acknowledgement that ends all resending to its sender, in the rolling partition", async () => {
+  const step = getStep("3c");
+  const code = editSolution(
+    "3c",
+    ["function sendUntilAcknowledged", "const timers = [];\nfunction sendUntilAcknowledged"],
+    ["resending.cancel()", "timers.forEach(([peer, timer]) => peer === neighbour && timer.cancel())"],
+    [/const resending.*/, "timers.push([neighbour, node.every(1_000, send)]);"],
+  );
+  const workspace = { ...createWorkspace(step), code };
+  const result = await gradeStep(step, ({ planned, options, seed }) => {
+    // Earlier runs may find the mistake by chance, so they get the solution.
+    const graded =
+      planned?.name === "rolling partition" ? workspace : { ...workspace, code: editSolution("3c") };
+    return runWorkspace({ ...graded, options, seed }, { isGrading: true, planned });
+  });
+  expect(result?.failure?.run.planned?.name).toBe("rolling partition");
+});
