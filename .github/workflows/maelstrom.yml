@@ -61,7 +61,7 @@ jobs:
         env:
           # Nightly and manual runs ignore the cache: Maelstrom chooses other faults every time.
           TURBO_FORCE: ${{ github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' }}
-        run: npx -y pnpm@12 run maelstrom --filter="./packages/$PACKAGE"
+        run: sh .ci/maelstrom-job "$PACKAGE"
       - name: Show the results
         if: ${{ !cancelled() }}
         run: |

@@ -236,6 +236,24 @@ test.each([
   );
 });
 
+test.each<[outcomes: readonly string[] | null, code: number]>([
+  [["passed", "not judged"], 0],
+  [["failed", "not judged"], 2],
+  [["not run", "not judged"], 2],
+  [null, 2],
+])("a job of the workflow whose task fails with the rows %j exits with %i", async (outcomes, code) => {
+  const results = "packages/txn/maelstrom/results.json";
+  const toJson = (all: readonly string[]) =>
+    JSON.stringify({ rows: all.map((outcome) => ({ id: "6c", outcome })) });
+  mkdirSync(join(folder, "packages/txn/maelstrom"), { recursive: true });
+  // The results of an earlier run must not count.
+  writeFileSync(join(folder, results), toJson(["not judged"]));
+  writeStub("npx", `${outcomes === null ? "" : `echo '${toJson(outcomes)}' >${results}`}\nexit 2`);
+  const env = { PATH: `${join(folder, "bin")}:${process.env.PATH}` };
+  const result = await runProgram("/bin/sh", [join(root, ".ci/maelstrom-job"), "txn"], { cwd: folder, env });
+  expect([result.code, result.output.includes("::warning::")]).toEqual([code, code === 0]);
+});
+
 test("install installs the requested version, and then runs the doctor", async () => {
   await runStep("install", {});
   await runStep("install", { INPUT_VERSION: "0.2.2", INPUT_SHA256: "b".repeat(64), INPUT_BIN: "./node" });

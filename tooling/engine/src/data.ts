@@ -15,6 +15,7 @@ export {
   examineRun,
   findLeadingRace,
   PROBLEMS_BY_STATUS,
+  withLoad,
 } from "./challenges/evidence.ts";
 export {
   type Baseline,
@@ -26,7 +27,14 @@ export {
 } from "./challenges/grade.ts";
 export { HARD_LATENCY_MS } from "./challenges/hard-runs.ts";
 export { hasAnsweredRequest, hasMalformedReply } from "./challenges/judge-hard-run.ts";
-export { describeLoad } from "./challenges/machine-load.ts";
+export {
+  ANY_NODE,
+  describeWait,
+  examineLoad,
+  excuseMisses,
+  excuseStart,
+  type Wait,
+} from "./challenges/machine-load.ts";
 export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export { MessageCounter } from "./challenges/message-budget.ts";
 export * from "./challenges/metrics.ts";

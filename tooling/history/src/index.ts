@@ -140,10 +140,12 @@ export { datumFromJson, datumToJson } from "./trace/datum-json.ts";
 export type {
   DropEvent,
   DropReason,
+  LoadSample,
   LogEvent,
   MachineLoad,
   NodeFault,
   NodeFaultEvent,
+  NodeLoad,
   OperationEvent,
   PreemptionEvent,
   SendEvent,

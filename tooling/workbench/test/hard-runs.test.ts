@@ -195,7 +195,9 @@ describe("a slow node that breaks beside another cluster", () => {
       hasRoom,
     });
     expect(executed.map(({ evidence }) => evidence.problem)).toEqual([null, null, null]);
-    return executed.filter(({ disturbed }) => disturbed).map(({ planned }) => planned.name);
+    return executed
+      .filter(({ replaced }) => replaced?.some(({ cause }) => cause.kind === "overlap"))
+      .map(({ planned }) => planned.name);
   }
 
   it("never meets one with --jobs 1", async () => expect(await runAmong("none")).toEqual([]));

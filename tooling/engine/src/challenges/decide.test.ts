@@ -7,10 +7,9 @@ import { planRuns, type RunName } from "./plan.ts";
 type Facts = Partial<Evidence>;
 type FactsByRun = { readonly [run in RunName]?: Facts };
 
-const late = { machineLoad: { seconds: 30, latestMs: 90, starvedSeconds: 0 } };
-const starved = { machineLoad: { seconds: 30, latestMs: 3, starvedSeconds: 12 } };
-const quiet = { machineLoad: { seconds: 30, latestMs: 3, starvedSeconds: 0 } };
-const overloaded = { ...late, isOverloaded: true };
+const late = { machineLoad: { seconds: 30, latestMs: 900, starvedSeconds: 0 } };
+const quiet = { machineLoad: { seconds: 30, latestMs: 3, starvedSeconds: 30 } };
+const overloaded = { ...late, excusingWait: { waitedMs: 900, withinMs: 5000 } };
 const invalid: Facts = { status: "invalid", problem: "invalid" };
 const unknown: Facts = { status: "unknown", problem: "validity unknown" };
 const crashed: Facts = { status: "crashed", problem: "crash" };
@@ -52,26 +51,17 @@ it.each<[what: string, official: Facts, outcome: string, doubt: string | undefin
   ["meets the limits, with any number of bytes", {}, "passed", undefined],
   ["meets them under load, beside others", { ...late, hasOverlapped: true }, "passed", undefined],
   ["is slow in virtual time", measure(1, 700), "failed", undefined],
-  ["is slow on an idle machine", { ...measure(1, 700), ...quiet }, "failed", undefined],
-  ["is slow while timers are late", { ...measure(1, 700), ...late }, "not judged", "load"],
-  ["is slow while no core is idle", { ...measure(1, 700), ...starved }, "not judged", "load"],
-  ["sends far too much under load", { ...measure(100), ...late }, "failed", "load"],
-  ["lacks a figure under load", { metrics: [], ...late }, "failed", "load"],
-  [
-    "is invalid without a timeout",
-    { ...invalid, ...late, metrics: [["availability", 1]] },
-    "failed",
-    undefined,
-  ],
-  ["is invalid with timeouts", { ...invalid, ...late, metrics: [["availability", 0.9]] }, "failed", "load"],
+  ["is slow without waiting for a processor", { ...measure(1, 700), ...quiet }, "failed", undefined],
+  ["is slow while it waits for one", { ...measure(1, 700), ...late }, "not judged", "load"],
+  ["sends far too much under load", { ...measure(100), ...late }, "failed", undefined],
+  ["lacks a figure under load", { metrics: [], ...late }, "failed", undefined],
+  ["is invalid under load that does not explain it", { ...invalid, ...late }, "failed", undefined],
   ["is invalid through load", { ...invalid, ...overloaded }, "not judged", "load"],
   ["is unknown through load", { ...unknown, ...overloaded }, "not judged", "load"],
-  ["is unknown for another reason", { ...unknown, ...late }, "failed", "load"],
   ["does not start through load", { ...crashed, ...overloaded }, "not judged", "load"],
-  ["overloads itself on an idle machine", { ...invalid, ...overloaded, ...quiet }, "failed", undefined],
   ["has a wrong result under load", { ...invalid, ...overloaded, isProven: true }, "failed", undefined],
   ["crashes under load", { ...crashed, ...late, isProven: true }, "failed", undefined],
-  ["has a malformed reply under load", { problem: "malformed reply", ...overloaded }, "failed", "load"],
+  ["has a malformed reply under load", { problem: "malformed reply", ...overloaded }, "failed", undefined],
   [
     "has a reply that the machine may have delayed",
     { ...quiet, hasExcusedDelay: true },

@@ -8,7 +8,7 @@ import type { Breach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
 import type { Evidence, MetricEntries } from "./evidence.ts";
 import { type Grade, gradeRun } from "./grade.ts";
-import { describeLoad } from "./machine-load.ts";
+import { describeWait, excuseMisses } from "./machine-load.ts";
 import { findNarrowPass, type NarrowPass } from "./narrow-pass.ts";
 import type { PlannedRun, RunName } from "./plan.ts";
 
@@ -26,12 +26,10 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   readonly doubt: Doubt | null;
 }
 
-/** A cause outside the node that may have kept it from passing. */
+/** A cause outside the node that can account for every shortfall, so that the challenge is not judged. */
 export interface Doubt {
   readonly kind: "load" | "overlap" | "shared file" | "virtual time";
   readonly reason: string;
-  /** Whether it can account for every shortfall. */
-  readonly isSufficient: boolean;
 }
 
 /** Returns the next run to make, or null once the evidence is enough to decide. */
@@ -65,15 +63,15 @@ export function decide(challenge: Challenge, evidence: readonly Evidence[]): Ver
     narrowPass: null,
   };
   if (facts.shortfalls.length > 0) {
-    const doubt = findInterference(shown) ?? findLoad(challenge, shown, limits);
-    return { ...facts, outcome: doubt?.isSufficient ? "not judged" : "failed", doubt };
+    const doubt = findInterference(shown) ?? findLoad(shown, facts.missed);
+    return { ...facts, outcome: doubt === null ? "failed" : "not judged", doubt };
   }
 
   // Maelstrom ignores a node after a late reply, and only an idle machine can tell whose fault that was.
   const delayed = evidence.find(({ hasExcusedDelay }) => hasExcusedDelay);
   if (delayed?.machineLoad) {
     const reason = `timers were up to ${Math.ceil(delayed.machineLoad.latestMs)} ms late`;
-    const doubt: Doubt = { kind: "load", reason, isSufficient: true };
+    const doubt: Doubt = { kind: "load", reason };
     return { ...facts, outcome: "not judged", shortfalls: ["a late reply"], doubt };
   }
   const narrowPass = findNarrowPass(challenge, new Map(facts.metrics));
@@ -100,21 +98,18 @@ function gradeFigures(challenge: Challenge, official: Evidence): Grade | null {
 }
 
 function findInterference({ virtualTimeLimit, hasOverlapped, sharedFile }: Evidence): Doubt | null {
-  if (virtualTimeLimit !== undefined)
-    return { kind: "virtual time", reason: virtualTimeLimit, isSufficient: true };
-  if (hasOverlapped) return { kind: "overlap", reason: "other rows ran beside it", isSufficient: true };
+  if (virtualTimeLimit !== undefined) return { kind: "virtual time", reason: virtualTimeLimit };
+  if (hasOverlapped) return { kind: "overlap", reason: "other rows ran beside it" };
   if (sharedFile === undefined) return null;
   const reason = `an earlier run may have left ${sharedFile}; keep a node's files in GLOMERS_DATA_DIR`;
-  return { kind: "shared file", reason, isSufficient: true };
+  return { kind: "shared file", reason };
 }
 
-function findLoad(challenge: Challenge, evidence: Evidence, limits: Grade | null): Doubt | null {
-  const { status, problem, metrics, isProven, machineLoad = null, isOverloaded = false } = evidence;
-  const reason = describeLoad(machineLoad, challenge);
-  if (reason === null || isProven) return null;
-  // If no operation timed out or was slow, delays cannot explain an invalid history. A retry that happens to be
-  // valid would hide a real bug.
-  if (status === "invalid" && new Map(metrics).get("availability") === 1 && !isOverloaded) return null;
-  const isSufficient = problem === null ? limits?.isExcusable === true : status !== "valid" && isOverloaded;
-  return { kind: "load", reason, isSufficient };
+/** A run with a problem has no figures that count, so only that problem needs an excuse. */
+function findLoad(evidence: Evidence, missed: Grade["missed"]): Doubt | null {
+  const { status, problem, metrics, isProven, excusingWait = null, machineLoad = null } = evidence;
+  // A valid run has a problem only if a node has broken a rule.
+  if (isProven || (status === "valid" && problem !== null)) return null;
+  const wait = problem === null ? excuseMisses(machineLoad, missed, new Map(metrics)) : excusingWait;
+  return wait === null ? null : { kind: "load", reason: describeWait(wait) };
 }

@@ -9,6 +9,7 @@ import { type Challenge, listRequirements } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./judge-hard-run.ts";
+import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
 import { exceedsBudget } from "./message-budget.ts";
 import {
   collectRunMetrics,
@@ -22,7 +23,7 @@ import type { PlannedRun, RunName } from "./plan.ts";
 export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 
 /** Plain data, so that a worker can send it. A fact that does not apply to the run is absent. */
-export interface Evidence extends Circumstances {
+export interface Evidence extends Circumstances, LoadEvidence {
   readonly run: RunName;
   readonly status: Status;
   /** Why the run fails the challenge, in a few words, or null. Missed limits are for `decide` to find. */
@@ -47,8 +48,6 @@ export interface Evidence extends Circumstances {
 /** The surroundings of a run, which only its executor knows. */
 interface Circumstances {
   readonly machineLoad?: MachineLoad | null;
-  /** Whether the run's report says that load may have caused its failure. */
-  readonly isOverloaded?: boolean;
   /** Whether another cluster ran at the same time, with which the nodes may have shared a file or a port. */
   readonly hasOverlapped?: boolean;
   /** A file that an earlier run may have left, and that this one could not be kept from. */
@@ -63,6 +62,13 @@ export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } 
   unknown: "validity unknown",
   crashed: "crash",
 };
+
+/** Adds what the load during a run in real time means for its problem. */
+export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
+  if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
+  if (outcome.kind === "crashed") return { ...evidence, machineLoad, excusingWait: excuseStart(machineLoad) };
+  return { ...evidence, machineLoad, ...examineLoad(machineLoad, outcome.judged) };
+}
 
 export function examineRun(
   challenge: Challenge,

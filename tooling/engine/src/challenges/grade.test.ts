@@ -56,57 +56,6 @@ describe("a run of challenge 3d", () => {
   });
 });
 
-describe("whether load can excuse a failure", () => {
-  const good = new Map<MetricName, number>([
-    ["msgs/op", 1.04],
-    ["server bytes", 1000],
-    ["median latency", 285],
-    ["max latency", 529],
-  ]);
-
-  it.each<[what: string, isExcusable: boolean, changes: readonly [MetricName, number][]]>([
-    ["a run that passes needs no excuse", false, []],
-    ["any latency is excusable", true, [["max latency", 9000]]],
-    ["up to three times the messages are excusable", true, [["msgs/op", 5.9]]],
-    ["more messages than that are not", false, [["msgs/op", 6.1]]],
-    [
-      "latency is not excusable beside a flood of messages, which causes the load",
-      false,
-      [
-        ["max latency", 9000],
-        ["msgs/op", 35],
-      ],
-    ],
-  ])("%s", (_, isExcusable, changes) => {
-    expect(gradeRun(findChallenge("3d"), true, new Map([...good, ...changes]))).toMatchObject({
-      isExcusable,
-    });
-  });
-
-  it("an invalid or unknown verdict and a missing metric are not excusable", () => {
-    const late = new Map(good).set("max latency", 9000);
-    expect(gradeRun(findChallenge("3d"), false, late).isExcusable).toBe(false);
-    expect(gradeRun(findChallenge("3d"), "unknown", late).isExcusable).toBe(false);
-    expect(gradeRun(findChallenge("3d"), true, new Map([["max latency", 9000]])).isExcusable).toBe(false);
-  });
-
-  it.each<[id: string, name: MetricName]>([
-    ["2", "server messages"],
-    ["4", "unstored adds"],
-    ["5c+f", "failed sends while cut"],
-    ["6c", "anomalies vs. causal"],
-  ])("in %s, a count of %s is not excusable", (id, name) => {
-    const others: [MetricName, number][] = [
-      ["msgs/op", 0.01],
-      ["server bytes", 1000],
-    ];
-    expect(gradeRun(findChallenge(id), true, new Map([...others, [name, 1]]))).toMatchObject({
-      passed: false,
-      isExcusable: false,
-    });
-  });
-});
-
 it("better figures never turn a pass into a failure", () => {
   const figures = fc.record({
     msgs: fc.float({ min: 0, max: 40, noNaN: true }),
@@ -142,7 +91,6 @@ describe("a requirement is undecided, and not a shortfall", () => {
     expect(gradeRun(findChallenge("5c+f"), true, measures)).toMatchObject({
       passed: true,
       shortfalls: [],
-      isExcusable: false,
       unjudged: ["sends keep succeeding on both sides: did not occur in this run"],
     });
   });

@@ -1,7 +1,7 @@
 /** Grades a run against the requirements of its challenge. */
 import type { Validity } from "@gossip-glomers/checkers";
 import { type Challenge, listRequirements, type Requirement } from "./challenges.ts";
-import { formatMetric, isDuration, type MetricName, type Metrics } from "./metrics.ts";
+import { formatMetric, type Metrics } from "./metrics.ts";
 
 export interface Grade {
   readonly passed: boolean;
@@ -9,8 +9,6 @@ export interface Grade {
   readonly shortfalls: readonly string[];
   /** The requirements that were not met. */
   readonly missed: readonly Requirement[];
-  /** Whether the run failed, but a busy machine could account for every shortfall. */
-  readonly isExcusable: boolean;
   /** One line for each requirement that this run cannot decide, with the reason. */
   readonly unjudged: readonly string[];
   /** One line for each comparison with another challenge, with both figures. None of them fails the run. */
@@ -32,15 +30,9 @@ export type LookUpMetrics = (challengeId: string) => Baseline | string;
 /** The lookup for a challenge that is graded alone, or while the others still run. */
 export const noOtherMetrics: LookUpMetrics = (id) => `row ${id} was not run`;
 
-/**
- * On a busy machine, values that would have been batched are sent one by one, and unacknowledged ones are
- * resent. That can multiply the messages by up to this factor. A larger excess is the nodes' own doing.
- */
-const MAX_MESSAGE_FACTOR_UNDER_LOAD = 3;
-
 type Evaluation =
   | { readonly status: "met" }
-  | { readonly status: "missed"; readonly text: string; readonly couldBeLoad: boolean }
+  | { readonly status: "missed"; readonly text: string }
   | { readonly status: "undecided" | "compared"; readonly text: string };
 
 /**
@@ -58,8 +50,6 @@ export function gradeRun(
   const unjudged = new Set<string>();
   const comparisons: string[] = [];
   if (valid !== true) shortfalls.add(valid === false ? "invalid" : "validity unknown");
-  // Load never excuses an invalid or unknown verdict.
-  let couldAllBeLoad = valid === true;
   for (const requirement of listRequirements(challenge)) {
     const evaluation = evaluate(requirement, metrics, lookUpMetrics);
     if (evaluation.status === "undecided") unjudged.add(evaluation.text);
@@ -67,14 +57,11 @@ export function gradeRun(
     if (evaluation.status !== "missed") continue;
     shortfalls.add(evaluation.text);
     missed.push(requirement);
-    couldAllBeLoad &&= evaluation.couldBeLoad;
   }
-  const passed = shortfalls.size === 0;
   return {
-    passed,
+    passed: shortfalls.size === 0,
     shortfalls: [...shortfalls],
     missed,
-    isExcusable: !passed && couldAllBeLoad,
     unjudged: [...unjudged],
     comparisons,
   };
@@ -91,7 +78,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   const { measure } = requirement;
   const label = formatRequirement(requirement);
   const value = metrics.get(measure);
-  if (value === undefined) return { status: "missed", text: `${measure} not measured`, couldBeLoad: false };
+  if (value === undefined) return { status: "missed", text: `${measure} not measured` };
   if (value === null) return { status: "undecided", text: `${label}: did not occur in this run` };
 
   // A label in words does not name the metric, so the measured value must.
@@ -102,8 +89,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
     const bound = requirement.than;
     const isMet = requirement.relation === "<" ? value < bound : value <= bound;
     if (isMet) return { status: "met" };
-    const couldBeLoad = couldLoadExplain(measure, value, bound);
-    return { status: "missed", text: `${label}, not ${measured}`, couldBeLoad };
+    return { status: "missed", text: `${label}, not ${measured}` };
   }
 
   const baseline = lookUpMetrics(requirement.lessThanRow);
@@ -118,10 +104,4 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   }
   const text = value < bound ? `${label}: ${figures}` : `warning: not ${label}: ${figures}`;
   return { status: "compared", text };
-}
-
-/** A busy machine can lengthen any duration, and raise the traffic within a bound. */
-function couldLoadExplain(metric: MetricName, value: number, bound: number): boolean {
-  const isTraffic = metric === "msgs/op" || metric === "server bytes";
-  return isDuration(metric) || (isTraffic && value <= MAX_MESSAGE_FACTOR_UNDER_LOAD * bound);
 }

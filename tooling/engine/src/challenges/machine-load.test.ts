@@ -1,32 +1,174 @@
-import type { MachineLoad } from "@gossip-glomers/history";
-import { expect, test } from "vitest";
-import { CHALLENGES, type Challenge, withoutVirtualTargets } from "./challenges.ts";
-import { computeToleranceMs, describeLoad } from "./machine-load.ts";
+import type { FindingKind } from "@gossip-glomers/diagnostics";
+import { type LoadSample, type MachineLoad, type Operation, runOfEvents } from "@gossip-glomers/history";
+import { describe, expect, it } from "vitest";
+import type { Requirement } from "./challenges.ts";
+import { ANY_NODE, examineLoad, excuseMisses, excuseStart } from "./machine-load.ts";
+import type { MetricName } from "./metrics.ts";
 
-function findChallenge(id: string): Challenge {
-  const found = CHALLENGES.find((candidate) => candidate.id === id);
-  if (found === undefined) throw new Error(`no challenge ${id}`);
-  return withoutVirtualTargets(found);
+const NS_PER_SECOND = 1e9;
+
+/** Builds a measurement with a sample for each second. A second without facts had no waits. */
+function measure(
+  seconds: number,
+  describeSecond: (second: number) => Partial<LoadSample> = () => ({}),
+): MachineLoad {
+  const samples = Array.from({ length: seconds }, (_, second) => ({
+    durationMs: 1000,
+    stallMs: 0,
+    waitedMs: 0,
+    nodes: [],
+    ...describeSecond(second),
+  }));
+  // No processor is ever idle, which by itself excuses nothing.
+  return { seconds, latestMs: 0, starvedSeconds: seconds, samples };
 }
 
-test.each([
-  ["3d", 60],
-  ["3e", 200],
-  ["5c", 25],
-  ["1", 500],
-])("challenge %s tolerates timers that are %d ms late", (id, ms) => {
-  expect(computeToleranceMs(findChallenge(id))).toBe(ms);
+function waiting(node: string, waitedMs: number, awakeMs = waitedMs): Partial<LoadSample> {
+  return { nodes: [{ node, waitedMs, awakeMs }] };
+}
+
+/** Builds a run with a request in each second from 0 to 20. The one at `failsAt` times out. */
+function createRun(failsAt: number | null) {
+  const events = Array.from({ length: 21 }, (_, second) => second).flatMap((second) =>
+    (["invoke", second === failsAt ? "info" : "ok"] as const).map((type, offset) => {
+      const at = second * NS_PER_SECOND + offset;
+      const op: Operation = {
+        index: 2 * second + offset,
+        time: at,
+        type,
+        process: second,
+        f: "read",
+        value: null,
+      };
+      return { kind: "op", at, op, request: second, ...(type === "ok" && { reply: 100 + second }) } as const;
+    }),
+  );
+  return runOfEvents(events);
+}
+
+describe("a node that falls silent for good", () => {
+  function examineSilence(load: MachineLoad, fromSecond = 15, nodes = ["n1"]) {
+    const at = fromSecond * NS_PER_SECOND;
+    const findings = nodes.map((node) => ({ kind: "unresponsive", severity: "error", node, at }) as const);
+    return examineLoad(load, { valid: false, run: createRun(fromSecond), findings });
+  }
+
+  it.each<[what: string, describeSecond: (second: number) => Partial<LoadSample>]>([
+    ["nobody waits", () => ({})],
+    ["only its peer waits", () => waiting("n0", 900)],
+    ["it has waited only before", (second) => (second < 15 ? waiting("n1", 900) : {})],
+    ["it spins, and gets half a processor", () => waiting("n1", 500, 1000)],
+    ["we stall briefly again and again", () => ({ stallMs: 50, waitedMs: 800 })],
+  ])("is to blame if %s", (_, describeSecond) => {
+    expect(examineSilence(measure(30, describeSecond))).toEqual({ hasFallenSilent: true });
+  });
+
+  it.each<[what: string, describeSecond: () => Partial<LoadSample>]>([
+    ["it hardly gets a processor", () => waiting("n1", 900)],
+    ["we hardly get one", () => ({ stallMs: 900 })],
+    ["Maelstrom and its nodes hardly get one", () => waiting(ANY_NODE, 900)],
+  ])("is excused if %s", (_, describeSecond) => {
+    expect(examineSilence(measure(30, describeSecond))).toEqual({
+      excusingWait: expect.objectContaining({ waitedMs: expect.any(Number) }),
+    });
+  });
+
+  it("is excused if it may be waiting for a silent peer that gets no processor", () => {
+    const load = measure(30, () => waiting("n0", 900));
+    expect(examineSilence(load, 15, ["n0", "n1"]).hasFallenSilent).toBeUndefined();
+  });
+
+  it("may be catching up if it is at work after the main phase, but not if it sleeps", () => {
+    expect(
+      examineSilence(
+        measure(35, () => waiting("n1", 0, 1000)),
+        21,
+      ),
+    ).toEqual({ excusingWait: null });
+    expect(examineSilence(measure(35), 21)).toEqual({ hasFallenSilent: true });
+  });
 });
 
-test.each<[machineLoad: MachineLoad, text: string | null]>([
-  [{ seconds: 20, latestMs: 60, starvedSeconds: 2 }, null],
-  [{ seconds: 20, latestMs: 61.2, starvedSeconds: 2 }, "timers were up to 61 ms late"],
-  [{ seconds: 20, latestMs: 3, starvedSeconds: 3 }, "no processor was idle in 3 of 20 s"],
+describe("another failure", () => {
+  function isExcused(kind: FindingKind, failsAt: number | null, load: MachineLoad): boolean {
+    const findings = [{ kind, severity: "error" }] as const;
+    return Boolean(examineLoad(load, { valid: false, run: createRun(failsAt), findings }).excusingWait);
+  }
+  const busyInMainPhase = measure(30, (second) => (second < 20 ? waiting("n0", 400) : {}));
+  const alwaysBusy = measure(30, () => waiting("n0", 400));
+
+  it("is excused by waits while a request failed", () => {
+    expect(isExcused("late-reply", 10, busyInMainPhase)).toBe(true);
+    expect(
+      isExcused(
+        "late-reply",
+        10,
+        measure(30, () => waiting("n0", 20)),
+      ),
+    ).toBe(false);
+  });
+
+  it("is not excused by waits that ended before the recovery, if all requests succeeded", () => {
+    expect(isExcused("lost-element", null, busyInMainPhase)).toBe(false);
+    expect(isExcused("lost-element", null, alwaysBusy)).toBe(true);
+  });
+
+  it.each(["duplicate-id", "exited", "flood", "not-json"] as const)(
+    "is never excused if it is %s",
+    (kind) => {
+      expect(isExcused(kind, 10, alwaysBusy)).toBe(false);
+    },
+  );
+});
+
+it.each<[what: string, isExcused: boolean, load: MachineLoad]>([
+  ["slept", false, measure(10, () => ({ stallMs: 60, waitedMs: 400 }))],
   [
-    { seconds: 20, latestMs: 900, starvedSeconds: 20 },
-    "timers were up to 900 ms late and no processor was idle in 20 of 20 s",
+    "waited while it started, and then slept",
+    false,
+    measure(10, (second) => (second < 4 ? waiting("n0", 900) : {})),
   ],
-  [{ seconds: 0, latestMs: 0, starvedSeconds: 0 }, null],
-])("in 3d, the load %o is described as %j", (machineLoad, text) => {
-  expect(describeLoad(machineLoad, findChallenge("3d"))).toBe(text);
+  ["waited until the end", true, measure(10, () => waiting("n0", 300, 1000))],
+  ["had the processors to itself", false, measure(10, () => waiting("n0", 0, 1000))],
+  ["failed before any timeout", false, measure(2, () => waiting("n0", 900))],
+  [
+    "was not heard, because we were suspended",
+    true,
+    measure(10, (second) => ({ stallMs: second === 9 ? 1000 : 0 })),
+  ],
+])("a node that has not started and %s is excused: %s", (_, isExcused, load) => {
+  expect(excuseStart(load) !== null).toBe(isExcused);
+});
+
+describe("a missed limit", () => {
+  const stall = measure(30, (second) => ({ stallMs: second === 7 ? 200 : 0 }));
+  const lostTime = measure(30, () => ({ stallMs: 10, waitedMs: 300 }));
+
+  function isExcused(load: MachineLoad, misses: readonly (readonly [MetricName, number, number])[]): boolean {
+    const missed = misses.map(([measure, than]): Requirement => ({ measure, relation: "<", than }));
+    return excuseMisses(load, missed, new Map(misses.map(([measure, , value]) => [measure, value]))) !== null;
+  }
+
+  it("on time is excused only for as long as the wait", () => {
+    expect(isExcused(stall, [["max latency", 600, 790]])).toBe(true);
+    expect(isExcused(stall, [["max latency", 600, 810]])).toBe(false);
+    expect(isExcused(stall, [["worst lag", 1, 1.1]])).toBe(true);
+    expect(isExcused(stall, [["worst lag", 1, 2]])).toBe(false);
+  });
+
+  it("on traffic is excused up to three times the limit, if the clients lost time", () => {
+    expect(isExcused(lostTime, [["msgs/op", 20, 59]])).toBe(true);
+    expect(isExcused(lostTime, [["msgs/op", 20, 61]])).toBe(false);
+    expect(isExcused(stall, [["msgs/op", 20, 21]])).toBe(false);
+  });
+
+  it("is not excused if it is another count, or stands beside one", () => {
+    expect(isExcused(lostTime, [["unstored adds", 1, 1]])).toBe(false);
+    expect(
+      isExcused(stall, [
+        ["max latency", 600, 700],
+        ["unstored adds", 1, 1],
+      ]),
+    ).toBe(false);
+  });
 });

@@ -1,40 +1,200 @@
-/** Decides whether the machine was busy enough to distort the metrics of a run. */
+/**
+ * Decides what the machine's load excuses. Load is a measured wait for a processor, of a node or of the workbench,
+ * that other programs have caused. It can only delay. So it excuses a node only if the node was late, and only if
+ * the wait fell into the time in question: a node that slept has no excuse, however busy the machine was.
+ */
+import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
+import type { LoadSample, MachineLoad, Nanoseconds, OperationEvent, Run } from "@gossip-glomers/history";
+import type { RunResult } from "../run/outcome.ts";
+import type { Requirement } from "./challenges.ts";
+import { type Metrics, toMilliseconds } from "./metrics.ts";
 
-import type { MachineLoad } from "@gossip-glomers/history";
-import { type Challenge, listRequirements } from "./challenges.ts";
-
-/** The processors are busy anyway while a run starts and ends, and so is a run in parallel. */
-const TOLERATED_STARVED_FRACTION = 0.1;
-
-/** A garbage collection can pause for this long on an idle machine, in Maelstrom too. */
-const MIN_TOLERANCE_MS = 25;
-
-/** A challenge without limits on time still depends on the clients' timeout. */
-const CLIENT_TIMEOUT_MS = 5000;
-
-type Requirements = Pick<Challenge, "limit" | "targets">;
-
-/** Returns the timer delay that is negligible for a challenge: a tenth of its tightest worst-case time. */
-export function computeToleranceMs(challenge: Requirements): number {
-  let tightestMs = CLIENT_TIMEOUT_MS;
-  for (const requirement of listRequirements(challenge)) {
-    if (!("than" in requirement)) continue;
-    const { measure, than } = requirement;
-    if (measure === "worst lag") tightestMs = Math.min(tightestMs, than * 1000);
-    if (measure === "max latency" || measure === "max side latency") tightestMs = Math.min(tightestMs, than);
-  }
-  return Math.max(MIN_TOLERANCE_MS, tightestMs / 10);
+/** The longest wait for a processor in any stretch of time of a given length. */
+export interface Wait {
+  readonly waitedMs: number;
+  readonly withinMs: number;
 }
 
-/** Describes the load during a run, or returns null if it was negligible for this challenge. */
-export function describeLoad(machineLoad: MachineLoad | null, challenge: Requirements): string | null {
-  if (machineLoad === null) return null;
-  const { seconds, latestMs, starvedSeconds } = machineLoad;
-  const symptoms: string[] = [];
-  if (latestMs > computeToleranceMs(challenge))
-    symptoms.push(`timers were up to ${Math.round(latestMs)} ms late`);
-  if (starvedSeconds > seconds * TOLERATED_STARVED_FRACTION) {
-    symptoms.push(`no processor was idle in ${starvedSeconds} of ${seconds} s`);
+export interface LoadEvidence {
+  /** The wait that can explain why the run went wrong. */
+  readonly excusingWait?: Wait | null;
+  /** Whether a node stopped replying for good while it could have replied. No repeat changes that. */
+  readonly hasFallenSilent?: boolean;
+}
+
+type Symptom = Pick<Finding, "kind" | "severity" | "traits" | "node" | "at">;
+
+interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
+  readonly findings: readonly Symptom[];
+}
+
+/** The name in a sample that covers the real Maelstrom with all its nodes, whose processes we cannot tell apart. */
+export const ANY_NODE = "*";
+
+const CLIENT_TIMEOUT_MS = 5000;
+
+/** Nobody knows by how much a node has missed a timeout. A wait for less than this part of it is no explanation. */
+const NEGLIGIBLE_FRACTION = 0.1;
+
+/** An idle machine has waits this long, too. */
+const NEGLIGIBLE_MS = 25;
+
+/**
+ * On a busy machine, clients make fewer operations, and nodes resend what was acknowledged late. That can multiply
+ * the messages per operation by up to this factor. A larger excess is the nodes' own doing.
+ */
+const MAX_TRAFFIC_FACTOR = 3;
+
+const NS_PER_MS = 1e6;
+
+/** Examines a run that is not valid, or in which a request timed out. */
+export function examineLoad(load: MachineLoad, { valid, run, findings }: ExaminedRun): LoadEvidence {
+  const operations = [...run.operationEvents.values()];
+  const samplesSince = (at: Nanoseconds) => listSamples(load, (at - (operations[0]?.at ?? 0)) / NS_PER_MS);
+  const mainPhaseEnd = operations.findLast(isMainRequest)?.at ?? 0;
+
+  const silences = findings.filter(({ kind }) => kind === "unresponsive");
+  // A silent node may be waiting for another one, so one excuse serves all.
+  const hasFallenSilent =
+    silences.length > 0 &&
+    silences.every(({ node, at = 0 }) => couldHaveReplied(samplesSince(at), node, at > mainPhaseEnd));
+  if (hasFallenSilent) return { hasFallenSilent };
+  if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
+
+  // Earlier waits did no harm: all requests succeeded, and updates still had the whole recovery to spread.
+  const samples = samplesSince(Math.min(mainPhaseEnd, findFirstFailedRequest(run)));
+  return { excusingWait: excuseTimeout(samples, measureDelay) };
+}
+
+/** Returns the wait that can explain a timeout in the setup. Nodes that slept until the end were not kept from it. */
+export function excuseStart(load: MachineLoad | null): Wait | null {
+  if (load === null) return null;
+  const fromMs = sumDurations(listSamples(load)) - CLIENT_TIMEOUT_MS;
+  return fromMs < 0 ? null : excuseTimeout(listSamples(load, fromMs), measureDelay);
+}
+
+/** Returns a wait if each of the missed limits has one that can explain it. */
+export function excuseMisses(
+  load: MachineLoad | null,
+  missed: readonly Requirement[],
+  metrics: Metrics,
+): Wait | null {
+  if (load === null) return null;
+  const waits = missed.map((requirement) => excuseMiss(listSamples(load), requirement, metrics));
+  return waits.includes(null) ? null : (waits[0] ?? null);
+}
+
+export function describeWait({ waitedMs, withinMs }: Wait): string {
+  return `the run waited for a processor for ${Math.round(waitedMs)} of ${Math.round(withinMs)} ms`;
+}
+
+function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, metrics: Metrics): Wait | null {
+  const { measure } = requirement;
+  const value = metrics.get(measure) ?? null;
+  if (value === null || !("than" in requirement)) return null;
+  const valueMs = toMilliseconds(measure, value);
+  const excessMs = toMilliseconds(measure, value - requirement.than);
+  if (valueMs !== null && excessMs !== null) {
+    const wait = findLongestWait(samples, valueMs, measureDelay);
+    return wait.waitedMs > Math.max(excessMs, NEGLIGIBLE_MS) ? wait : null;
   }
-  return symptoms.length === 0 ? null : symptoms.join(" and ");
+  const isTraffic = measure === "msgs/op" || measure === "server bytes";
+  if (!isTraffic || value > MAX_TRAFFIC_FACTOR * requirement.than) return null;
+  return excuseTimeout(samples, measureLostTime);
+}
+
+/**
+ * Whether a silent node had a client's whole timeout to itself.
+ *
+ * @param mayHaveBacklog - whether it fell silent only after the main phase. If it is at work then, it may be
+ *   catching up, and a longer recovery would let it finish.
+ */
+function couldHaveReplied(
+  samples: readonly LoadSample[],
+  node: string | undefined,
+  mayHaveBacklog: boolean,
+): boolean {
+  let freeMs = 0;
+  for (const { durationMs, stallMs, nodes } of samples) {
+    const own = nodes.filter((load) => load.node === node || load.node === ANY_NODE);
+    const takenMs = Math.max(0, ...own.map(({ awakeMs, waitedMs }) => (mayHaveBacklog ? awakeMs : waitedMs)));
+    freeMs += Math.max(0, durationMs - stallMs - takenMs);
+  }
+  return freeMs >= CLIENT_TIMEOUT_MS;
+}
+
+/** Whether a finding shows something that would have gone wrong on an idle machine too. */
+function isNoDelay(finding: Symptom): boolean {
+  const { mayBeDueToLoad, explainsWait } = getTraits(finding);
+  return explainsWait || (finding.severity === "error" && !mayBeDueToLoad);
+}
+
+function isMainRequest({ op }: OperationEvent): boolean {
+  return op.type === "invoke" && op.process !== "nemesis" && op.final !== true;
+}
+
+function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
+  return op.type !== "invoke" && request !== undefined && reply === undefined;
+}
+
+/** Returns when the first request was made that did not succeed. */
+function findFirstFailedRequest({ operationEvents }: Run): Nanoseconds {
+  const invokedAt = new Map<number, Nanoseconds>();
+  let first = Number.POSITIVE_INFINITY;
+  for (const { op, at } of operationEvents.values()) {
+    if (op.process === "nemesis") continue;
+    if (op.type === "invoke") invokedAt.set(op.process, at);
+    else if (op.type !== "ok") first = Math.min(first, invokedAt.get(op.process) ?? at);
+  }
+  return first;
+}
+
+type Measure = (samples: readonly LoadSample[]) => number;
+
+function excuseTimeout(samples: readonly LoadSample[], measure: Measure): Wait | null {
+  const wait = findLongestWait(samples, CLIENT_TIMEOUT_MS, measure);
+  const timeoutMs = Math.min(wait.withinMs, CLIENT_TIMEOUT_MS);
+  return wait.waitedMs > Math.max(timeoutMs * NEGLIGIBLE_FRACTION, NEGLIGIBLE_MS) ? wait : null;
+}
+
+/** Slides a window over the samples. It covers whole samples, so it is somewhat longer than `lengthMs`. */
+function findLongestWait(samples: readonly LoadSample[], lengthMs: number, measure: Measure): Wait {
+  let longest: Wait = { waitedMs: 0, withinMs: lengthMs };
+  for (let start = 0; start < samples.length; start++) {
+    let end = start + 1;
+    while (end < samples.length && sumDurations(samples.slice(start + 1, end)) < lengthMs) end++;
+    const window = samples.slice(start, end);
+    const withinMs = sumDurations(window);
+    const waitedMs = Math.min(withinMs, measure(window));
+    if (waitedMs > longest.waitedMs) longest = { waitedMs, withinMs };
+  }
+  return longest;
+}
+
+/** By how much one exchange can have been delayed: it may involve any node, and meet our longest stall. */
+function measureDelay(samples: readonly LoadSample[]): number {
+  return sumNodeWaits(samples) + Math.max(...samples.map(({ stallMs }) => stallMs));
+}
+
+/** How much time the clients can have lost, which all our waits add to. */
+function measureLostTime(samples: readonly LoadSample[]): number {
+  return sumNodeWaits(samples) + samples.reduce((sum, { waitedMs }) => sum + waitedMs, 0);
+}
+
+function sumNodeWaits(samples: readonly LoadSample[]): number {
+  return samples.reduce((sum, { nodes }) => sum + Math.max(0, ...nodes.map(({ waitedMs }) => waitedMs)), 0);
+}
+
+function sumDurations(samples: readonly LoadSample[]): number {
+  return samples.reduce((sum, { durationMs }) => sum + durationMs, 0);
+}
+
+/** Returns the samples that end after a time. A trace of an earlier release has recorded only its longest stall. */
+function listSamples({ samples, seconds, latestMs }: MachineLoad, fromMs = 0): readonly LoadSample[] {
+  const all = samples ?? [{ durationMs: seconds * 1000, stallMs: latestMs, waitedMs: latestMs, nodes: [] }];
+  let endMs = 0;
+  return all.filter(({ durationMs }) => {
+    endMs += durationMs;
+    return endMs > fromMs;
+  });
 }

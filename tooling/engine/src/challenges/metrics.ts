@@ -54,9 +54,11 @@ export function collectRunMetrics(
   return metrics;
 }
 
-export function isDuration(name: MetricName): boolean {
+/** Converts a value of a metric to milliseconds. Returns null if the metric is no duration. */
+export function toMilliseconds(name: MetricName, value: number): number | null {
   const unit = UNITS.get(name);
-  return unit === " ms" || unit === " s";
+  if (unit === " s") return value * 1000;
+  return unit === " ms" ? value : null;
 }
 
 /** Formats a value with its unit: `0.35`, `285 ms`. Four digits keep a near miss from rounding to its limit. */

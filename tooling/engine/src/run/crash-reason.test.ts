@@ -108,10 +108,3 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
     "It wrote nothing to stderr.",
   ]);
 });
-
-test("a busy machine excuses an idle node only until it has logged something", () => {
-  const error = new SetupError("n0", "did not reply", [], { isInitTimeout: true, wereNodesIdle: true });
-  const log = { kind: "log", at: 0, node: "n0", line: "no handler for init" } as const;
-  expect(mayBeSlowStart(error, runOfEvents(initRequest))).toBe(true);
-  expect(mayBeSlowStart(error, runOfEvents([...initRequest, log]))).toBe(false);
-});

@@ -116,11 +116,9 @@ export function identifyCrash(thrown: unknown, run: Run): string {
   return thrown.isTimeout ? "no reply in the setup" : "wrong reply in the setup";
 }
 
-/** Whether a slow machine can explain the error. It cannot make a node exit, print something wrong, or sit idle. */
+/** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
 export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
-  // A wrapper such as `docker run` is idle too, while a daemon starts the node. A log shows that the node has begun.
-  if (thrown.wereNodesIdle && readStderrTail(run, thrown.node).length > 0) return false;
   if (explainServiceRequests(run).length > 0) return false;
   const hasFault = run.nodeFaults.some(
     ({ node, fault }) => node === thrown.node && fault.fault !== "late-reply",

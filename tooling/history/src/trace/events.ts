@@ -173,14 +173,34 @@ export interface PreemptionEvent {
   readonly preemption: Preemption;
 }
 
-/** How busy the machine was during a run in real time. */
+/** How busy the machine was during a run in real time: from its first operation on, or else during its setup. */
 export interface MachineLoad {
   /** The duration of the measurement. */
   readonly seconds: number;
-  /** The longest delay of a timer, in milliseconds. */
+  /** The workbench's longest stall, in milliseconds. */
   readonly latestMs: number;
   /** The number of seconds in which the processors had almost no idle time. */
   readonly starvedSeconds: number;
+  /** Consecutive parts of the measurement. A trace of an earlier release has none. */
+  readonly samples?: readonly LoadSample[];
+}
+
+/** The waits for a processor in a short time. Waits that the nodes have caused themselves are left out. */
+export interface LoadSample {
+  readonly durationMs: number;
+  /** The workbench's longest single wait, by which it may have delayed any message. */
+  readonly stallMs: number;
+  /** The sum of the workbench's waits. */
+  readonly waitedMs: number;
+  /** A node that slept throughout is absent. */
+  readonly nodes: readonly NodeLoad[];
+}
+
+export interface NodeLoad {
+  readonly node: string;
+  readonly waitedMs: number;
+  /** The time for which the node ran or was ready to, whoever kept it waiting. */
+  readonly awakeMs: number;
 }
 
 /** Ends a run in real time. The verdict depends on it: a node is not to blame for a busy machine's delays. */

@@ -225,6 +225,13 @@ const PREEMPTION_SCHEMA: Schema = {
   ),
 };
 
+const LOAD_SAMPLE = objectWith({
+  durationMs: NUMBER,
+  stallMs: NUMBER,
+  waitedMs: NUMBER,
+  nodes: listOf(objectWith({ node: STRING, waitedMs: NUMBER, awakeMs: NUMBER }), 0),
+});
+
 const HEADER_SCHEMA: Schema = {
   version: oneOf(1),
   workload: STRING,
@@ -259,7 +266,13 @@ const EVENT_SCHEMAS: SchemasByKind = {
   log: { at: NUMBER, node: STRING, line: STRING },
   fault: { at: NUMBER, node: STRING, fault: OBJECT },
   preempt: { at: NUMBER, node: STRING, preemption: objectWith(PREEMPTION_SCHEMA) },
-  load: { at: NUMBER, seconds: NUMBER, latestMs: NUMBER, starvedSeconds: NUMBER },
+  load: {
+    at: NUMBER,
+    seconds: NUMBER,
+    latestMs: NUMBER,
+    starvedSeconds: NUMBER,
+    samples: optional(listOf(LOAD_SAMPLE, 0)),
+  },
 };
 
 const OPERATION_SCHEMA: Schema = {

@@ -44,8 +44,8 @@ export function traceLine(event: TraceEvent): string {
     case "preempt":
       return printExactJson({ kind, at, node: event.node, preemption: sortKeys(event.preemption) });
     case "load": {
-      const { seconds, latestMs, starvedSeconds } = event;
-      return JSON.stringify({ kind, at, seconds, latestMs, starvedSeconds });
+      const { seconds, latestMs, starvedSeconds, samples } = event;
+      return JSON.stringify({ kind, at, seconds, latestMs, starvedSeconds, samples });
     }
   }
 }

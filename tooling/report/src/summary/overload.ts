@@ -1,55 +1,44 @@
-/** Collects the facts from which diagnostics decide whether the machine or the nodes were overloaded. */
+/** Says that the machine was too busy for a run, by the rule that also decides a challenge. */
 import { diagnoseOverload, diagnoseSlowStart, type Finding, type Phrase } from "@gossip-glomers/diagnostics";
 import {
-  type Challenge,
-  describeLoad,
+  describeWait,
+  examineLoad,
+  excuseMisses,
+  excuseStart,
   gradeRun,
   type MachineLoad,
   matchChallenges,
   type RunResult,
   readReportedMetrics,
+  type Wait,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 
 export interface MeasuredRun extends Pick<RunResult, "header" | "valid" | "results" | "run" | "machineLoad"> {
-  readonly findings?: readonly Pick<Finding, "kind" | "traits">[];
+  readonly findings?: readonly Pick<Finding, "kind" | "severity" | "traits" | "node" | "at">[];
 }
-
-/** For a run without limits on latency, load matters only once it makes clients time out. */
-const NO_LIMITS = { limit: null, targets: [] };
 
 export function explainOverload(measured: MeasuredRun, clientLatencies: Latencies | null): readonly Phrase[] {
   const { header, valid, run, machineLoad, findings = [] } = measured;
-  const missedChallenge = findChallengeMissedUnderLoad(measured);
-  const symptoms = describeLoad(machineLoad, missedChallenge ?? NO_LIMITS);
-  const hasMissedLimit = missedChallenge !== null;
-  return diagnoseOverload({
-    header,
-    valid,
-    run,
-    findings,
-    machineLoad,
-    symptoms,
-    clientLatencies,
-    hasMissedLimit,
-  });
+  const wait = findExcusingWait(measured);
+  const symptoms = wait === null ? null : describeWait(wait);
+  return diagnoseOverload({ header, valid, run, findings, machineLoad, symptoms, clientLatencies });
 }
 
 export function explainSlowStart(machineLoad: MachineLoad | null): readonly Phrase[] {
-  return diagnoseSlowStart(machineLoad, describeLoad(machineLoad, NO_LIMITS));
+  const wait = excuseStart(machineLoad);
+  return wait === null ? [] : diagnoseSlowStart(describeWait(wait));
 }
 
-function findChallengeMissedUnderLoad({
-  header,
-  valid,
-  results,
-  machineLoad,
-}: MeasuredRun): Challenge | null {
+function findExcusingWait(measured: MeasuredRun): Wait | null {
+  const { header, valid, results, run, machineLoad, findings = [] } = measured;
+  if (machineLoad === null) return null;
   const metrics = readReportedMetrics(results);
-  for (const challenge of matchChallenges(header).map(withoutTargets)) {
-    if (gradeRun(challenge, valid, metrics).isExcusable && describeLoad(machineLoad, challenge) !== null)
-      return challenge;
-  }
-  return null;
+  const challenges = valid === true ? matchChallenges(header).map(withoutTargets) : [];
+  const misses = challenges.map((challenge) => gradeRun(challenge, valid, metrics).missed);
+  if (misses.every((missed) => missed.length === 0))
+    return examineLoad(machineLoad, { valid, run, findings }).excusingWait ?? null;
+  const waits = misses.map((missed) => excuseMisses(machineLoad, missed, metrics));
+  return waits.find((wait) => wait !== null) ?? null;
 }

@@ -7,7 +7,7 @@ import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
-  describeLoad,
+  excuseMisses,
   findNarrowPass,
   formatMetric,
   type Grade,
@@ -43,7 +43,7 @@ export function renderChallengeVerdict(measured: MeasuredRun, palette: Palette):
   for (const challenge of matchChallenges(header).map(withoutTargets)) {
     const grade = gradeRun(challenge, valid, metrics);
     missed.push(...grade.missed);
-    const mayBeDueToLoad = grade.isExcusable && describeLoad(machineLoad, challenge) !== null;
+    const mayBeDueToLoad = valid === true && excuseMisses(machineLoad, grade.missed, metrics) !== null;
     const caveat = mayBeDueToLoad ? ", perhaps because this machine was busy" : "";
     const colour = grade.passed ? palette.green : palette.red;
     const outcome = colour(`${challenge.id}: ${describeOutcome(valid, grade)}${caveat}.`);

@@ -46,6 +46,8 @@ export interface CheckReportOptions {
   readonly debugCommand: string | null;
   /** The code that was stored with the run. */
   readonly code?: RunCode | null;
+  /** Set if the caller grades the run itself, with further limits and with the load that it has measured. */
+  readonly omitsGrade?: boolean;
 }
 
 /** Renders the verdict, the findings, and how our results compare with the stored ones. */
@@ -57,7 +59,8 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const summary = `${checked.config.workload} in ${name}: ${describeOperations(results)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
-  const measured = header === null ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
+  const isGraded = header !== null && options.omitsGrade !== true;
+  const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
   const challenge = measured === null ? [] : renderChallengeVerdict(measured, palette).lines;
   const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
 

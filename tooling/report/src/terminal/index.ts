@@ -38,7 +38,6 @@ export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts
 export { type RowResult, renderResultsSummary } from "./row-result.ts";
 export {
   hasBriefReport,
-  mayBeOverloaded,
   renderBriefReport,
   renderBusyNote,
   renderCrash,

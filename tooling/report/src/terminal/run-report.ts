@@ -6,7 +6,7 @@
  * is true.
  */
 
-import { abridgeFindings, preferWholeRun, render } from "@gossip-glomers/diagnostics";
+import { abridgeFindings, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
@@ -141,13 +141,6 @@ export function renderBusyNote(judged: RunResult, style: Style): readonly string
   return renderOverload(explainOverload(judged, summarizeLatencies(judged.run)), style);
 }
 
-/** Whether the report of a run says that load may have caused its failure. */
-export function mayBeOverloaded(outcome: RunOutcome, machineLoad: MachineLoad | null): boolean {
-  if (outcome.kind === "crashed")
-    return outcome.isNodesFault !== true && explainSlowStart(machineLoad).length > 0;
-  return explainOverload(outcome.judged, summarizeLatencies(outcome.judged.run)).length > 0;
-}
-
 interface CrashOptions extends Pick<RunReportOptions, "columns" | "code"> {
   readonly machineLoad: MachineLoad | null;
   /** Shows only as much of the node's stderr and code as fits on one screen. */
@@ -171,7 +164,7 @@ export function renderCrash(
   const maxRows = isBrief ? BRIEF_SETUP_LISTING_ROWS : undefined;
   const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
   return joinParagraphs([
-    overload.length === 0 ? [] : wrapText(render(overload), style.columns),
+    renderOverload(overload, style),
     // An indented line is a quote, which stays as the node wrote it.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
     code === null ? [] : renderSetupCode(code, runOfEvents(events), style, maxRows),

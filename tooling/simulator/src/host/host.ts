@@ -26,8 +26,6 @@ export interface HostedNode {
   readonly unfinishedLine?: string | undefined;
   /** The process id, for attaching a debugger. Absent for an in-process node. */
   readonly pid?: number;
-  /** Whether the process is known to sleep, and not to have been kept waiting for a processor. */
-  isIdle?(): boolean;
   deliver(message: Envelope): void;
   /**
    * Suspends the node and its timers, like SIGSTOP. Messages wait for `resume`. Both methods are idempotent.

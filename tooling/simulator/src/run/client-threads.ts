@@ -9,7 +9,7 @@ import type { OperationResult, OperationRpc } from "./history-recorder.ts";
 import type { Connection, Workload, WorkloadClient } from "./workload.ts";
 
 /** The RPC timeout for workloads that do not set their own (MAELSTROM.md 7.1). */
-export const DEFAULT_CALL_TIMEOUT_NS: Nanoseconds = seconds(5);
+const DEFAULT_CALL_TIMEOUT_NS: Nanoseconds = seconds(5);
 
 /** The dependencies of a workload's clients. */
 export interface ClientContext {

@@ -12,12 +12,7 @@ import { RpcTimeout } from "../client/network-client.ts";
 import type { Host, HostedNode } from "../host/host.ts";
 import { classifyUnfinishedLine } from "../host/node-output.ts";
 import { seconds } from "../vocabulary.ts";
-import {
-  type ClientContext,
-  DEFAULT_CALL_TIMEOUT_NS,
-  type OpenClient,
-  openClient,
-} from "./client-threads.ts";
+import { type ClientContext, type OpenClient, openClient } from "./client-threads.ts";
 import type { ExitFault, NodeRecorder } from "./node-recorder.ts";
 
 type ClusterContext = ClientContext & { readonly clock: { now(): Nanoseconds } };
@@ -29,9 +24,6 @@ const INIT_ADVICE =
   "on one line of stdout, and flush it.";
 
 const SCHEMA_ADVICE = "A reply has exactly the fields of its schema.";
-
-/** If a timeout fires later than this, the test itself has stalled, and an idle node's reply may lie unread. */
-const MAX_STALL_NS = seconds(0.5);
 
 const EXIT_ADVICE =
   "A node must run until it is killed. " +
@@ -49,8 +41,6 @@ export class SetupError extends Error {
   readonly isTimeout: boolean;
   /** Whether the node's last output lacks its newline, so that it was never read. */
   readonly hasUnfinishedLine: boolean;
-  /** Whether all nodes were idle at the timeout, so that a busy machine does not explain it. */
-  readonly wereNodesIdle: boolean;
   /** The last line of the message, if it is advice that is needless once the cause is known. */
   readonly fallbackAdvice: string | null;
 
@@ -63,21 +53,14 @@ export class SetupError extends Error {
       isInitTimeout = false,
       isTimeout = isInitTimeout,
       hasUnfinishedLine = false,
-      wereNodesIdle = false,
       fallbackAdvice = null,
-    }: Partial<
-      Pick<
-        SetupError,
-        "isInitTimeout" | "isTimeout" | "hasUnfinishedLine" | "wereNodesIdle" | "fallbackAdvice"
-      >
-    > = {},
+    }: Partial<Pick<SetupError, "isInitTimeout" | "isTimeout" | "hasUnfinishedLine" | "fallbackAdvice">> = {},
   ) {
     super([`${node} ${problem}`, ...hints, ...(fallbackAdvice === null ? [] : [fallbackAdvice])].join("\n"));
     this.node = node;
     this.isInitTimeout = isInitTimeout;
     this.isTimeout = isTimeout;
     this.hasUnfinishedLine = hasUnfinishedLine;
-    this.wereNodesIdle = wereNodesIdle;
     this.fallbackAdvice = fallbackAdvice;
   }
 }
@@ -306,13 +289,6 @@ export class Cluster {
     return nodes;
   }
 
-  /** An idle node may be waiting for a peer that is not. */
-  async #areNodesIdle(deadline: Nanoseconds): Promise<boolean> {
-    if (this.#context.clock.now() > deadline + MAX_STALL_NS) return false;
-    const starts = await Promise.allSettled(this.#instances.values());
-    return starts.every((start) => start.status === "fulfilled" && start.value.isIdle?.() === true);
-  }
-
   #getInstance(node: string): Promise<HostedNode> {
     const start = this.#instances.get(node);
     return start ?? Promise.reject(new RangeError(`Cluster: there is no node ${node}; start it first`));
@@ -321,7 +297,6 @@ export class Cluster {
   async #initialise(node: string): Promise<void> {
     const client = this.#context.connect();
     this.#clients.add(client);
-    const deadline = this.#context.clock.now() + INIT_TIMEOUT_NS;
     const request = { type: "init", node_id: node, node_ids: this.#context.nodes };
     const reply = await this.#failOnExit(
       node,
@@ -339,17 +314,13 @@ export class Cluster {
     const hasUnfinishedLine = (await this.#getInstance(node)).unfinishedLine !== undefined;
     // A missing newline explains the failure, and advice on the reply's format would distract from it.
     if (!hasUnfinishedLine) hints.push(INIT_ADVICE);
-    const wereNodesIdle = await this.#areNodesIdle(deadline);
     throw new SetupError(node, problem, hints, {
       isInitTimeout: reply === null,
       hasUnfinishedLine,
-      wereNodesIdle,
     });
   }
 
   async #setUp({ node, network, workload }: OpenClient): Promise<void> {
-    const deadline =
-      this.#context.clock.now() + (this.#context.workload.callTimeout ?? DEFAULT_CALL_TIMEOUT_NS);
     const setup = workload.setup?.().catch(async (error: unknown) => {
       const { type, msg_id } = network.lastRequest;
       const reason = describeSetupFailure(String(type), error);
@@ -363,7 +334,6 @@ export class Cluster {
       throw new SetupError(node, problem, hints, {
         isTimeout: error instanceof RpcTimeout,
         hasUnfinishedLine,
-        wereNodesIdle: await this.#areNodesIdle(deadline),
       });
     });
     await this.#failOnExit(node, "while its client was set up", setup);

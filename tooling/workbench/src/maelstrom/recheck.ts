@@ -53,7 +53,11 @@ export function listRunWarnings(rechecked: Recheck): readonly string[] {
 }
 
 /** Renders the report of `glomers check`. Without a history, the nodes' stderr may show what went wrong. */
-export function renderRecheck(rechecked: Recheck, directory: string, colours: boolean): string {
+export function renderRecheck(
+  rechecked: Recheck,
+  directory: string,
+  options: { readonly colours: boolean; readonly omitsGrade?: boolean },
+): string {
   const name = displayPath(rechecked.folder, directory);
   if (rechecked.kind === "unchecked") {
     const stderr = renderStderr({ nodeLogs: readNodeLogs(rechecked.folder) });
@@ -61,5 +65,5 @@ export function renderRecheck(rechecked: Recheck, directory: string, colours: bo
   }
   const { run } = rechecked;
   const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
-  return renderCheck({ name, run }, { colours, debugCommand });
+  return renderCheck({ name, run }, { ...options, debugCommand });
 }

@@ -2,7 +2,17 @@
 
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
-import { type Challenge, collectMetrics, decide, PROBLEMS_BY_STATUS, toStatus } from "@gossip-glomers/engine";
+import {
+  type Challenge,
+  collectMetrics,
+  decide,
+  type Evidence,
+  examineLoad,
+  excuseStart,
+  type MachineLoad,
+  PROBLEMS_BY_STATUS,
+  toStatus,
+} from "@gossip-glomers/engine";
 import { readSettings } from "@gossip-glomers/engine/stored";
 import { LaunchError } from "@gossip-glomers/maelstrom";
 import { describeNarrowPass } from "@gossip-glomers/report/terminal";
@@ -13,7 +23,7 @@ import type { ProgressListener } from "../challenges/run/row-progress.ts";
 import { addWarning } from "../challenges/run/warnings.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
-import { listRunWarnings, recheck, renderRecheck } from "./recheck.ts";
+import { listRunWarnings, type Recheck, recheck, renderRecheck } from "./recheck.ts";
 import { getHostEnvironment, requireMaelstrom } from "./requirements.ts";
 import { type MaelstromResult, runMaelstrom } from "./run-maelstrom.ts";
 import { readMaelstromVerdict, renderMaelstromVerdict } from "./verdict.ts";
@@ -77,8 +87,11 @@ function describeResult(
       : [];
   const status = toStatus(readMaelstromVerdict(result.exit) ?? "unknown");
   const hasOverlapped = overlapsWith === "other rows";
+  const { machineLoad } = result;
+  const problem = PROBLEMS_BY_STATUS[status];
+  const load = problem === null || rechecked === null ? {} : examineFailure(rechecked, machineLoad);
   const verdict = decide(row, [
-    { run: "official", status, problem: PROBLEMS_BY_STATUS[status], metrics, hasOverlapped },
+    { run: "official", status, problem, metrics, hasOverlapped, machineLoad, ...load },
   ]);
   const decided = { kind: "decided", verdict, falseStart: null } as const;
   const report = { ...EMPTY_REPORT, status, store };
@@ -88,7 +101,15 @@ function describeResult(
     return { ...decided, report: addWarning({ ...report, notes }, describeNarrowPass(verdict.narrowPass)) };
   }
   const paragraphs = [renderMaelstromVerdict(result, rechecked, output.colours)];
-  if (rechecked !== null) paragraphs.push(renderRecheck(rechecked, directory, output.colours));
+  if (rechecked !== null)
+    paragraphs.push(renderRecheck(rechecked, directory, { colours: output.colours, omitsGrade: true }));
   paragraphs.push(`Output   ${displayPath(outputFile, directory)}`);
   return { ...decided, report: { ...report, text: paragraphs.join("\n\n") } };
+}
+
+/** Load has no part in a failure that our checkers cannot see in the run, such as a missing gnuplot. */
+function examineFailure(rechecked: Recheck, machineLoad: MachineLoad): Partial<Evidence> {
+  if (rechecked.crash?.kind === "init-failed") return { excusingWait: excuseStart(machineLoad) };
+  if (rechecked.crash !== null || rechecked.kind === "unchecked" || rechecked.run.valid === true) return {};
+  return examineLoad(machineLoad, rechecked.run);
 }

@@ -1,6 +1,7 @@
 /** Runs `maelstrom test` once, follows its progress, and finds the runs that it stored. */
 import { mkdirSync, renameSync } from "node:fs";
 import { join } from "node:path";
+import { ANY_NODE, type MachineLoad } from "@gossip-glomers/engine/data";
 import {
   type CommandLine,
   type Installation,
@@ -13,6 +14,7 @@ import {
   StageWatch,
 } from "@gossip-glomers/maelstrom";
 import { adoptGroup, killGroup, signalGroup } from "@gossip-glomers/simulator/node";
+import { LoadMonitor } from "../run/machine-load.ts";
 import { TailBuffer } from "../tail-buffer.ts";
 
 const PROGRESS_INTERVAL_MS = 250;
@@ -43,6 +45,8 @@ export interface MaelstromResult {
   readonly tookMs: number;
   /** The end of Maelstrom's output. */
   readonly outputTail: string;
+  /** The load while the first run's nodes were at work. Maelstrom's own start and its analysis have no deadline. */
+  readonly machineLoad: MachineLoad;
 }
 
 /** @throws {LaunchError} if Maelstrom cannot be started */
@@ -56,6 +60,19 @@ export async function runMaelstrom(config: MaelstromConfig): Promise<MaelstromRe
   const reportProgress = (isNewStage: boolean): void =>
     config.onProgress(stages.text(performance.now()), isNewStage);
   const timer = setInterval(() => reportProgress(false), PROGRESS_INTERVAL_MS);
+  const monitor = new LoadMonitor();
+
+  function adopt(leader: number): void {
+    adoptGroup(leader);
+    monitor.follow(ANY_NODE, leader);
+  }
+
+  function enterStage(): void {
+    if (stages.stage === "running") monitor.endSetup();
+    if (stages.stage === "tearing-down") monitor.stop();
+    reportProgress(true);
+  }
+
   try {
     reportProgress(true);
     const exit = await launch({
@@ -66,7 +83,7 @@ export async function runMaelstrom(config: MaelstromConfig): Promise<MaelstromRe
       outputFile,
       signal,
       groups: {
-        adopt: adoptGroup,
+        adopt,
         terminate: (leader) => signalGroup(leader, "SIGTERM"),
         kill: killGroup,
       },
@@ -74,7 +91,7 @@ export async function runMaelstrom(config: MaelstromConfig): Promise<MaelstromRe
         outputTail.add(`${text}\n`);
         config.onLine(text);
         const isNewStage = stages.read(text, performance.now());
-        if (isNewStage) reportProgress(true);
+        if (isNewStage) enterStage();
       },
     });
     return {
@@ -82,9 +99,11 @@ export async function runMaelstrom(config: MaelstromConfig): Promise<MaelstromRe
       folders: listRunFolders(store).filter((run) => !existingRuns.includes(run)),
       tookMs: performance.now() - start,
       outputTail: outputTail.text,
+      machineLoad: monitor.stop(),
     };
   } finally {
     clearInterval(timer);
+    monitor.stop();
     workingFolder.release();
   }
 }

@@ -1,19 +1,24 @@
 /**
- * Measures the machine's load during a run in real time, so that nodes are not blamed for a busy machine.
- *
- * There are two signals. Event loop lag is how late this process's timers fire, and so how late it
- * delivers messages. Idle CPU time shows whether the nodes' processes had to wait for a core.
+ * Measures for how long we and the nodes wait for a processor during a run in real time. The engine's
+ * `machine-load.ts` decides what such a wait excuses.
  */
 import { availableParallelism, cpus } from "node:os";
 import { setTimeout } from "node:timers/promises";
-import type { MachineLoad } from "@gossip-glomers/engine/data";
-import type { Observer, Progress } from "@gossip-glomers/simulator";
+import type { LoadSample, MachineLoad } from "@gossip-glomers/history";
+import { WaitLedger } from "./load/attribute-waits.ts";
+import { Scheduler } from "./load/scheduler.ts";
 
 /** The machine counts as starved if its cores are idle for less than this fraction of the time. */
 const MIN_IDLE_FRACTION = 0.05;
 
-/** The period of the timer that measures the lag. A shorter stall may go unnoticed. */
+/** The period of the timer that notices our own stalls. */
 const PROBE_INTERVAL_MS = 5;
+
+/** A timer is this late on an idle machine too, because the event loop counts whole milliseconds. */
+const TIMER_RESOLUTION_MS = 2;
+
+/** A sample reads a file for each thread of each node, and no message is delivered meanwhile. */
+const SAMPLE_INTERVAL_MS = 500;
 
 /** The system counts idle time in ticks of 10 ms, so a shorter sample would be noise. */
 const IDLE_SAMPLE_MS = 200;
@@ -27,57 +32,98 @@ export async function hasIdleCore(): Promise<boolean> {
   return availableParallelism() > 1 && idleMs >= performance.now() - start;
 }
 
-/** Starts measuring when it is created. A sample ends with each progress report, about once a second. */
-export class LoadMonitor {
-  /** The summary of all finished samples. */
-  #load: MachineLoad = { seconds: 0, latestMs: 0, starvedSeconds: 0 };
-  #sampleStart: number = performance.now();
-  #idleMsAtSampleStart: number = readTotalIdleMs();
-  #sampleMaxLagMs = 0;
-  #probeDueAt: number = this.#sampleStart + PROBE_INTERVAL_MS;
-  readonly #probe: NodeJS.Timeout = setInterval(() => {
-    const now = performance.now();
-    this.#sampleMaxLagMs = Math.max(this.#sampleMaxLagMs, now - this.#probeDueAt);
-    this.#probeDueAt = now + PROBE_INTERVAL_MS;
-  }, PROBE_INTERVAL_MS).unref();
+/** A moment, with the processor time that this process had used by then. */
+interface Instant {
+  readonly atMs: number;
+  readonly ranMs: number;
+}
 
-  /** Progress is reported only while operations run, so the checkers' work is not counted as load. */
-  wrapObserver(observer: Observer = {}): Observer {
-    const progress = (report: Progress): void => {
-      this.#finishSample();
-      observer.progress?.(report);
-    };
-    return { ...observer, progress };
+/** Starts measuring when it is created. */
+export class LoadMonitor {
+  readonly #scheduler = new Scheduler();
+  readonly #ledger = new WaitLedger(this.#scheduler.read([]));
+  readonly #nodes = new Map<number, string>();
+  readonly #probe: NodeJS.Timeout = setInterval(() => this.#onProbe(), PROBE_INTERVAL_MS).unref();
+  #samples: LoadSample[] = [];
+  #starvedMs = 0;
+  #isInSetup = true;
+  #result: MachineLoad | null = null;
+  #lastProbe: Instant = readInstant();
+  #sampleStart: Instant = this.#lastProbe;
+  #idleMsAtSampleStart: number = readTotalIdleMs();
+  #longestLatenessMs = 0;
+  #totalLatenessMs = 0;
+
+  /** @param leader - the id of the node's first process, which must lead a session */
+  follow(node: string, leader: number): void {
+    this.#nodes.set(leader, node);
   }
 
-  /** Stops measuring. If the run ended before its first progress report, the result covers its startup. */
+  /** Forgets the load so far, once the first operation begins: it has only delayed a start that has succeeded. */
+  endSetup(): void {
+    if (!this.#isInSetup) return;
+    this.#isInSetup = false;
+    this.#finishSample();
+    this.#samples = [];
+    this.#starvedMs = 0;
+  }
+
+  /** Stops measuring. Later calls return the same. */
   stop(): MachineLoad {
+    if (this.#result !== null) return this.#result;
     clearInterval(this.#probe);
-    if (this.#load.seconds > 0) return this.#load;
-    const seconds = Math.round((performance.now() - this.#sampleStart) / 1000);
-    return { seconds, latestMs: 0, starvedSeconds: this.#isStarved() ? seconds : 0 };
+    this.#finishSample();
+    const samples = this.#samples;
+    this.#result = {
+      seconds: Math.round(samples.reduce((sum, { durationMs }) => sum + durationMs, 0) / 1000),
+      latestMs: samples.reduce((longest, { stallMs }) => Math.max(longest, stallMs), 0),
+      starvedSeconds: Math.round(this.#starvedMs / 1000),
+      samples,
+    };
+    return this.#result;
+  }
+
+  #onProbe(): void {
+    const isSampleDue = performance.now() - this.#sampleStart.atMs >= SAMPLE_INTERVAL_MS;
+    if (isSampleDue) this.#finishSample();
+    else this.#measureLateness();
+  }
+
+  /** Our own work does not count as lateness, since it is the nodes' messages that cause it. */
+  #measureLateness(): void {
+    const now = readInstant();
+    const workMs = now.ranMs - this.#lastProbe.ranMs;
+    const latenessMs = now.atMs - this.#lastProbe.atMs - Math.max(PROBE_INTERVAL_MS, workMs);
+    this.#lastProbe = now;
+    this.#longestLatenessMs = Math.max(this.#longestLatenessMs, latenessMs);
+    if (latenessMs > TIMER_RESOLUTION_MS) this.#totalLatenessMs += latenessMs;
   }
 
   #finishSample(): void {
-    const { seconds, latestMs, starvedSeconds } = this.#load;
-    // The first sample includes the startup of the nodes, so its load is ignored.
-    const isFirst = seconds === 0;
-    const wasStarved = !isFirst && this.#isStarved();
-    this.#load = {
-      seconds: seconds + 1,
-      latestMs: isFirst ? 0 : Math.max(latestMs, this.#sampleMaxLagMs),
-      starvedSeconds: wasStarved ? starvedSeconds + 1 : starvedSeconds,
+    this.#measureLateness();
+    const now = this.#lastProbe;
+    const durationMs = now.atMs - this.#sampleStart.atMs;
+    const idleMs = readTotalIdleMs();
+    const idleFraction = (idleMs - this.#idleMsAtSampleStart) / (durationMs * availableParallelism());
+    if (idleFraction < MIN_IDLE_FRACTION) this.#starvedMs += durationMs;
+    const observation = {
+      durationMs,
+      ranMs: now.ranMs - this.#sampleStart.ranMs,
+      longestLatenessMs: this.#longestLatenessMs,
+      totalLatenessMs: this.#totalLatenessMs,
     };
-    this.#idleMsAtSampleStart = readTotalIdleMs();
-    this.#sampleStart = performance.now();
-    this.#sampleMaxLagMs = 0;
+    const reading = this.#scheduler.read([...this.#nodes.keys()]);
+    this.#samples.push(this.#ledger.takeSample(observation, reading, this.#nodes));
+    this.#sampleStart = now;
+    this.#idleMsAtSampleStart = idleMs;
+    this.#longestLatenessMs = 0;
+    this.#totalLatenessMs = 0;
   }
+}
 
-  #isStarved(): boolean {
-    const idleMs = readTotalIdleMs() - this.#idleMsAtSampleStart;
-    const availableMs = (performance.now() - this.#sampleStart) * cpus().length;
-    return idleMs / availableMs < MIN_IDLE_FRACTION;
-  }
+function readInstant(): Instant {
+  const { user, system } = process.cpuUsage();
+  return { atMs: performance.now(), ranMs: (user + system) / 1000 };
 }
 
 /** Returns the idle time since boot, summed over all cores. */

@@ -173,17 +173,22 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
   const folders = new RunFolders();
+  const monitor = new LoadMonitor();
+  const onSpawn = (node: string, pid: number): void => monitor.follow(node, pid);
   const environment: CreateEnvironment = ({ muteOnFault }) => {
     const clock = new WallClock();
-    return { clock, host: new ProcessHost({ clock, ...toHostOptions(program), folders, muteOnFault }) };
+    const host = new ProcessHost({ clock, ...toHostOptions(program), folders, muteOnFault, onSpawn });
+    return { clock, host };
   };
-  const monitor = new LoadMonitor();
+  function write(event: TraceEvent): void {
+    if (event.kind === "op") monitor.endSetup();
+    config.trace?.write(event);
+  }
   try {
-    const observer = monitor.wrapObserver(config.observer);
     const outcome = await runAndJudge({
       ...config,
       environment,
-      observer,
+      trace: { write },
       limitsStorms: true,
       machineLoad: () => monitor.stop(),
     });

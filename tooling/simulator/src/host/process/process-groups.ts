@@ -111,7 +111,7 @@ function findMarkedPids(marker: string): readonly number[] {
   return listPids().filter((pid) => pid !== process.pid && readEnvironment(pid).includes(entry));
 }
 
-export function listPids(): readonly number[] {
+function listPids(): readonly number[] {
   try {
     return readdirSync("/proc")
       .filter((name) => /^\d+$/.test(name))

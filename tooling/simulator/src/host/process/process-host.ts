@@ -13,7 +13,6 @@ import type { SimulatedNetwork } from "../../network/simulated-network.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { classifyOverlongLine, quoteLine, quotePrefix, sendOutputLine } from "../node-output.ts";
-import { isGroupIdle } from "./idle-group.ts";
 import { adoptGroup, killGroup, signalGroup, withMarker } from "./process-groups.ts";
 import { DEFAULT_RATE_LIMIT, type RateLimit } from "./rate-limiter.ts";
 import { type LineReader, type OutputListener, type ReadLimits, readLines } from "./read-lines.ts";
@@ -43,6 +42,8 @@ export interface ProcessHostOptions {
   readonly rateLimit?: RateLimit;
   /** The maximum length of a line of output, in UTF-16 code units. */
   readonly maxLineLength?: number;
+  /** Is told of each node's process, which leads a session of its own. */
+  readonly onSpawn?: (node: string, pid: number) => void;
 }
 
 const DEFAULT_MAX_LINE_LENGTH = 2 ** 25;
@@ -62,6 +63,7 @@ export class ProcessHost implements Host {
     const { pid } = child;
     if (pid === undefined) throw createStartError(bin, "the system gave it no process id; try again");
     adoptGroup(pid);
+    this.#options.onSpawn?.(name, pid);
     const node = new NodeProcess(child, pid, {
       name,
       clock,
@@ -161,10 +163,6 @@ class NodeProcess implements HostedNode {
   get unfinishedLine(): string | undefined {
     const { unfinished } = this.#stdout;
     return unfinished === "" ? undefined : quoteLine(unfinished);
-  }
-
-  isIdle(): boolean {
-    return isGroupIdle(this.pid);
   }
 
   deliver({ id, src, dest, body }: Envelope): void {

@@ -5,7 +5,8 @@
  * get one second of recovery, and long runs start ahead of their turn. A command line also runs in the user's
  * folder, where it finds the files of earlier runs.
  *
- * Invariant: none of this accuses a node. A failure that it may have caused counts only if it recurs without.
+ * Invariant: none of this accuses a node. A failure that it may have caused counts only if it recurs without. But
+ * no repeat erases one: the failed attempt stays with the run that replaces it.
  */
 import {
   type Challenge,
@@ -16,8 +17,9 @@ import {
   listRequirements,
   type PlannedRun,
   type RealTimeNeed,
+  withLoad,
 } from "@gossip-glomers/engine";
-import { type MovedRun, mayBeOverloaded } from "@gossip-glomers/report/terminal";
+import type { MovedRun } from "@gossip-glomers/report/terminal";
 import { findCarriedFile } from "../../run/carried-files.ts";
 import { type CrashWatch, watchForCrash } from "../../run/crash-watch.ts";
 import type { UnsavedRun } from "../../run/run-and-store.ts";
@@ -55,14 +57,24 @@ export interface Executor {
 export interface ExecutedRun extends UnsavedRun {
   readonly planned: PlannedRun;
   readonly evidence: Evidence;
-  /** An earlier attempt that failed beside other runs, or among their files. */
-  readonly disturbed?: { readonly attempt: ExecutedRun; readonly files: readonly string[] };
+  /** The attempts at this run that failed before it, in order. */
+  readonly replaced?: readonly ReplacedRun[];
   /** Set if the run has met a limit of virtual time. */
   readonly realTimeNeed?: RealTimeNeed;
   /** Why it was made in real time, although the program was to run in virtual time. */
   readonly moved?: MoveReason;
   /** Of a trial: whether a node has exited, has not started, or has fallen silent. */
   readonly hasCrashed?: boolean;
+}
+
+/** The cause of ours that a repeat has done without. */
+export type RemovedCause =
+  | { readonly kind: "short recovery" | "overlap" | "load" }
+  | { readonly kind: "files"; readonly file: string };
+
+interface ReplacedRun {
+  readonly attempt: ExecutedRun;
+  readonly cause: RemovedCause;
 }
 
 export type MoveReason = Omit<MovedRun, "run">;
@@ -150,13 +162,15 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
 
   function examine(planned: PlannedRun, unsaved: UnsavedRun): ExecutedRun {
     const { outcome, machineLoad } = unsaved.run;
-    const evidence = {
-      ...examineRun(challenge, planned, unsaved.run),
-      machineLoad,
-      isOverloaded: isRealTime && mayBeOverloaded(outcome, machineLoad),
-      hasOverlapped: isRealTime && (overlapsWith === "other rows" || overlapped.has(planned)),
-    };
-    return { ...unsaved, planned, evidence };
+    const evidence = withLoad(examineRun(challenge, planned, unsaved.run), outcome, machineLoad);
+    const hasNeighbours = isRealTime && (overlapsWith === "other rows" || overlapped.has(planned));
+    // A port in use keeps a node from starting. Once it has started, only a shared file can silence it.
+    const hasOverlapped = hasNeighbours && (evidence.hasFallenSilent !== true || hasUsedFiles());
+    return { ...unsaved, planned, evidence: { ...evidence, hasOverlapped } };
+  }
+
+  function hasUsedFiles(): boolean {
+    return executor.listWrittenFiles().length > 0 || executor.listCandidateFiles(false).length > 0;
   }
 
   /** Each repeat does without something, for the rest of the row. */
@@ -166,12 +180,13 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
     await cancelRunsAhead();
     if (isHurried(planned) && mayTimeCure(attempt)) {
       mayHurry = false;
-      return confirmRun(planned);
+      attempt.close();
+      return replace(attempt, await confirmRun(planned), { kind: "short recovery" });
     }
     // Only the scheduler can repeat the row without the others.
     if (overlapsWith === "other rows") return attempt;
     const files = hiddenFiles.length === 0 ? executor.listWrittenFiles() : [];
-    if (!overlapped.has(planned) && files.length === 0) return attempt;
+    if (!attempt.evidence.hasOverlapped && files.length === 0) return attempt;
 
     mayOverlap = false;
     hiddenFiles = [...hiddenFiles, ...files];
@@ -183,7 +198,11 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
       repeat.close();
       return { ...attempt, evidence: { ...attempt.evidence, hasOverlapped: false, sharedFile } };
     }
-    return { ...repeat, disturbed: { attempt, files } };
+    return replace(
+      attempt,
+      repeat,
+      sharedFile === undefined ? { kind: "overlap" } : { kind: "files", file: sharedFile },
+    );
   }
 
   /** The probe is the plan's first run, which is the shortest and the easiest. */
@@ -233,8 +252,14 @@ export function listEvidence(executed: readonly ExecutedRun[]): readonly Evidenc
   return executed.map(({ evidence }) => evidence);
 }
 
+function replace(attempt: ExecutedRun, repeat: ExecutedRun, cause: RemovedCause): ExecutedRun {
+  return { ...repeat, replaced: [{ attempt, cause }, ...(repeat.replaced ?? [])] };
+}
+
+/** Whether a longer recovery may cure a failure. A run that has crashed has not come as far as that. */
 function mayTimeCure({ run: { outcome }, evidence }: ExecutedRun): boolean {
-  return !evidence.isProven && (outcome.kind === "crashed" || hasAnsweredRequest(outcome.judged.run));
+  if (evidence.isProven || evidence.hasFallenSilent || outcome.kind === "crashed") return false;
+  return hasAnsweredRequest(outcome.judged.run);
 }
 
 export function hasStarted({ run: { outcome } }: ExecutedRun): boolean {

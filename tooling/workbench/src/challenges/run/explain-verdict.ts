@@ -23,7 +23,7 @@ import { renderFailure } from "./render-failure.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 import { describeUntested } from "./untested.ts";
-import { addWarning, describeDisturbance, listWarnings } from "./warnings.ts";
+import { addWarning, listWarnings } from "./warnings.ts";
 
 export function getShownRun(verdict: Verdict, runs: readonly ExecutedRun[]): ExecutedRun {
   const shown = runs.find(({ planned }) => planned.name === verdict.run);
@@ -109,7 +109,7 @@ function describeObjection(verdict: Verdict, runs: readonly ExecutedRun[]): Resu
 async function describeValidRuns(
   official: ExecutedRun,
   others: readonly ExecutedRun[],
-  { row, storesPassingRuns }: ChallengeTask,
+  { storesPassingRuns }: ChallengeTask,
   directory: string,
   signal: AbortSignal,
 ): Promise<Report> {
@@ -130,7 +130,6 @@ async function describeValidRuns(
     run,
     others.map(({ evidence }) => evidence),
   );
-  const notes = [...listWarnings(row, run, others), ...(untested === null ? [] : [untested])];
-  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
-  return addWarning(report, describeDisturbance([...others, official], directory));
+  const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
+  return { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
 }

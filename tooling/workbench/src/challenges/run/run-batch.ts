@@ -15,6 +15,7 @@ import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
 import { scheduleRows } from "./schedule-rows.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
+import { addWarning } from "./warnings.ts";
 
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
@@ -101,7 +102,9 @@ async function addReports(
       output.status(renderForTerminal(`${id}  `, progress, output.columns)),
     );
     const result = results.get(id);
-    if (result?.kind === "decided") completed.set(id, { ...result, report });
+    if (result?.kind !== "decided") continue;
+    // The scheduler may have added warnings about an earlier attempt.
+    completed.set(id, { ...result, report: result.report.findings.reduce(addWarning, report) });
   }
   output.status(null);
   return completed;

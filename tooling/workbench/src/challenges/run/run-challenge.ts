@@ -12,6 +12,7 @@ import { explainVerdict, getShownRun } from "./explain-verdict.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 import { createTwoClockRunner, hasRowMoved, moveAllRuns } from "./two-clocks.ts";
+import { addWarning, keepReplacedRuns } from "./warnings.ts";
 
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
@@ -47,7 +48,9 @@ export async function runChallenge(
   const falseStart = task.isGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });
 
-  const explain: Explain = (listener) => explainVerdict(verdict, runs, task, context, listener);
+  const warnings = keepReplacedRuns(runs, getShownRun(verdict, runs), context.directory);
+  const explain: Explain = async (listener) =>
+    warnings.reduce(addWarning, await explainVerdict(verdict, runs, task, context, listener));
   const isPostponed = postpone !== undefined && verdict.outcome === "failed";
   if (isPostponed) postpone(explain);
   const movedRuns = runs.flatMap(({ planned, moved }) => (moved ? [{ run: planned.name, ...moved }] : []));

@@ -1,8 +1,9 @@
 import { CHALLENGES, type Challenge, type Evidence } from "@gossip-glomers/engine";
+import { describeMessage } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { Interruption } from "../../cli/interruption.ts";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { createErrorResult } from "../challenge-result.ts";
+import { createErrorResult, type Report } from "../challenge-result.ts";
 import { createResult } from "../results.fixture.ts";
 import { scheduleRows } from "./schedule-rows.ts";
 
@@ -24,7 +25,11 @@ const passing: Facts = {
 };
 
 /** Runs stub challenges, and records which ones are in progress as each starts. */
-async function run(ids: readonly string[], listFacts: (row: Challenge, attempt: number) => Facts | Error) {
+async function run(
+  ids: readonly string[],
+  listFacts: (row: Challenge, attempt: number) => Facts | Error,
+  describeAttempt: (attempt: number) => Partial<Report> = () => ({}),
+) {
   const tasks = CHALLENGES.filter(({ id }) => ids.includes(id)).map((row) => ({ row }));
   const output = createRecordedOutput();
   const context = { output, interruption: new Interruption(() => {}) };
@@ -47,6 +52,7 @@ async function run(ids: readonly string[], listFacts: (row: Challenge, attempt: 
         store: "store/1",
         notes: ["a note"],
         text: facts === passing ? "" : "VALID  broadcast",
+        ...describeAttempt(attemptCounts.get(row.id) ?? 0),
       };
       const result = createResult(row, { ...facts, hasOverlapped: overlapsWith === "other rows" }, report);
       onProgress({ decision: result, text: "" });
@@ -63,25 +69,40 @@ it("challenges run in parallel, except those with many nodes", async () => {
   expect(out).not.toContain("a note");
 });
 
-it("a challenge that failed on a busy machine is retried alone", async () => {
-  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
-  const slow: Facts = {
-    ...passing,
-    machineLoad,
-    metrics: [["msgs/op", 40]],
-  };
-  const { concurrentIds, out } = await run(["3d", "4"], ({ id }, attempt) =>
-    id === "3d" && attempt === 1 ? slow : passing,
+const delayed: Facts = {
+  ...passing,
+  status: "invalid",
+  problem: "invalid",
+  excusingWait: { waitedMs: 900, withinMs: 5000 },
+};
+
+it("a failure on a busy machine is repeated alone, and leaves a warning that names its run", async () => {
+  const { concurrentIds, out, results } = await run(["3d", "4"], ({ id }, attempt) =>
+    id === "3d" && attempt === 1 ? delayed : passing,
   );
   expect(concurrentIds).toEqual(["3d", "4", "3d"]);
-  expect(out).toMatch(/✗ 3d .*msgs\/op < 30, not 40.*\n\nVALID {2}broadcast\n/);
   expect(out).toContain("↻ 3d  the machine was too busy; running this row again alone");
+  const warning = { kind: "unrepeated-failure", cause: expect.stringMatching(/ store\/1$/) };
+  expect(results.get("3d")).toMatchObject({
+    verdict: { outcome: "passed" },
+    report: { findings: [warning] },
+  });
 });
 
-it("retries stop if the machine stays busy", async () => {
-  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
-  const slow: Facts = { ...passing, machineLoad, metrics: [["msgs/op", 40]] };
-  expect((await run(["3d", "3e"], () => slow)).concurrentIds).toEqual(["3d", "3e", "3d"]);
+it("a repeat that fails in another way does not erase the first failure", async () => {
+  const crash: Facts = { status: "crashed", problem: "crash", isProven: true };
+  const first = { findings: [describeMessage("unresponsive", "n1 stopped answering.")] };
+  const { results } = await run(
+    ["1"],
+    (_, attempt) => (attempt === 1 ? delayed : crash),
+    (attempt) => (attempt === 1 ? first : {}),
+  );
+  const warning = { kind: "unrepeated-failure", cause: expect.stringContaining("n1 stopped answering.") };
+  expect(results.get("1")).toMatchObject({ verdict: { outcome: "failed" }, report: { findings: [warning] } });
+});
+
+it("each row that was not judged is repeated once", async () => {
+  expect((await run(["3d", "3e"], () => delayed)).concurrentIds).toEqual(["3d", "3e", "3d", "3e"]);
 });
 
 it("the error is printed for a challenge without a report", async () => {
@@ -89,9 +110,7 @@ it("the error is printed for a challenge without a report", async () => {
 });
 
 it("a challenge that a busy machine may have failed is not marked as failed", async () => {
-  const machineLoad = { seconds: 20, latestMs: 900, starvedSeconds: 0 };
-  const late: Facts = { ...passing, status: "invalid", problem: "invalid", machineLoad, isOverloaded: true };
-  const { out } = await run(["1"], () => late);
+  const { out } = await run(["1"], () => delayed);
   expect(out).toMatch(/\? 1 +0\.0 s {3}invalid, on a busy machine\n/);
   expect(out).not.toContain("✗");
 });

@@ -3,7 +3,7 @@
  * not passed beside others, or on a busy machine, is run again alone. The caller supplies the function that runs a
  * challenge, on our simulator or on Maelstrom.
  */
-import type { Challenge, Doubt, Verdict } from "@gossip-glomers/engine";
+import type { Challenge, Verdict } from "@gossip-glomers/engine";
 import { formatMeasures } from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
 import type { Context } from "../../cli/context.ts";
@@ -14,12 +14,11 @@ import type {
   ChallengeResults,
   DecidedRow,
   Decision,
-  Report,
   TimedResult,
 } from "../challenge-result.ts";
 import type { Overlap } from "./execute-plan.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
-import { addWarning, describeUnrepeatedFailure } from "./warnings.ts";
+import { addWarning, type EarlierFailure, keepUnrepeated } from "./warnings.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
 const ID_COLUMN_WIDTH = 6;
@@ -139,39 +138,48 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
   await runGroup(soloTasks, 1);
   await runGroup(parallelTasks, jobs);
 
-  const curableDoubts = new Set<Doubt["kind"]>(["overlap", "load"]);
   for (const task of tasks) {
     const first = results.get(task.row.id);
     if (first?.kind !== "decided" || isInterrupted()) continue;
     const { doubt } = first.verdict;
-    if (doubt === null || !curableDoubts.has(doubt.kind)) continue;
-    output.print(
-      `↻ ${task.row.id}  ${doubt.kind === "load" ? "the machine was too busy" : doubt.reason}; running this row again alone`,
-    );
+    if (doubt?.kind !== "overlap" && doubt?.kind !== "load") continue;
+    const reason = doubt.kind === "load" ? "the machine was too busy" : doubt.reason;
+    output.print(`↻ ${task.row.id}  ${reason}; running this row again alone`);
     const second = await runAttempt(task, "none");
-    if (second.kind !== "decided") continue;
-    results.set(task.row.id, { ...second, report: noteRetry(doubt, first, second) });
-    // If the machine is still busy, another program is the cause, and further retries would not help.
-    if (second.verdict.doubt?.kind === "load") curableDoubts.delete("load");
+    if (second.kind === "decided") results.set(task.row.id, withFirstAttempt(second, first, doubt.kind));
   }
   output.status(null);
   return results;
 }
 
-function noteRetry({ kind, reason }: Doubt, first: DecidedRow, { verdict, report }: DecidedRow): Report {
-  if (kind === "load") {
-    // If the load has lasted, the row's own note describes it.
-    const note = verdict.doubt?.kind === "load" ? "run again alone" : `run again alone, because ${reason}`;
-    return { ...report, notes: [note, ...report.notes] };
-  }
-  // Other rows are load, too, so a figure that they have spoilt needs no warning.
-  if (verdict.outcome !== "passed" || first.report.findings[0]?.kind === "missed-limit") return report;
-  return addWarning(report, describeUnrepeatedFailure(first.verdict.run, first.report.findings));
+/** A repeat erases no failure of the first attempt, not even one that a repeat within that attempt has replaced. */
+function withFirstAttempt<Row extends DecidedRow>(
+  second: Row,
+  first: DecidedRow,
+  kind: "overlap" | "load",
+): Row {
+  const failure = {
+    run: first.verdict.run,
+    cause: { kind },
+    finding: getFailure(first),
+    keep: () => first.report.store,
+  };
+  const warnings = [
+    ...first.report.findings.filter((finding) => finding.kind === "unrepeated-failure"),
+    ...keepUnrepeated([failure], getFailure(second)),
+  ];
+  return { ...second, report: warnings.reduce(addWarning, second.report) };
+}
+
+/** A row on Maelstrom has no findings, only shortfalls. */
+function getFailure({ verdict, report }: DecidedRow): EarlierFailure["finding"] {
+  if (verdict.outcome === "passed") return undefined;
+  return report.findings[0] ?? { kind: "disqualified", headline: `${verdict.shortfalls.join("; ")}.` };
 }
 
 function describeShortfalls({ shortfalls, doubt }: Verdict): string {
   const text = shortfalls.join("; ");
-  if (!doubt?.isSufficient) return text;
+  if (doubt === null) return text;
   if (doubt.kind === "virtual time") return doubt.reason;
   return doubt.kind === "load" ? `${text}, on a busy machine` : `${text}, but ${doubt.reason}`;
 }

@@ -16,15 +16,17 @@ function result(last?: ChallengeResult): RowResult {
 }
 
 const invalid: Partial<Evidence> = { status: "invalid", problem: "invalid" };
-const machineLoad = { seconds: 30, latestMs: 900, starvedSeconds: 0 };
+const excusingWait = { waitedMs: 900, withinMs: 5000 };
 const passed = result(createResult(row, {}));
 const failed = result(createResult(row, invalid));
-const inconclusive = result(createResult(row, { ...invalid, machineLoad, isOverloaded: true }));
+const inconclusive = result(createResult(row, { ...invalid, excusingWait }));
 const notRun = result();
 const open: RowResult = { outcome: "not solved", row: getChallenge("1"), reason: "no packages/echo" };
 
 it("a row that is not judged says why", () => {
-  expect(inconclusive).toMatchObject({ notes: ["the machine was too busy: timers were up to 900 ms late"] });
+  expect(inconclusive).toMatchObject({
+    notes: ["the machine was too busy: the run waited for a processor for 900 of 5000 ms"],
+  });
 });
 
 it("an interrupted challenge counts as not run, not as failed", () => {

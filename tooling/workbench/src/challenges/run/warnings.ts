@@ -1,22 +1,19 @@
-/** Words the warnings of a challenge that passed. */
-import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
-import { type Challenge, describeLoad } from "@gossip-glomers/engine";
+/** Words the warnings of a challenge: those of its runs, and the failures that did not recur. */
+import type { Finding } from "@gossip-glomers/diagnostics";
 import { describeMessage, escapeControls, type ResultFinding } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../../files.ts";
 import { describeRun } from "../../result/describe-run.ts";
 import type { CompletedRun } from "../../run/run-test.ts";
 import type { Report } from "../challenge-result.ts";
-import type { ExecutedRun } from "./execute-plan.ts";
+import type { ExecutedRun, RemovedCause } from "./execute-plan.ts";
 
 const WAITS_FOR_SEQ_KV =
   "The nodes keep asking seq-kv until it catches up. Maelstrom's does so by chance, but sequential consistency never promises it.";
 
+const DATA_DIR_ADVICE = "GLOMERS_DATA_DIR is a folder that no other run uses.";
+
 /** Returns one line for each kind of warning in the runs of a challenge that passed. */
-export function listWarnings(
-  row: Challenge,
-  official: CompletedRun,
-  hardRuns: readonly ExecutedRun[],
-): readonly string[] {
+export function listWarnings(official: CompletedRun, hardRuns: readonly ExecutedRun[]): readonly string[] {
   const linesByKind = new Map<string, string>();
   const add = (kind: string, label: string, text: string): void => {
     if (!linesByKind.has(kind)) linesByKind.set(kind, `${label}: ${escapeControls(text)}`);
@@ -26,10 +23,6 @@ export function listWarnings(
     const label = `warning in the ${planned.name} run`;
     if (evidence.excuse === "waits for seq-kv") add(evidence.excuse, label, WAITS_FOR_SEQ_KV);
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));
-  }
-  const load = describeLoad(official.machineLoad, row);
-  if (load !== null && listFindings(official).some((finding) => getTraits(finding).mayBeDueToLoad)) {
-    add("load", "machine", `it was busy, which slows the nodes: ${load}`);
   }
   return [...linesByKind.values()];
 }
@@ -49,26 +42,82 @@ export function addWarning(report: Report, warning: ResultFinding | null): Repor
   return { ...report, findings: [...report.findings, warning], notes: [note, ...report.notes] };
 }
 
-/** Describes the first run that passed only once it was kept apart from the others. */
-export function describeDisturbance(runs: readonly ExecutedRun[], directory: string): ResultFinding | null {
-  const [first] = runs.flatMap(({ disturbed }) => disturbed ?? []);
-  if (first === undefined) return null;
-  const { planned, run } = first.attempt;
-  const [file] = first.files.map((path) => displayPath(path, directory));
-  return describeUnrepeatedFailure(planned.name, describeRun(run, null, directory).findings, file);
+/** A failed attempt that a repeat has replaced. */
+export interface EarlierFailure {
+  readonly run: string;
+  readonly cause: RemovedCause;
+  /** Its first finding, if it has any. */
+  readonly finding: Pick<ResultFinding, "kind" | "headline"> | undefined;
+  /** Stores the attempt unless that is done, and returns its folder as the user would write it. */
+  readonly keep: () => string | null;
 }
 
-/** @param file - one of the files that the repeat did not see */
-export function describeUnrepeatedFailure(
-  runName: string,
-  [finding]: readonly ResultFinding[],
-  file?: string,
-): ResultFinding {
-  const headline =
-    file === undefined
-      ? `The ${runName} run failed beside another run, and passed alone.`
-      : `The ${runName} run failed, and passed alone and without ${file}.`;
-  const failure = finding === undefined ? "" : `The failure: ${finding.headline} `;
-  const cause = `${failure}Either runs share a file or a port, or a bug shows only at times. GLOMERS_DATA_DIR is a folder that no other run uses.`;
-  return { ...describeMessage("unrepeated-failure", headline), severity: "warning", cause };
+/** Stores the attempts whose failures the shown run does not have, and returns their warnings. */
+export function keepReplacedRuns(
+  runs: readonly ExecutedRun[],
+  shown: ExecutedRun,
+  directory: string,
+): readonly ResultFinding[] {
+  const replaced = runs.flatMap((run) => run.replaced ?? []);
+  if (replaced.length === 0) return [];
+  const findFailure = ({ run, evidence }: ExecutedRun): EarlierFailure["finding"] => {
+    if (evidence.problem === null) return undefined;
+    const headline = evidence.breach?.headline ?? `${evidence.problem}.`;
+    const first = evidence.breach === undefined ? describeRun(run, null, directory).findings[0] : undefined;
+    return first ?? { kind: "disqualified", headline };
+  };
+  const failures = replaced.map(({ attempt, cause }) => ({
+    run: attempt.planned.name,
+    cause: cause.kind === "files" ? { ...cause, file: displayPath(cause.file, directory) } : cause,
+    finding: findFailure(attempt),
+    keep: () => displayPath(attempt.save(), directory),
+  }));
+  return keepUnrepeated(failures, findFailure(shown));
+}
+
+/**
+ * Keeps the run of each failure that has not recurred, and returns a warning for it.
+ *
+ * @param final - the first finding of the failure that counts, or undefined if the last attempt has passed
+ */
+export function keepUnrepeated(
+  failures: readonly EarlierFailure[],
+  final: Pick<ResultFinding, "kind"> | undefined,
+): readonly ResultFinding[] {
+  const unrepeated = failures.filter(({ finding }) => final === undefined || finding?.kind !== final.kind);
+  return unrepeated.map(({ run, cause, finding, keep }) => {
+    const { circumstance, explanation } = describeCause(cause);
+    const headline = `The ${run} run failed ${circumstance}. The failure did not recur.`;
+    const store = keep();
+    const sentences = [
+      ...(finding === undefined ? [] : [`The failure: ${finding.headline}`]),
+      `Either ${explanation}, or a bug shows only at times.`,
+      ...(cause.kind === "overlap" || cause.kind === "files" ? [DATA_DIR_ADVICE] : []),
+      ...(store === null ? [] : [`The run is in ${store}`]),
+    ];
+    return {
+      ...describeMessage("unrepeated-failure", headline),
+      severity: "warning",
+      cause: sentences.join(" "),
+    };
+  });
+}
+
+function describeCause(cause: RemovedCause): { readonly circumstance: string; readonly explanation: string } {
+  switch (cause.kind) {
+    case "short recovery":
+      return {
+        circumstance: "with one second of recovery",
+        explanation: "the nodes need longer to recover, as Maelstrom allows",
+      };
+    case "overlap":
+      return {
+        circumstance: "beside another run",
+        explanation: "runs share a file, a port or the processors",
+      };
+    case "files":
+      return { circumstance: `with ${cause.file} in its folder`, explanation: "runs share a file" };
+    case "load":
+      return { circumstance: "on a busy machine", explanation: "the load delayed the nodes" };
+  }
 }

@@ -70,6 +70,7 @@ Each row has a folder in the store, with Maelstrom's output in output.log and th
 
 Exit codes:
   0 every row met its limits and targets   1 a row failed
+  2 a row was not judged, because the machine was too busy for it twice
   254 bad arguments, or Maelstrom or Java is missing   130, 143 interrupted`,
   read: ({ operands, values }) => ({
     ...selectChallenges(operands),

@@ -117,7 +117,7 @@ Exit codes, Maelstrom's own:
     const runs = result.folders.map((folder) => recheck(folder, readSettings(line.flags)));
     const renderReport = (colours: boolean): string => {
       const paragraphs = [renderMaelstromVerdict(result, runs.at(-1) ?? null, colours)];
-      for (const run of runs) paragraphs.push(renderRecheck(run, directory, colours));
+      for (const run of runs) paragraphs.push(renderRecheck(run, directory, { colours }));
       // This happens if the launcher is not really Maelstrom, or if the store was emptied during the run.
       if (runs.length === 0 && readMaelstromVerdict(result.exit) !== null) {
         paragraphs.push(

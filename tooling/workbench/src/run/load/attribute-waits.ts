@@ -1,0 +1,139 @@
+/**
+ * Derives from the scheduler's accounts how long we and each node waited for a processor because of other programs.
+ *
+ * The scheduler does not say for whom a thread has waited. So a wait is split as the processors' time was: if the
+ * nodes and we used nine tenths of it, only a tenth of each wait counts. Nodes that make their own load get no excuse.
+ */
+import type { LoadSample, NodeLoad } from "@gossip-glomers/history";
+import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
+
+/** What our own process has noticed in the time of one sample. */
+export interface Observation {
+  readonly durationMs: number;
+  /** The processor time of our process. */
+  readonly ranMs: number;
+  /** The longest and the total lateness of a timer, without the time for which we were at work. */
+  readonly longestLatenessMs: number;
+  readonly totalLatenessMs: number;
+}
+
+/** The times of a node's threads in one sample. */
+interface TreeTimes extends ThreadTimes {
+  /** The part of `ranMs` that belongs to threads which ended before we could read their waits. */
+  readonly unseenMs: number;
+}
+
+/** The scheduler's accounts only grow, so each sample needs the reading before it. */
+export class WaitLedger {
+  #previous: SchedulerReading | null;
+  /** For each tree, the processor time that earlier samples have covered. */
+  readonly #coveredMs = new Map<number, number>();
+
+  constructor(first: SchedulerReading | null) {
+    this.#previous = first;
+  }
+
+  /** @param nodes - the name of the node that each tree runs. A node that was restarted has several. */
+  takeSample(
+    observation: Observation,
+    reading: SchedulerReading | null,
+    nodes: ReadonlyMap<number, string>,
+  ): LoadSample {
+    const previous = this.#previous;
+    this.#previous = reading;
+    const { durationMs, longestLatenessMs, totalLatenessMs } = observation;
+    if (previous === null || reading === null) {
+      const estimates = [...new Set(nodes.values())].map((node) => estimateFromTimers(node, observation));
+      return buildSample(durationMs, longestLatenessMs, totalLatenessMs, estimates);
+    }
+
+    const timesByLeader = new Map<number, TreeTimes>();
+    let ownMs = observation.ranMs;
+    for (const [leader, tree] of reading.trees) {
+      const times = this.#measureTree(leader, tree, previous.trees.get(leader));
+      timesByLeader.set(leader, times);
+      ownMs += times.ranMs;
+    }
+    const usedMs = durationMs * reading.processors - (reading.idleMs - previous.idleMs);
+    // Time that a quota withholds is as lost as time that another program takes.
+    const foreignMs = Math.max(0, usedMs - ownMs) + reading.throttledMs - previous.throttledMs;
+    const foreignShare = foreignMs > 0 ? foreignMs / (foreignMs + ownMs) : 0;
+
+    const ownThread = subtract(reading.ownThread, previous.ownThread);
+    const loads: NodeLoad[] = [];
+    for (const [leader, node] of nodes) {
+      const times = timesByLeader.get(leader);
+      if (times === undefined) continue;
+      if (reading.trees.get(leader)?.isProxy === true) {
+        loads.push(estimateFromTimers(node, observation));
+        continue;
+      }
+      const waitedMs = Math.min(durationMs, times.waitedMs + estimateUnseenWait(times, ownThread));
+      const awakeMs = Math.min(durationMs, times.ranMs + waitedMs);
+      loads.push({ node, waitedMs: waitedMs * foreignShare, awakeMs });
+    }
+    // The rest of a stall is no wait in the scheduler's queue: the process or the whole machine was suspended.
+    const stallMs = longestLatenessMs - Math.min(longestLatenessMs, ownThread.waitedMs) * (1 - foreignShare);
+    return buildSample(durationMs, stallMs, Math.max(stallMs, ownThread.waitedMs * foreignShare), loads);
+  }
+
+  #measureTree(leader: number, tree: TreeReading, previous: TreeReading | undefined): TreeTimes {
+    let seenMs = 0;
+    let waitedMs = 0;
+    for (const [id, times] of tree.threads) {
+      const added = subtract(times, previous?.threads.get(id));
+      seenMs += added.ranMs;
+      waitedMs += added.waitedMs;
+    }
+    // A process's time is rounded down to ticks, so it is compared in total, and not sample by sample.
+    const coveredMs = (this.#coveredMs.get(leader) ?? 0) + seenMs;
+    const unseenMs = Math.max(0, tree.ranMs - coveredMs);
+    this.#coveredMs.set(leader, coveredMs + unseenMs);
+    return { ranMs: seenMs + unseenMs, waitedMs, unseenMs };
+  }
+}
+
+/**
+ * A thread for each request takes its statistics with it, but leaves its processor time in its process's. It has
+ * stood in the same queue as the threads that we did see, so it has waited as long for each millisecond of work.
+ */
+function estimateUnseenWait({ ranMs, waitedMs, unseenMs }: TreeTimes, ownThread: ThreadTimes): number {
+  const seen = { ranMs: ranMs - unseenMs, waitedMs };
+  return unseenMs * Math.max(computeWaitPerWork(seen), computeWaitPerWork(ownThread));
+}
+
+function computeWaitPerWork({ ranMs, waitedMs }: ThreadTimes): number {
+  return ranMs > 0 ? waitedMs / ranMs : 0;
+}
+
+/** For a node whose threads we cannot see, the lateness of our own timers stands in. It may never have slept. */
+function estimateFromTimers(node: string, { durationMs, totalLatenessMs }: Observation): NodeLoad {
+  return { node, waitedMs: totalLatenessMs, awakeMs: durationMs };
+}
+
+function subtract(now: ThreadTimes, before: ThreadTimes = { ranMs: 0, waitedMs: 0 }): ThreadTimes {
+  return {
+    ranMs: Math.max(0, now.ranMs - before.ranMs),
+    waitedMs: Math.max(0, now.waitedMs - before.waitedMs),
+  };
+}
+
+/** Samples go into the trace, so they have whole milliseconds, and omit the nodes that slept. */
+function buildSample(
+  durationMs: number,
+  stallMs: number,
+  waitedMs: number,
+  loads: readonly NodeLoad[],
+): LoadSample {
+  const nodes = loads.map(({ node, waitedMs, awakeMs }) => ({
+    node,
+    waitedMs: Math.round(waitedMs),
+    awakeMs: Math.round(awakeMs),
+  }));
+  return {
+    durationMs: Math.round(durationMs),
+    stallMs: Math.round(stallMs),
+    waitedMs: Math.round(waitedMs),
+    nodes: nodes.filter(({ awakeMs }) => awakeMs > 0),
+  };
+}
