@@ -126,6 +126,7 @@ export { decodeText, excerpt } from "./text.ts";
 export type {
   BlockedHandler,
   ConcurrencyFault,
+  ConcurrencyUnit,
   DataRace,
   Deadlock,
   GoroutineWait,
@@ -136,6 +137,7 @@ export type {
   Preemption,
   SourceLine,
 } from "./trace/concurrency.ts";
+export { CONCURRENCY_UNITS, WAIT_KINDS } from "./trace/concurrency.ts";
 export { datumFromJson, datumToJson } from "./trace/datum-json.ts";
 export type {
   DropEvent,

@@ -2,7 +2,7 @@
 import type { BlockedHandler, GoroutineWait, Run } from "@gossip-glomers/history";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
-import { describeWait } from "./blocked-handler.ts";
+import { describeWait, listStuckRequests } from "./blocked-handler.ts";
 
 const BUSY_WAITS: readonly GoroutineWait["on"][] = ["send", "mutex", "call"];
 
@@ -16,7 +16,10 @@ export function addBlockedGoroutines(run: Run, node: string, cause: Cause): Caus
   }
   // The goroutines come in the order of their start, and handlers pile up behind a worker that is stuck.
   // A handler that has replied may also wait for work, so those waits come last.
-  const first = waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ?? waits[0];
+  // In Python, a background loop has the message of the handler that has started it, so they are left out.
+  const first =
+    waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ??
+    waits.find((fault) => fault.wait.unit === undefined || listStuckRequests(run, fault).length > 0);
   if (first === undefined) return cause;
   const { handlers, wait } = first;
   const fact = phrase("goroutines-blocked", {

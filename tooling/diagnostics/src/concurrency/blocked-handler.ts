@@ -24,7 +24,7 @@ import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { WaitParams } from "../wording/phrases/concurrency.ts";
-import { createGoroutineStep, describeLockCall } from "./handler-steps.ts";
+import { createGoroutineStep, describeLockCall, pickUnit } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
@@ -113,7 +113,7 @@ export function explainBlockedHandler(
 }
 
 /** The hooks do not know which handlers have replied. One that has may wait forever by design. */
-function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
+export function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
   return handlers.flatMap(({ message, age }) => {
     const request = message === null ? undefined : run.messages.get(message);
     return request !== undefined && isUnanswered(run, request) ? [{ request, age }] : [];
@@ -153,12 +153,18 @@ function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {
     .some((message) => message?.src === node || message?.dest === node);
 }
 
-export function describeWait({ on, callee, source }: GoroutineWait): WaitParams {
-  return { on, callee, line: formatLine(source) };
+export function describeWait(wait: GoroutineWait): WaitParams {
+  const { on, callee, source } = wait;
+  return { on, callee, line: formatLine(source), ...pickUnit(wait) };
 }
 
 function describeHolder(node: string, { lock, hasEnded, wait }: Holder): Phrase {
-  const hold = { node, mutex: formatExpression(lock.mutex), lockLine: formatLine(lock.source) };
+  const hold = {
+    node,
+    mutex: formatExpression(lock.mutex),
+    lockLine: formatLine(lock.source),
+    ...pickUnit(lock),
+  };
   if (wait === null) return phrase("mutex-still-held", { ...hold, hasEnded });
   return phrase("holder-waits", { ...hold, ...describeWait(wait) });
 }

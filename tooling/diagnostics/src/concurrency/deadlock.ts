@@ -1,5 +1,5 @@
 /**
- * Explains a deadlock that the hooks in a Go program have proved. It is either a mutex whose goroutine has ended
+ * Explains a deadlock that the hooks in a program have proved. It is either a mutex whose holder has ended
  * without unlocking it, or a cycle in the wait-for graph. Locking a mutex twice is a cycle with one edge.
  */
 
@@ -15,8 +15,8 @@ import type { FindingCase } from "../cases/build-findings.ts";
 import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import type { LockWaitParams } from "../wording/phrases/concurrency.ts";
-import { createGoroutineStep, describeLockCall, listHandledMessages } from "./handler-steps.ts";
+import type { LockWaitParams, UnitParams } from "../wording/phrases/concurrency.ts";
+import { createGoroutineStep, describeLockCall, listHandledMessages, pickUnit } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
 const MAX_LISTED_REQUESTS = 5;
@@ -53,35 +53,40 @@ function describeDeadlock(node: string, { cause, waits }: Deadlock): Description
   const [firstWait] = waits;
   if (firstWait !== undefined && cause === "leak") return describeLeak(node, firstWait);
   if (firstWait !== undefined && waits.length === 1) return describeDoubleLock(node, firstWait);
-  return describeCycle(node, waits);
+  return describeCycle(node, waits, pickUnit(firstWait?.waiter ?? {}));
 }
 
 function describeLeak(node: string, wait: LockWait): Description {
   const { mutex, lockLine, waitLine } = describeWait(wait);
+  const { blocker, waiter } = wait;
   return {
-    headline: phrase("mutex-leaked", { node, mutex, lockLine }),
-    facts: [phrase("waits-forever", { waitLine })],
-    advice: phrase("advice-defer-unlock", { mutex, isRead: wait.blocker.isRead }),
+    headline: phrase("mutex-leaked", { node, mutex, lockLine, ...pickUnit(blocker) }),
+    facts: [phrase("waits-forever", { waitLine, ...pickUnit(waiter) })],
+    advice: isInGo(wait)
+      ? phrase("advice-defer-unlock", { mutex, isRead: blocker.isRead })
+      : phrase("advice-lock-in-with", { mutex }),
   };
 }
 
 function describeDoubleLock(node: string, wait: LockWait): Description {
   return {
     headline: phrase("locked-twice", { node, ...describeWait(wait) }),
-    advice: phrase("advice-mutex-not-reentrant"),
+    advice: phrase(isInGo(wait) ? "advice-mutex-not-reentrant" : "advice-lock-not-reentrant"),
   };
 }
 
-function describeCycle(node: string, waits: readonly LockWait[]): Description {
+function describeCycle(node: string, waits: readonly LockWait[], unit: UnitParams): Description {
   const facts = waits.map((wait) =>
     phrase(wait.isQueued ? "waits-behind-writer" : "waits-for-mutex", describeWait(wait)),
   );
   // A writer waits for a reader, whose second RLock is queued behind that writer.
   const isRecursiveReadLock = waits.length === 2 && waits.some(({ isQueued }) => isQueued);
+  const waitLines = waits.map(({ waiter }) => formatLine(waiter.source));
+  const orderAdvice = waits.every(isInGo) ? "advice-one-lock-order" : "advice-one-order-of-locks";
   return {
-    headline: phrase("lock-cycle", { node, waitLines: waits.map(({ waiter }) => formatLine(waiter.source)) }),
+    headline: phrase("lock-cycle", { node, waitLines, ...unit }),
     facts,
-    advice: phrase(isRecursiveReadLock ? "advice-no-recursive-read-lock" : "advice-one-lock-order"),
+    advice: phrase(isRecursiveReadLock ? "advice-no-recursive-read-lock" : orderAdvice),
   };
 }
 
@@ -90,7 +95,12 @@ function describeWait({ waiter, blocker }: LockWait): LockWaitParams {
     mutex: formatExpression(blocker.mutex),
     lockLine: formatLine(blocker.source),
     waitLine: formatLine(waiter.source),
+    ...pickUnit(waiter),
   };
+}
+
+function isInGo({ waiter }: LockWait): boolean {
+  return waiter.unit === undefined;
 }
 
 /** Shows the calls that hold the mutexes. In a leak, that call is the cause. */

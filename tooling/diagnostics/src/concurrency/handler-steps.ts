@@ -3,7 +3,7 @@
 import type { LockCall, Nanoseconds, Run, SendEvent, SourceLocation } from "@gossip-glomers/history";
 import type { Step } from "../finding/story.ts";
 import type { Phrase } from "../wording/phrase.ts";
-import type { LockParams } from "../wording/phrases/concurrency.ts";
+import type { LockParams, UnitParams } from "../wording/phrases/concurrency.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
 
 /** Where a goroutine stands. A `LockCall`, a `MemoryAccess` and a `GoroutineWait` all have this shape. */
@@ -42,6 +42,11 @@ export function listHandledMessages(run: Run, positions: readonly Position[]): r
   );
 }
 
-export function describeLockCall({ goroutine, mutex, isRead, source }: LockCall): LockParams {
-  return { goroutine, mutex: formatExpression(mutex), isRead, line: formatLine(source) };
+export function describeLockCall(call: LockCall): LockParams {
+  const { goroutine, mutex, isRead, source } = call;
+  return { goroutine, mutex: formatExpression(mutex), isRead, line: formatLine(source), ...pickUnit(call) };
+}
+
+export function pickUnit({ unit }: UnitParams): UnitParams {
+  return unit === undefined ? {} : { unit };
 }

@@ -12,9 +12,10 @@ import type { Story, StoryStep } from "../finding/story.ts";
 import { getTraits } from "../finding/traits.ts";
 import { MAX_STEPS } from "../steps/arrange.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { UnitParams } from "../wording/phrases/concurrency.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
-import { createGoroutineStep } from "./handler-steps.ts";
+import { createGoroutineStep, pickUnit } from "./handler-steps.ts";
 import {
   findInterleaving,
   type Interleaving,
@@ -84,18 +85,20 @@ function listRelevantLines({ source, gap }: NodePreemption): readonly SourceLine
 
 function describeInterleaving({ preemption, overtakingUpdate }: Interleaving): readonly Phrase[] {
   const { node, source, duration, gap, message } = preemption;
-  const pause = { node, line: formatLine(source), time: duration };
+  const pause = { node, line: formatLine(source), time: duration, ...pickUnit(preemption) };
   const pauseFact =
     message === null && overtakingUpdate !== undefined
       ? phrase("goroutine-overtaken", { ...pause, type: typeOf(overtakingUpdate) })
       : phrase("handler-overtaken", pause);
-  return gap === null ? [pauseFact] : [pauseFact, ...describeGap(gap)];
+  return gap === null ? [pauseFact] : [pauseFact, ...describeGap(gap, pickUnit(preemption))];
 }
 
-function describeGap(gap: LockGap): readonly Phrase[] {
+function describeGap(gap: LockGap, unit: UnitParams): readonly Phrase[] {
   const { mutex, unlock, lock, unlockCaller, lockCaller } = gap;
   const lines = { unlockLine: formatLine(unlock), lockLine: formatLine(lock) };
-  const facts: Phrase[] = [phrase("locked-in-between", { mutex: formatExpression(mutex), ...lines })];
+  const facts: Phrase[] = [
+    phrase("locked-in-between", { mutex: formatExpression(mutex), ...lines, ...unit }),
+  ];
   if (unlockCaller === undefined && lockCaller === undefined) return facts;
   facts.push(
     phrase("gap-between-calls", {
@@ -115,7 +118,7 @@ function insertPreemptionStep(steps: readonly StoryStep[], preemption: NodePreem
     node,
     start,
     { source, message, resumesAt: end },
-    phrase(id, { line: formatLine(source), time: duration }),
+    phrase(id, { line: formatLine(source), time: duration, ...pickUnit(preemption) }),
   );
   // The hooks round times down, and the step must follow a request of the same instant.
   const index = steps.findLastIndex(({ at }) => Math.floor(at) <= step.at) + 1;

@@ -1,4 +1,4 @@
-/** Formats the lines and expressions of a Go program that the hooks have reported. */
+/** Formats the lines and expressions of a program that the hooks have reported. */
 
 import type { SourceLine, SourceLocation } from "@gossip-glomers/history";
 import type { FindingCase } from "../cases/build-findings.ts";

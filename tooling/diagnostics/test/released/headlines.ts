@@ -62,7 +62,7 @@ interface Promised {
   "final-request-unanswered": { node: string; type: string };
   "final-write-unread": { node: string; key: string; writer: string };
   "findings-unexplained": None;
-  "handler-blocked": { on: string; callee: string; line: string; node: string; type: string };
+  "handler-blocked": { on: string; callee: string; line: string; node: string; type: string; unit?: string };
   "ids-have-no-order": { values: readonly Value[] };
   "impossible-total": { node: string | null; total: string; min: number; max: number };
   "in-reply-to-is-string": { node: string; type: string; excerpt: string };
@@ -77,8 +77,8 @@ interface Promised {
   "killed-by-signal": { node: string; signal: string };
   "last-read-failed": { node: string };
   "last-reads-undecided": None;
-  "lock-cycle": { node: string; waitLines: readonly string[] };
-  "locked-twice": { mutex: string; lockLine: string; waitLine: string; node: string };
+  "lock-cycle": { node: string; waitLines: readonly string[]; unit?: string };
+  "locked-twice": { mutex: string; lockLine: string; waitLine: string; node: string; unit?: string };
   "logged-error-repeatedly": { node: string; count: number; text: string };
   "machine-too-busy": { lateness: number };
   "maelstrom-could-not-start": { program: string };
@@ -125,7 +125,7 @@ interface Promised {
   };
   "models-unchecked": { models: readonly string[] };
   "models-unknown": { models: readonly string[] };
-  "mutex-leaked": { mutex: string; lockLine: string; node: string };
+  "mutex-leaked": { mutex: string; lockLine: string; node: string; unit?: string };
   "never-replied": { node: string };
   "never-succeeded": { type: string; attemptCount: number };
   "newlines-interleaved": { node: string };

@@ -268,7 +268,7 @@ export const runOptions = {
       (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
       `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
     ),
-    description: `preempt the goroutines of a Go --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
+    description: `preempt the goroutines or threads of a Go or Python --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,

@@ -1,5 +1,6 @@
 /**
- * What the hooks in a Go program observe about its goroutines: data races, deadlocks and long waits.
+ * What the hooks in a program observe about its goroutines: data races, deadlocks and long waits. In a Python program,
+ * a "goroutine" is a thread or a task of asyncio, and has a `unit` that says which.
  *
  * A `message` is the id of the message for which a goroutine was started, or null for any other goroutine. An
  * `age` is the time from the start of a wait, a hold or a preemption to the event that reports it.
@@ -10,6 +11,10 @@ import type { Nanoseconds } from "../operation.ts";
 
 /** A `SourceLocation` with the text of the line, so that a stored run can be explained without the program. */
 export type SourceLine = { readonly file: string; readonly line: number; readonly text: string };
+
+export const CONCURRENCY_UNITS = ["thread", "task"] as const;
+
+export type ConcurrencyUnit = (typeof CONCURRENCY_UNITS)[number];
 
 export type MemoryAccess = {
   readonly kind: "read" | "write";
@@ -38,6 +43,7 @@ export type DataRace = {
 /** A call of `Lock` or `RLock`, which waits or has succeeded. */
 export type LockCall = {
   readonly goroutine: number;
+  readonly unit?: ConcurrencyUnit;
   readonly message: number | null;
   /** The mutex, as the source names it. */
   readonly mutex: string;
@@ -75,9 +81,15 @@ export const WAIT_KINDS = [
   "sleep",
   "loop",
   "call",
+  "event",
+  "queue",
+  "future",
+  "semaphore",
+  "join",
 ] as const;
 
 export type GoroutineWait = {
+  readonly unit?: ConcurrencyUnit;
   readonly on: (typeof WAIT_KINDS)[number];
   /** The name of the function for a `call`, and otherwise empty. */
   readonly callee: string;
@@ -119,6 +131,7 @@ export type LockGap = {
 
 /** A goroutine was put to sleep before a statement (`--preempt`). */
 export type Preemption = {
+  readonly unit?: ConcurrencyUnit;
   readonly age: Nanoseconds;
   readonly duration: Nanoseconds;
   readonly source: SourceLine;

@@ -165,7 +165,7 @@ export interface NodeFaultEvent {
   readonly fault: NodeFault;
 }
 
-/** A goroutine was preempted, and has resumed since. */
+/** A goroutine or a thread was preempted, and has resumed since. */
 export interface PreemptionEvent {
   readonly kind: "preempt";
   readonly at: Nanoseconds;

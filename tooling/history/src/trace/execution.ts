@@ -70,7 +70,7 @@ export type ExecutedLine = SourceLocation & {
   readonly returnsReply?: boolean;
   /** Set if a variable of the line holds the value that the finding misses. */
   readonly hasMissingValue?: boolean;
-  /** The goroutine, or the call of an `async` function. */
+  /** The goroutine, thread or task, or the call of an `async` function. */
   readonly thread?: number;
   /** The line's position among all that the run executed. */
   readonly order?: number;

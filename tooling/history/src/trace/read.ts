@@ -12,7 +12,7 @@ import {
   readExactJson,
 } from "../exact-json.ts";
 import type { Operation } from "../operation.ts";
-import { type ConcurrencyFault, type Preemption, WAIT_KINDS } from "./concurrency.ts";
+import { CONCURRENCY_UNITS, type ConcurrencyFault, type Preemption, WAIT_KINDS } from "./concurrency.ts";
 import { datumFromJson } from "./datum-json.ts";
 import { DROP_REASONS, type TraceEvent, type TraceHeader } from "./events.ts";
 
@@ -180,8 +180,10 @@ const MEMORY_ACCESS = objectWith({
   holdsReadLock: optional(BOOLEAN),
   reader: optional(STRING),
 });
+const UNIT = optional(oneOf(...CONCURRENCY_UNITS));
 const LOCK_CALL = objectWith({
   goroutine: NUMBER,
+  unit: UNIT,
   message: nullable(NUMBER),
   mutex: STRING,
   isRead: BOOLEAN,
@@ -189,6 +191,7 @@ const LOCK_CALL = objectWith({
   source: SOURCE_LINE,
 });
 const GOROUTINE_WAIT = objectWith({
+  unit: UNIT,
   on: oneOf(...WAIT_KINDS),
   callee: STRING,
   age: NUMBER,
@@ -209,6 +212,7 @@ const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
 };
 
 const PREEMPTION_SCHEMA: Schema = {
+  unit: UNIT,
   age: NUMBER,
   duration: NUMBER,
   source: SOURCE_LINE,

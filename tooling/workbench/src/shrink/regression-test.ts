@@ -8,9 +8,9 @@ const MISS_PROBABILITY = 0.001;
 
 /** A shrunk run has so few operations that other seeds would seldom preempt the right line, either. */
 const PREEMPTION_CAVEAT =
-  "Any edit moves the goroutines' pauses, so a pass proves little. Confirm a fix with a sweep.";
+  "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
 
-/** @param isPreempted - whether the failure depends on where a Go program is preempted */
+/** @param isPreempted - whether the failure depends on where the program is preempted */
 export function describeRegressionTest(file: string, isPreempted: boolean): string {
   if (!isPreempted) return `This test fails until the bug is fixed: node ${file}`;
   return `This test repeats the failure: node ${file}\n${PREEMPTION_CAVEAT}`;

@@ -1,6 +1,6 @@
-/** The wording of findings about goroutines. A line reads `main.go:41`. */
+/** The wording of findings about goroutines, threads and tasks. A line reads `main.go:41`. */
 
-import type { GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import type { ConcurrencyUnit, GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
 import { formatRoughDuration } from "../time.ts";
 
@@ -10,7 +10,16 @@ export interface AccessParams extends Pick<MemoryAccess, "kind" | "expression"> 
   readonly reader: string | null;
 }
 
-export interface LockParams {
+export interface UnitParams {
+  /** Absent for a goroutine. */
+  readonly unit?: ConcurrencyUnit;
+}
+
+function nameUnit({ unit }: UnitParams): string {
+  return unit ?? "goroutine";
+}
+
+export interface LockParams extends UnitParams {
   readonly goroutine: number;
   readonly mutex: string;
   readonly isRead: boolean;
@@ -23,11 +32,12 @@ function formatAccess({ kind, expression, line, reader }: AccessParams): string 
   return reader === null ? access : `${access}, through ${reader}`;
 }
 
-function formatLock({ goroutine, mutex, isRead, line }: LockParams): string {
-  return `goroutine ${goroutine} ${isRead ? "read-locks" : "locks"} ${mutex} at ${line}`;
+function formatLock(lock: LockParams): string {
+  const { goroutine, mutex, isRead, line } = lock;
+  return `${nameUnit(lock)} ${goroutine} ${isRead ? "read-locks" : "locks"} ${mutex} at ${line}`;
 }
 
-export interface WaitParams extends Pick<GoroutineWait, "on" | "callee"> {
+export interface WaitParams extends Pick<GoroutineWait, "on" | "callee">, UnitParams {
   readonly line: string;
 }
 
@@ -45,7 +55,7 @@ export interface LoggedAccess {
   readonly line: string | null;
 }
 
-interface HoldParams {
+interface HoldParams extends UnitParams {
   readonly mutex: string;
   readonly lockLine: string;
 }
@@ -69,6 +79,18 @@ const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: str
   cond: "for a Cond",
   sleep: "in Sleep",
   loop: "in a loop",
+  event: "for an Event",
+  queue: "on a Queue",
+  future: "for a future",
+  semaphore: "for a Semaphore",
+  join: "for another thread",
+};
+
+const PYTHON_WAIT_OBJECTS: typeof WAIT_OBJECTS = {
+  ...WAIT_OBJECTS,
+  mutex: "for a lock",
+  cond: "for a Condition",
+  sleep: "in sleep",
 };
 
 /** `waits for a mutex at main.go:41`. */
@@ -76,8 +98,9 @@ function formatWait(wait: WaitParams): string {
   return `waits ${formatAwaited(wait)}`;
 }
 
-function formatAwaited({ on, callee, line }: WaitParams): string {
-  return `${on === "call" ? `in ${callee}` : WAIT_OBJECTS[on]} at ${line}`;
+function formatAwaited({ on, callee, line, unit }: WaitParams): string {
+  const objects = unit === undefined ? WAIT_OBJECTS : PYTHON_WAIT_OBJECTS;
+  return `${on === "call" ? `in ${callee}` : objects[on]} at ${line}`;
 }
 
 function formatRace({ expression, writeLine, otherLine, otherKind }: RaceParams): string {
@@ -92,8 +115,14 @@ function formatLoggedAccess({ kind, line }: LoggedAccess): string {
   return `a ${kind} ${line === null ? "elsewhere" : `at ${line}`}`;
 }
 
-function formatCycle({ node, waitLines }: { node: string; waitLines: readonly string[] }): string {
-  const summary = `Deadlock in ${node}: ${waitLines.length} goroutines wait for each other`;
+interface CycleParams extends UnitParams {
+  readonly node: string;
+  readonly waitLines: readonly string[];
+}
+
+function formatCycle(cycle: CycleParams): string {
+  const { node, waitLines } = cycle;
+  const summary = `Deadlock in ${node}: ${waitLines.length} ${nameUnit(cycle)}s wait for each other`;
   // A headline has room for two lines. The facts that follow it name all of them.
   if (waitLines.length !== 2) return `${summary}.`;
   return `${summary}, at ${[...new Set(waitLines)].join(" and ")}.`;
@@ -115,12 +144,12 @@ export const CONCURRENCY_WORDING = {
   "race-logged-by": (p: { node: string }): string => `Go's race detector reported it in ${p.node}'s log.`,
 
   "mutex-leaked": (p: HoldParams & { node: string }): string =>
-    `Deadlock in ${p.node}: ${p.lockLine} locked ${p.mutex}, and its goroutine ended without unlocking.`,
-  "waits-forever": (p: { waitLine: string }): string =>
-    `Another goroutine waits for it forever at ${p.waitLine}.`,
+    `Deadlock in ${p.node}: ${p.lockLine} locked ${p.mutex}, and its ${nameUnit(p)} ended without unlocking.`,
+  "waits-forever": (p: UnitParams & { waitLine: string }): string =>
+    `Another ${nameUnit(p)} waits for it forever at ${p.waitLine}.`,
   "locked-twice": (p: LockWaitParams & { node: string }): string =>
-    `Deadlock in ${p.node}: ${p.waitLine} waits for ${p.mutex}, which its goroutine locked at ${p.lockLine}.`,
-  "lock-cycle": (p: { node: string; waitLines: readonly string[] }): string => formatCycle(p),
+    `Deadlock in ${p.node}: ${p.waitLine} waits for ${p.mutex}, which its ${nameUnit(p)} locked at ${p.lockLine}.`,
+  "lock-cycle": (p: CycleParams): string => formatCycle(p),
   "waits-for-mutex": (p: LockWaitParams): string =>
     `${p.waitLine} waits for ${p.mutex}, locked at ${p.lockLine}.`,
   "waits-behind-writer": (p: LockWaitParams): string =>
@@ -132,22 +161,24 @@ export const CONCURRENCY_WORDING = {
     `It had waited ${formatRoughDuration(p.time)} when the run ended.`,
   "goroutines-blocked": (p: WaitParams & { node: string; count: number; time: Nanoseconds }): string => {
     const duration = `${p.count === 1 ? "for" : "the first for"} ${formatRoughDuration(p.time)}`;
-    return `${pluralize(p.count, "goroutine")} of ${p.node} waited ${formatAwaited(p)} until the end, ${duration}.`;
+    return `${pluralize(p.count, nameUnit(p))} of ${p.node} waited ${formatAwaited(p)} until the end, ${duration}.`;
   },
   "mutex-still-held": (p: HoldParams & { node: string; hasEnded: boolean }): string =>
-    `${p.lockLine} locked ${p.mutex}${p.hasEnded ? ", and that goroutine has ended" : ""}.`,
+    `${p.lockLine} locked ${p.mutex}${p.hasEnded ? `, and that ${nameUnit(p)} has ended` : ""}.`,
   "holder-waits": (p: HoldParams & WaitParams & { node: string }): string =>
-    `The goroutine that locked ${p.mutex} at ${p.lockLine} ${formatWait(p)}.`,
+    `The ${nameUnit(p)} that locked ${p.mutex} at ${p.lockLine} ${formatWait(p)}.`,
   "rpc-not-answered": (p: { type: string; to: string }): string => `${p.to} never answered its "${p.type}".`,
   "rpc-lost": (p: { type: string; to: string; isReplyLost: boolean }): string =>
     p.isReplyLost ? `${p.to}'s answer to its "${p.type}" was lost.` : `Its "${p.type}" to ${p.to} was lost.`,
 
   "handler-overtaken": (p: { node: string; line: string; time: Nanoseconds }): string =>
     `A handler in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)}, and another ran meanwhile.`,
-  "goroutine-overtaken": (p: { node: string; line: string; time: Nanoseconds; type: string }): string =>
-    `A goroutine in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
-  "locked-in-between": (p: { mutex: string; unlockLine: string; lockLine: string }): string =>
-    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another goroutine held it in between.`,
+  "goroutine-overtaken": (
+    p: UnitParams & { node: string; line: string; time: Nanoseconds; type: string },
+  ): string =>
+    `A ${nameUnit(p)} in ${p.node} was preempted at ${p.line} for ${formatRoughDuration(p.time)} while "${p.type}" was handled.`,
+  "locked-in-between": (p: UnitParams & { mutex: string; unlockLine: string; lockLine: string }): string =>
+    `It released ${p.mutex} at ${p.unlockLine} and retook it at ${p.lockLine}. Another ${nameUnit(p)} held it in between.`,
   "gap-between-calls": (p: GapCallerParams): string => formatGapCallers(p),
 
   "detail-source-line": (p: { line: string; text: string }): string => `${p.line}: ${p.text}`,
@@ -168,11 +199,16 @@ export const CONCURRENCY_WORDING = {
   "step-locks": (p: LockParams): string => formatLock(p),
   "step-locks-and-ends": (p: LockParams): string => `${formatLock(p)}, and never unlocks it`,
   "step-awaits-mutex": (p: LockParams): string =>
-    `goroutine ${p.goroutine} waits ${p.isRead ? "to read-lock" : "for"} ${p.mutex} at ${p.line}`,
+    `${nameUnit(p)} ${p.goroutine} waits ${p.isRead ? "to read-lock" : "for"} ${p.mutex} at ${p.line}`,
   "advice-defer-unlock": (p: { mutex: string; isRead: boolean }): string =>
     `Unlock before every return, or use defer ${p.mutex}.${p.isRead ? "RUnlock" : "Unlock"}().`,
   "advice-mutex-not-reentrant":
     "Go's mutexes are not reentrant. Unlock first, or call a variant that does not lock.",
+  "advice-lock-in-with": (p: { mutex: string }): string =>
+    `Take ${p.mutex} in a with statement, which also unlocks on a return or an exception.`,
+  "advice-lock-not-reentrant":
+    "A Lock is not reentrant. Release it first, or call a variant that does not lock.",
+  "advice-one-order-of-locks": "Take the locks in the same order everywhere, or hold one at a time.",
   "advice-one-lock-order": "Take the mutexes in the same order everywhere, or hold one at a time.",
   "advice-no-recursive-read-lock": "A waiting writer blocks new readers, so never take a read lock twice.",
 
@@ -181,6 +217,6 @@ export const CONCURRENCY_WORDING = {
 
   "step-handler-preempted": (p: { line: string; time: Nanoseconds }): string =>
     `a handler is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
-  "step-goroutine-preempted": (p: { line: string; time: Nanoseconds }): string =>
-    `a goroutine is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
+  "step-goroutine-preempted": (p: UnitParams & { line: string; time: Nanoseconds }): string =>
+    `a ${nameUnit(p)} is preempted at ${p.line} for ${formatRoughDuration(p.time)}`,
 } as const;
