@@ -52,13 +52,13 @@ jobs:
         run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh librust-serde-json-dev
       - name: The oldest Python on which the runner is tested
         id: oldest
-        uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
           python-version: "3.9"
           update-environment: false
       - name: The newest Python on which the runner is tested
         id: newest
-        uses: actions/setup-python@e797f83bcb11b83ae66e0230d6156d7c80228e7c # v6.0.0
+        uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
         with:
           python-version: "3.14"
           update-environment: false
