@@ -1,6 +1,6 @@
 /**
- * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, and a module that exports `server`. Each has
- * two steps:
+ * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, and a module that exports
+ * `server`. Each has two steps:
  *
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
  * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
@@ -12,6 +12,7 @@ import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
+import { isPythonProgram } from "./python/build/start.ts";
 import type { PythonProgram } from "./python/program.ts";
 import type { ServerProgram } from "./server/program.ts";
 
@@ -25,6 +26,8 @@ export type GuestProgram =
 interface BuildOptions {
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
+  /** The variables of `--env`. */
+  readonly env?: Readonly<Record<string, string>>;
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
   /** Is called once the kind of program is known, before the slow part of its build. */
@@ -57,7 +60,7 @@ export async function buildGuestProgram(
     }
     case "python": {
       const { buildPythonProgram } = await import("./python/build/build.ts");
-      return buildPythonProgram(path, args, options.directory);
+      return buildPythonProgram(path, args, options);
     }
     case "server": {
       const { buildServerProgram } = await import("./server/build-server.ts");
@@ -68,7 +71,7 @@ export async function buildGuestProgram(
 
 async function detectLanguage(path: string): Promise<GuestProgram["language"]> {
   if (isGoProgram(path)) return "go";
-  if (extname(path) === ".py") return "python";
+  if (isPythonProgram(path)) return "python";
   return (await isJavaScriptProgram(path)) ? "javascript" : "server";
 }
 
@@ -87,6 +90,11 @@ export async function findMainModule(folder: string): Promise<MainModule | null>
   return resolveMainModule(folder);
 }
 
+/** Only a command that runs Python loads this code. */
+export function loadPythonSelfTest(): Promise<typeof import("./python/build/self-test.ts")> {
+  return import("./python/build/self-test.ts");
+}
+
 /** Lists the folders and files in which an edit can change a Go program. */
 export async function listGoWatchPaths(path: string): Promise<string[]> {
   const watch = await import("./go/build/watch.ts");
@@ -100,7 +108,7 @@ export async function listGoWatchPaths(path: string): Promise<string[]> {
 export async function isJavaScriptProgram(path: string): Promise<boolean> {
   if (!mayBeJavaScript(path)) {
     throw new InvalidValue(
-      "Must be source code in Go, JavaScript or TypeScript. Any other program runs in real time, with --bin",
+      "Must be source code in Go, JavaScript, TypeScript or Python. Any other program runs in real time, with --bin",
     );
   }
   const { exportsServer } = await import("./javascript/build/exports-server.ts");

@@ -9,10 +9,13 @@ export {
   findMainModule,
   isJavaScriptProgram,
   listGoWatchPaths,
+  loadPythonSelfTest,
   mayBeJavaScript,
 } from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
+export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
+export type { PythonProgram } from "./python/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";
 export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";

@@ -32,7 +32,7 @@ describe("only a node runs unasked:", () => {
     async (word) => {
       const path = createProject({ "echo.mjs": ECHO, "scripts/logs.py": `open("ran", "w")\n${word}` });
       const { code, out } = await glomers(path, "challenges");
-      expect(out).toMatch(/^5a–5c +none +--bin 'python3 scripts\/logs\.py'/m);
+      expect(out).toMatch(/^5a–5c +none +--module scripts\/logs\.py/m);
       expect([code, existsSync(join(path, "ran"))]).toEqual([0, false]);
     },
   );
@@ -40,7 +40,7 @@ describe("only a node runs unasked:", () => {
   it("a script that names a part's messages, but cannot reply, is asked about", async () => {
     const path = createProject({ "echo.mjs": ECHO, "count.py": 'open("ran", "w")\n"poll_ok"' });
     const { code, out } = await glomers(path, "challenges");
-    expect(out).toContain("glomers challenges 5a --bin 'python3 count.py'");
+    expect(out).toContain("glomers challenges 5a --module count.py");
     expect([code, existsSync(join(path, "ran"))]).toEqual([254, false]);
   });
 
@@ -49,7 +49,7 @@ describe("only a node runs unasked:", () => {
     async (name) => {
       const path = createProject({ [name]: 'open("ran", "w")\n"in_reply_to"' });
       const { code, err } = await glomers(path, "challenges", "5a");
-      expect(err).toContain(`glomers challenges 5a --bin 'python3 ${name}'`);
+      expect(err).toContain(`glomers challenges 5a --module ${name}`);
       expect([code, existsSync(join(path, "ran"))]).toEqual([254, false]);
     },
   );

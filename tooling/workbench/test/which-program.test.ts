@@ -43,7 +43,7 @@ const TELLTALE = 'echo "started with $*" >&2; exit 3';
 describe("in a folder with code, challenges", () => {
   it.each([
     ["cmd/broadcast/main.go", "package main\nfunc main() {}", "--module cmd/broadcast"],
-    ["03-broadcast.py", 'print("init_ok")', "--bin 'python3 03-broadcast.py'"],
+    ["03-broadcast.py", 'print("init_ok")', "--module 03-broadcast.py"],
     ["src/node.zig", "", "--bin 'java -jar node.jar' --build make"],
   ])("tests nothing if %s is all there is, and prints a command", async (file, text, options) => {
     const { code, out, err } = await glomers(createProject({ [file]: text }), "challenges", "1");
@@ -101,7 +101,7 @@ describe("in a folder with code, challenges", () => {
   it("fails no challenge if its guess does not start as a node, and offers the others", async () => {
     const path = createProject({ "echo.mjs": LIBRARY, "run.py": 'print("init_ok")' });
     const { code, out } = await glomers(path, "challenges", "1");
-    expect(out).toMatch(/^echo\.mjs was only a guess.*\n {2}glomers challenges 1 --bin 'python3 run\.py'$/m);
+    expect(out).toMatch(/^echo\.mjs was only a guess.*\n {2}glomers challenges 1 --module run\.py$/m);
     expect(code).toBe(254);
     expect(JSON.parse((await glomers(path, "challenges", "1", "--json")).out).tests).toMatchObject([
       { verdict: "error" },
@@ -175,7 +175,7 @@ describe("challenges without rows", () => {
     });
     const { code, out } = await glomers(path, "challenges");
     expect(out).toMatch(
-      /^Passed +1\nNot chosen +4\n.*\nWhich program solves challenge 4\?\n {2}glomers challenges 4 --bin/m,
+      /^Passed +1\nNot chosen +4\n.*\nWhich program solves challenge 4\?\n {2}glomers challenges 4 --module/m,
     );
     expect(code).toBe(254);
   });
@@ -248,7 +248,7 @@ describe("the solutions that come with glomers", () => {
   it("end with the command for the node that --virtual has left out", async () => {
     const path = createProject({ "echo.py": '"echo_ok"' });
     const { out } = await runInstalled(path, "challenges", "1", "--virtual");
-    expect(out).toMatch(/echo\.py was not tested.*glomers challenges 1 --bin 'python3 echo\.py'\n$/);
+    expect(out).toMatch(/echo\.py was not tested.*glomers challenges 1 --module echo\.py\n$/);
   });
 
   it("do not run on Maelstrom beside code, unless they are asked for", async () => {

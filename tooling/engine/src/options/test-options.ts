@@ -127,7 +127,7 @@ export const clusterOptions = {
     flags: "--module <file>",
     parse: nonEmpty,
     description:
-      "source of a program in Go, JavaScript or TypeScript, or a module that exports `server`; runs in virtual time",
+      "source of a program in Go, JavaScript, TypeScript or Python, or a module that exports `server`; runs in virtual time",
   }),
   build: option({
     ...OWN_GROUP,

@@ -9,6 +9,10 @@ export interface PythonProgram {
   readonly language: "python";
   /** The `sys.executable` of the program's interpreter. A shim, such as pyenv's, would only slow each start. */
   readonly interpreter: string;
+  /** The interpreter's, such as `3.12.1`. */
+  readonly version: string;
+  /** All variables that the program would have had as a process, also those that its launcher sets. */
+  readonly environment: Readonly<Record<string, string>>;
   readonly entry: PythonEntry;
   /** The arguments after the script or the module. */
   readonly args: readonly string[];

@@ -8,3 +8,6 @@ const START_PATH = fileURLToPath(new URL("runner/start.py", import.meta.url));
  * before it is patched. `-B` leaves our installation as it is.
  */
 export const RUNNER_ARGS: readonly string[] = ["-S", "-B", START_PATH];
+
+/** The scripts that the build runs: they find the interpreter and the author's files, and test the runner. */
+export const BUILD_STEPS_FOLDER: string = fileURLToPath(new URL("runner/build_steps", import.meta.url));

@@ -14,6 +14,7 @@ import { writeOutputFile } from "../files.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
 import type { InputSnapshot } from "../program/inputs/snapshot.ts";
+import { toPythonProcess } from "../program/python-process.ts";
 
 const FILE_NAME = "passed.json";
 
@@ -49,7 +50,7 @@ export function listPasses(place: ProgramPlace): readonly Pass[] {
 }
 
 function getKey({ subject, directory, store }: ProgramPlace): string {
-  return relative(store, resolve(directory, subject.file));
+  return relative(store, resolve(directory, toPythonProcess(subject, directory).file));
 }
 
 /** Makes a snapshot comparable with those of the passes that an earlier release has stored. */
@@ -124,8 +125,8 @@ export function isPassOf(pass: Pass, snapshot: InputSnapshot): boolean {
   return hasSameCode(pass, snapshot) && isDeepStrictEqual([pass.args, pass.env], [args, env]);
 }
 
-function hasSameInputs({ inputs }: Pass, { digest }: InputSnapshot): boolean {
-  return inputs === digest;
+function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapshot): boolean {
+  return digest !== null && (inputs === digest || inputs === processDigest);
 }
 
 function hasSameCode({ code, digestMethod }: Pass, { codeDigest, olderDigests }: InputSnapshot): boolean {

@@ -14,6 +14,7 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { examineCommandLine, examineFolder } from "../doctor/program.ts";
+import { examinePython } from "../doctor/python.ts";
 import { examineGo, examineWorkbench } from "../doctor/requirements.ts";
 import { getHostEnvironment } from "../maelstrom/requirements.ts";
 import { isCommandLine } from "../program/command-line.ts";
@@ -47,6 +48,7 @@ Exit codes:
     const ownFindings = [
       ...(await examineWorkbench(machine)),
       await examineGo(machine),
+      await examinePython(context.directory),
       ...(options.bin === null ? examineFolder(context) : []),
       ...(command === null ? [] : [await examineCommandLine(command, context.directory)]),
       ...(await examineRuns(machine, command === null ? options.bin : null)),

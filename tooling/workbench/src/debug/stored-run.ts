@@ -17,6 +17,7 @@ import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import type { Executable } from "../program/executable.ts";
+import { formatPythonProcess, isPythonGuest } from "../program/python-process.ts";
 import { resolveExecutable } from "../program/resolve-subject.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findBlamedNode } from "../store/blame.ts";
@@ -52,7 +53,7 @@ export async function resolveReplayedProgram(
 ): Promise<Executable> {
   const { directory, entryPoint: glomersPath } = context;
   const [testArguments, programArguments] = recordedArguments(checked);
-  const file = bin ?? parseStoredFlag(testArguments, ["--bin"], (text) => text);
+  const file = bin ?? findProcess(testArguments, directory);
   const assignments = testArguments.filter((_, index) => testArguments[index - 1] === "--env");
   const env = Object.fromEntries(assignments.map(parseVariable));
   if (file !== null) return resolveExecutable({ file, args: programArguments, env }, directory);
@@ -70,6 +71,13 @@ export async function resolveReplayedProgram(
     "This run used virtual time, where all nodes share one process and behave the same every time. Debug that process instead:\n" +
       buildReplayCommand(checked, recorded, `node --inspect-brk ${shellQuote(glomersPath)}`, context),
   );
+}
+
+/** A Python node from virtual time is replayed as a process, where pdb can stop it. */
+function findProcess(testArguments: readonly string[], directory: string): string | null {
+  const file = parseStoredFlag(testArguments, ["--module"], (text) => text);
+  if (file === null) return parseStoredFlag(testArguments, ["--bin"], (text) => text);
+  return isPythonGuest({ kind: "module", file }, directory) ? formatPythonProcess(file, directory) : null;
 }
 
 /** If the source has moved, the header tells: by default, only a Go program's has the option `preempt`. */

@@ -67,7 +67,10 @@ const GO_LIBRARY_FILES = ["node.go", "message.go", "errors.go", "kv.go", "every.
 export const LANGUAGES: { readonly [name in LanguageName]: Language } = {
   js: { ...scriptLanguage("JavaScript", "mjs", "//", ["node.test.mjs"], "node --test"), module: "node.mjs" },
   ts: { ...scriptLanguage("TypeScript", "ts", "//", TYPESCRIPT_FILES, "node --test"), module: "node.ts" },
-  python: scriptLanguage("Python", "py", "#", ["node_test.py"], "python3 node_test.py"),
+  python: {
+    ...scriptLanguage("Python", "py", "#", ["node_test.py"], "python3 node_test.py"),
+    module: "node.py",
+  },
   go: {
     title: "Go",
     source: "main.go",

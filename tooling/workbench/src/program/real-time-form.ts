@@ -4,13 +4,19 @@ import { realpathSync } from "node:fs";
 import { join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { InvalidValue, OptionError, type Subject } from "@gossip-glomers/engine";
-import { buildNativeProgram, isGoProgram, isJavaScriptProgram } from "@gossip-glomers/guests/node";
+import {
+  buildNativeProgram,
+  isGoProgram,
+  isJavaScriptProgram,
+  isPythonProgram,
+} from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../files.ts";
 import { findOnPath } from "./command-line.ts";
 import { hasExecuteBit } from "./files/source-tree.ts";
 import { joinWords, toOperand } from "./find/discovery/candidate.ts";
 import { locateBuildCache } from "./find/discovery/find-programs.ts";
-import { resolveSubjectPath } from "./resolve-subject.ts";
+import { formatPythonProcess } from "./python-process.ts";
+import { resolveExecutable, resolveSubjectPath } from "./resolve-subject.ts";
 
 /** The bundle has the launcher beside this code. Tests run the sources, and use the bundle's launcher too. */
 const LAUNCHER = fileURLToPath(
@@ -20,11 +26,12 @@ const LAUNCHER = fileURLToPath(
 /**
  * Returns a subject that is ready to start. Its `build` only serves the command that repeats a run.
  *
- * @throws {OptionError} if the program does not compile for this machine
+ * @throws {OptionError} if the program does not compile for this machine, or has no interpreter
  */
 export async function buildForRealTime(subject: Subject, directory: string): Promise<Subject> {
   const path = await resolveSubjectPath(subject, directory);
   if (isGoProgram(path)) return buildGo(subject, path, directory);
+  if (isPythonProgram(path)) return findPythonProcess(subject, path, directory);
   const node = nameRunningNode(directory);
   const file = toOperand(displayPath(path, directory));
   const startWith = (words: readonly string[]): Subject => ({
@@ -40,6 +47,12 @@ export async function buildForRealTime(subject: Subject, directory: string): Pro
   // A shebang may give Node flags that the program needs.
   if (readHead(path, 2) === "#!" && hasExecuteBit(path)) return { ...subject, kind: "bin", file };
   return startWith([node, file]);
+}
+
+async function findPythonProcess(subject: Subject, path: string, directory: string): Promise<Subject> {
+  const asProcess: Subject = { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
+  await resolveExecutable(asProcess, directory);
+  return asProcess;
 }
 
 async function buildGo(subject: Subject, path: string, directory: string): Promise<Subject> {

@@ -16,6 +16,7 @@ import {
   isGoProgram,
   readGuestLimits,
   takeServerWorker,
+  type WorkerOptions,
 } from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
@@ -23,6 +24,7 @@ import type { WatchSession } from "../cli/watch-session.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
 import { findBin } from "./find/package-manifest.ts";
+import { selfTestPython } from "./python-self-test.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
 
 /** The JavaScript and TypeScript nodes that `glomers new` writes. */
@@ -50,7 +52,7 @@ export async function resolveSubject(
   const { kind, file, args, env = {} } = subject;
   if (kind === "bin") return { kind, ...(await resolveExecutable(subject, directory)) };
   const path = await resolveModule(file, directory);
-  const workerOptions = { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
+  const workerOptions = getWorkerOptions(directory);
   const isGo = isGoProgram(path);
   if (watch !== undefined && !isGo) watch.hasStaleModules = true;
   // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
@@ -68,9 +70,11 @@ export async function resolveSubject(
   try {
     const program = await buildGuestProgram(path, args, {
       directory,
+      env,
       notify: printNotice,
       onStart: startWorker,
     });
+    if (program.language === "python") await selfTestPython(program, workerOptions);
     const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, spareWorker);
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
@@ -82,6 +86,10 @@ export async function resolveSubject(
   } finally {
     clearTimeout(slowBuildTimer);
   }
+}
+
+export function getWorkerOptions(directory: string): WorkerOptions {
+  return { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
 }
 
 function printNotice(text: string): void {

@@ -5,10 +5,12 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { type Subject, shellQuote } from "@gossip-glomers/engine";
-import { isJavaScriptProgram, mayBeJavaScript } from "@gossip-glomers/guests/node";
+import { isJavaScriptProgram, isPythonProgram, mayBeJavaScript } from "@gossip-glomers/guests/node";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { readHead } from "../files.ts";
+import { isCommandLine, listNamedFiles } from "./command-line.ts";
+import { formatPythonProcess } from "./python-process.ts";
 
 export const REAL_TIME_NOTE =
   "Nodes take no time in virtual time, so real time (--bin) decides the official limits.";
@@ -19,7 +21,7 @@ const GO_BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 
 /**
  * Returns a line that offers the current command with `--module` in place of `--bin`. Returns null if the subject is no executable,
- * or if its source in Go, JavaScript or TypeScript is not at hand.
+ * or if its source in Go, JavaScript, TypeScript or Python is not at hand.
  */
 export async function offerVirtualTime(
   subject: Subject,
@@ -27,7 +29,7 @@ export async function offerVirtualTime(
 ): Promise<string | null> {
   if (subject.kind !== "bin") return null;
   // An unreadable file or a syntax error only means that there is nothing to suggest.
-  const source = await findSource(resolve(directory, subject.file), directory).catch(() => null);
+  const source = await findSource(subject, directory).catch(() => null);
   if (source === null) return null;
   const module =
     source === resolve(directory, subject.file) ? subject.file : relative(directory, source) || ".";
@@ -39,7 +41,14 @@ export async function offerVirtualTime(
   return `In virtual time, a seed repeats a run exactly: ${[getCliName(), ...words.map(shellQuote)].join(" ")}`;
 }
 
-async function findSource(program: string, directory: string): Promise<string | null> {
+async function findSource(subject: Subject, directory: string): Promise<string | null> {
+  if (isCommandLine(subject, directory)) {
+    const isStartedSo = (path: string): boolean =>
+      isPythonProgram(path) && formatPythonProcess(path, directory) === subject.file;
+    return listNamedFiles(subject.file, directory).find(isStartedSo) ?? null;
+  }
+  const program = resolve(directory, subject.file);
+  if (isPythonProgram(program)) return program;
   const head = readHead(program, GO_HEADER_BYTES);
   if (GO_BUILD_ID.test(head)) return findGoPackage(program, directory);
   if (!mayBeJavaScript(program) || /^#!.*\b(deno|bun)\b/.test(head)) return null;

@@ -43,9 +43,21 @@ async function listGuesses(folder: string, ...rows: readonly string[]): Promise<
   return lines.map((line) => line.split(/ {3,}/, 2).join(": "));
 }
 
+/** The answers are from when Python ran in real time. A challenge now gives the same script to virtual time. */
+function withPresentClock(answer: string, files: Files): string {
+  const isPython = (path: string): boolean => path.endsWith(".py") || /^#!.*python/.test(files[path] ?? "");
+  return answer
+    .replace(/--bin '\S*python3? (\S+\.py)'/, "--module $1")
+    .replace(/--bin (\S+)/, (flag, path: string) => (isPython(path) ? `--module ${path}` : flag));
+}
+
 it.each(Object.entries(FIXTURES))("the guess is unchanged for: %s", async (_, fixture) => {
   const folder = await createFolder(fixture);
   const unasked = await listGuesses(folder);
   const asked = await listGuesses(folder, "1", "2", "3", "4", "5", "6");
-  expect({ unasked, asked }).toEqual({ unasked: fixture.unasked, asked: fixture.asked });
+  const update = (answer: string): string => withPresentClock(answer, fixture.files ?? {});
+  expect({ unasked, asked }).toEqual({
+    unasked: fixture.unasked.map(update),
+    asked: fixture.asked.map(update),
+  });
 });

@@ -1,17 +1,103 @@
-/** Finds the interpreter and the author's files of a Python program. */
-import { execFileSync } from "node:child_process";
-import { readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { readSource } from "../../files.ts";
+/** Finds the interpreter and the author's files of a Python program, and checks their syntax. */
+import { isUtf8 } from "node:buffer";
+import { spawnSync } from "node:child_process";
+import { readFileSync, realpathSync } from "node:fs";
+import { basename, dirname, join, relative, sep } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine/data";
+import type { SourceFile } from "@gossip-glomers/history";
+import { toUserPath } from "../../files.ts";
 import type { PythonProgram } from "../program.ts";
+import { BUILD_STEPS_FOLDER } from "../runner.ts";
+import { createPythonNeed, findInterpreter, type Interpreter } from "./interpreter.ts";
+import { planPythonStart } from "./start.ts";
 
-export function buildPythonProgram(path: string, args: readonly string[], directory: string): PythonProgram {
-  const printExecutable = ["-c", "import sys; print(sys.executable)"];
-  const interpreter = execFileSync("python3", printExecutable, { encoding: "utf8" }).trim();
-  const root = dirname(path);
-  const paths = readdirSync(root)
-    .filter((name) => name.endsWith(".py"))
-    .map((name) => join(root, name));
-  const sources = new Map(paths.map((file) => [file, readSource(file, directory)]));
-  return { language: "python", interpreter, entry: { kind: "script", path }, args, directory, root, sources };
+export interface PythonBuildOptions {
+  readonly directory: string;
+  /** The variables that the program gets in addition to ours. They may select its interpreter. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+  /** Takes the place of the interpreter that the program would have had. */
+  readonly interpreter?: string;
+}
+
+/** The output of `list_sources.py`. */
+type SourceList =
+  | { readonly paths: readonly string[] }
+  | { readonly error: { path: string; line: number; message: string; text: string } };
+
+/**
+ * @param path - absolute
+ * @throws {InvalidValue} for a syntax error, and its subclass `NeedsRealTime` if the runner does not support the interpreter
+ */
+export function buildPythonProgram(
+  path: string,
+  args: readonly string[],
+  options: PythonBuildOptions,
+): PythonProgram {
+  const { env = {} } = options;
+  const planned = planPythonStart(relative(options.directory, path), options.directory);
+  const start = { ...planned, interpreter: options.interpreter ?? planned.interpreter };
+  const interpreter = findInterpreter(path, start, options.directory, env);
+
+  // Python resolves the links in `sys.path[0]`, and so in the paths of the files that it imports.
+  const directory = realpathSync(options.directory);
+  const script = join(realpathSync(dirname(path)), basename(path));
+  const { moduleName } = start;
+  const firstFolder = moduleName === null ? dirname(realpathSync(path)) : directory;
+  const folders = listImportFolders(firstFolder, directory);
+  const paths = listSources(script, folders, interpreter, directory);
+  const importedPaths = paths.filter((file) => file !== script);
+  const containsImports = (folder: string): boolean => importedPaths.every((file) => isBelow(file, folder));
+  return {
+    language: "python",
+    interpreter: interpreter.executable,
+    version: interpreter.version,
+    environment: interpreter.environment,
+    entry: moduleName === null ? { kind: "script", path: script } : { kind: "module", name: moduleName },
+    args,
+    directory,
+    root: folders.find(containsImports) ?? firstFolder,
+    sources: readSources(paths, directory),
+  };
+}
+
+/** A node in a folder for each challenge often adds a folder above it to its path, for a library that all share. */
+function listImportFolders(firstFolder: string, directory: string): readonly string[] {
+  const folders = [firstFolder];
+  for (let folder = firstFolder; isBelow(folder, directory); folder = dirname(folder))
+    folders.push(dirname(folder));
+  return folders;
+}
+
+function isBelow(path: string, folder: string): boolean {
+  return path !== folder && path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
+}
+
+function listSources(
+  script: string,
+  folders: readonly string[],
+  { executable, version }: Interpreter,
+  directory: string,
+): readonly string[] {
+  const args = ["-I", "-S", "-B", join(BUILD_STEPS_FOLDER, "list_sources.py"), script, ...folders];
+  const { status, stdout } = spawnSync(executable, args, { encoding: "utf8" });
+  if (status !== 0) throw createPythonNeed(`Virtual time cannot read the program with ${executable}.`);
+  const list: SourceList = JSON.parse(stdout);
+  if ("paths" in list) return list.paths;
+  const { path, line, message, text } = list.error;
+  const lines = [
+    `Must compile with Python ${version}:`,
+    `${toUserPath(path, directory)}:${line}: ${message}`,
+  ];
+  if (text !== "") lines.push(`    ${text}`);
+  throw new InvalidValue(lines.join("\n"));
+}
+
+/** A file in another encoding is left to the nodes, which read it from the disk. */
+function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
+  const sources = new Map<string, SourceFile>();
+  for (const path of paths) {
+    const bytes = readFileSync(path);
+    if (isUtf8(bytes)) sources.set(path, { file: toUserPath(path, directory), text: bytes.toString() });
+  }
+  return sources;
 }

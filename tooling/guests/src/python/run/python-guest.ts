@@ -38,6 +38,6 @@ function startServer(program: PythonProgram, hashSeed: number, isRecording: bool
   const { interpreter, entry, args, root, directory } = program;
   const target = entry.kind === "script" ? { script: entry.path } : { module: entry.name };
   const settings = JSON.stringify({ ...target, args, root, isRecording });
-  const env = { ...process.env, ...program.env, PYTHONHASHSEED: String(hashSeed) };
+  const env = { ...program.environment, ...program.env, PYTHONHASHSEED: String(hashSeed) };
   return new ForkServer({ command: [interpreter, ...RUNNER_ARGS, "serve", settings], directory, env });
 }

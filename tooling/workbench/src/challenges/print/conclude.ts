@@ -2,7 +2,7 @@
 import { statSync } from "node:fs";
 import { join } from "node:path";
 import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
+import { isGoProgram, isPythonProgram } from "@gossip-glomers/guests/node";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
 import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
@@ -14,6 +14,7 @@ import { formatCommand } from "../../program/find/ask-for-program.ts";
 import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
 import type { Program } from "../../program/program.ts";
+import { formatPythonProcess } from "../../program/python-process.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
@@ -59,6 +60,7 @@ function listRealTimeCommand(
 ): readonly string[] {
   const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
     `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
+  if (isPythonProgram(path)) return [formatRun({ ...subject, file: formatPythonProcess(path, directory) })];
   if (statSync(path).isFile())
     return readHead(path, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(path, directory) })] : [];
   if (!isGoProgram(path)) return [];

@@ -264,7 +264,8 @@ function advise(outcome: ProgramOutcome, context: Context): readonly string[] {
     adviseOnFalseStart(program, falseStart, getGoal(row), narrowCommand(row, context), context);
   if (!("error" in outcome)) return adviseOn(outcome.falseStart);
   if (needsRealTime(outcome.error)) return adviseOn("needs real time");
-  const isCompiled = program.subject.build !== undefined || program.guess?.candidate.entry.endsWith(".go");
+  const isCompiled =
+    program.subject.build !== undefined || /\.(go|py)$/.test(program.guess?.candidate.entry ?? "");
   // A compile error is in the user's code, whoever chose the program.
   return isCompiled ? [] : adviseOn(null);
 }

@@ -1,6 +1,6 @@
 /** Makes a program ready for its rows, and remembers one that the user has named. */
 import { type Challenge, needsRealTime } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
+import { isGoProgram, isPythonProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../../cli/context.ts";
 import { showBuild } from "../../program/build-program.ts";
 import { isWithin } from "../../program/files/project-files.ts";
@@ -47,6 +47,8 @@ async function compileGuest(program: Program, isVirtualOnly: boolean, { director
   try {
     await program.load();
   } catch (error) {
+    // A typo in Python's template has always failed its rows, with exit code 1. Each row loads the program again.
+    if (!needsRealTime(error) && program.guess?.isTemplate && isPythonProgram(program.path)) return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
     // Each row will move to real time, so it is that build which must succeed.
     await buildForRealTime(program.subject, directory);

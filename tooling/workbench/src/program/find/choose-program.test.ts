@@ -102,7 +102,7 @@ describe("the owner's command", () => {
       [`lib/mine.${extension}`]: BROADCAST,
       "run.sh": `${RUN_3C} bin/mine`,
     };
-    expect(choose("3c", files)).toBe("--bin bin/mine");
+    expect(choose("3c", files)).toBe(extension === "py" ? "--module bin/mine" : "--bin bin/mine");
   });
 
   it("only offers a target of the Makefile, and a script that shows no sign of a node", () => {
@@ -165,7 +165,7 @@ describe("without a command", () => {
   });
 
   it("a file with a template's name does not hide the node beside it", () => {
-    expect(choose("1", { "node.py": "class Node: pass", "echo.py": NODE })).toBe("--bin 'python3 echo.py'");
+    expect(choose("1", { "node.py": "class Node: pass", "echo.py": NODE })).toBe("--module echo.py");
   });
 });
 
@@ -198,7 +198,7 @@ describe("the node of a project from glomers new", () => {
 
   it("is no library to a script that imports it", () => {
     const files = { "node.py": `${TITLE}maelstrom.serve(handle)`, "echo.py": `import node\n${NODE}` };
-    expect(choose("1", files)).toBe("--bin 'python3 node.py'");
+    expect(choose("1", files)).toBe("--module node.py");
   });
 
   it.each<[folder: string, file: string]>([

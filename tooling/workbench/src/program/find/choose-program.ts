@@ -185,8 +185,9 @@ function recallProgram(goal: Goal, folder: Folder): Subject | null {
   );
   const paths = [carried.file, ...listPaths(carried)].map(normalize);
   const isOwn = own.some(
-    ({ candidate: { entry, launch } }) =>
-      paths.includes(launch.start.file) || paths.some((path) => isWithin(entry, path)),
+    ({ candidate: { entry, launch, fallback } }) =>
+      [launch, fallback ?? launch].some(({ start }) => paths.includes(start.file)) ||
+      paths.some((path) => isWithin(entry, path)),
   );
   return own.length === 0 || isOwn ? carried : null;
 }

@@ -12,10 +12,12 @@ import { readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { identifyTemplate } from "../find/discovery/template.ts";
+import { toPythonProcess } from "../python-process.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
+  /** A Python guest reads the real disk, so it stands here as its process. */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
   readonly directory: string;
@@ -29,11 +31,8 @@ export interface InputScope {
 }
 
 /** @throws {OptionError} if the program has no build, and does not exist */
-export async function findInputScope(
-  subject: Subject,
-  store: string,
-  directory: string,
-): Promise<InputScope> {
+export async function findInputScope(given: Subject, store: string, directory: string): Promise<InputScope> {
+  const subject = toPythonProcess(given, directory);
   const place = { subject, store, directory };
   if (subject.build !== undefined) {
     return { ...place, path: resolve(directory, subject.file), root: directory, codeRoot: directory };

@@ -24,6 +24,8 @@ export interface InputSnapshot {
   readonly scope: InputScope;
   /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
   readonly digest: string | null;
+  /** The `digest` of `scope.subject`. A pass of a Python program as a process also counts for it as a guest. */
+  readonly processDigest: string | null;
   /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
   readonly codeDigest: string;
   /** Covers the files that the code or the command names. Null if not all inputs are known. */
@@ -56,17 +58,18 @@ export async function snapshotInputs(
     (path) => `${basename(path)} ${disk.hashFile(path)}`,
   );
   const snapshot = { scope, codeDigest: hashJson(code.sort()), olderDigests: new Map() };
-  if (!inputs.isComplete) return { ...snapshot, digest: null, namedDigest: null, hashes: new Map() };
+  if (!inputs.isComplete)
+    return { ...snapshot, digest: null, processDigest: null, namedDigest: null, hashes: new Map() };
 
   const hashes = new Map(inputs.files.map((path) => [path, disk.hashFile(path)]));
   const { root } = scope;
   const files = [...hashes].map(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
-  const facts = [
+  const listFacts = (kind: Subject["kind"]) => [
     // Another version of glomers may judge more strictly.
     context.version,
-    subject.kind,
+    kind,
     subject.build,
     subject.args,
     Object.entries(subject.env ?? {}).sort(),
@@ -74,7 +77,13 @@ export async function snapshotInputs(
     files.sort(),
   ];
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
-  return { ...snapshot, digest: hashJson(facts), namedDigest: hashJson(namedHashes), hashes };
+  return {
+    ...snapshot,
+    digest: hashJson(listFacts(subject.kind)),
+    processDigest: hashJson(listFacts(scope.subject.kind)),
+    namedDigest: hashJson(namedHashes),
+    hashes,
+  };
 }
 
 function selectUsedVariables(env: Context["env"], { mentions }: Inputs): [string, string | undefined][] {

@@ -31,6 +31,11 @@ export interface Candidate extends CodeSigns {
   readonly launch: Launch;
   /** The other way to run it, such as a process in place of virtual time. */
   readonly fallback: Launch | null;
+  /**
+   * Takes the place of `launch` for a challenge, whose runs can move to real time. Those of `test` and `sweep` cannot,
+   * so without a flag they keep a Python program, which may need files or sockets, in real time.
+   */
+  readonly challengeLaunch?: Launch;
   /** The names that its owner's build may give the executable. */
   readonly binaryNames: readonly string[];
 }
@@ -46,6 +51,13 @@ export function createSourceLaunch(entry: string, executable: string, build: Bui
 
 export function withEnv(launch: Launch, env: Subject["env"]): Launch {
   return env === undefined ? launch : { ...launch, options: { ...launch.options, env } };
+}
+
+/** Returns the candidate as a challenge runs it. The owner's variables hold for both clocks. */
+export function forChallenge(candidate: Candidate): Candidate {
+  const { launch, challengeLaunch } = candidate;
+  if (challengeLaunch === undefined) return candidate;
+  return { ...candidate, launch: withEnv(challengeLaunch, launch.options.env), fallback: launch };
 }
 
 /** Lists the folders at and above a file, from the nearest to the root. */

@@ -10,7 +10,7 @@
  */
 import { LANGUAGES, languageNames } from "../../../new/project.ts";
 import { isWithin } from "../../files/project-files.ts";
-import { type Candidate, withEnv } from "./candidate.ts";
+import { type Candidate, forChallenge, withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";
 import type { CommandTarget } from "./command-targets.ts";
 import type { FolderContents } from "./find-programs.ts";
@@ -77,8 +77,12 @@ const LOOKALIKES: ReadonlyMap<string, string> = new Map([
 /** Returns every program, the best first. One that the owner runs with different arguments has an entry for each. */
 export function rankPrograms(contents: FolderContents, goal: Goal): readonly RankedProgram[] {
   const projects = listTemplateProjects(contents, goal);
-  if (projects.length === 0) return weighEvidence(contents.candidates, contents.targets, goal);
-  return rankAmongTemplates(contents, projects, goal);
+  const ranked =
+    projects.length === 0
+      ? weighEvidence(contents.candidates, contents.targets, goal)
+      : rankAmongTemplates(contents, projects, goal);
+  if (goal.row === null) return ranked;
+  return ranked.map((program) => ({ ...program, candidate: forChallenge(program.candidate) }));
 }
 
 /** A project from `glomers new` whose node serves the goal's workload. */

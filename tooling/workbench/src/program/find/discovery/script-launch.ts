@@ -1,7 +1,9 @@
 /** Decides how a script starts: in virtual time, or with the interpreter that its project uses. */
 import { existsSync } from "node:fs";
 import { extname, join } from "node:path";
+import { isPythonProgram } from "@gossip-glomers/guests/node";
 import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
+import { formatPythonProcess } from "../../python-process.ts";
 import {
   type Candidate,
   createLaunch,
@@ -38,7 +40,7 @@ const OTHER_RUNTIMES = [
   },
 ] as const;
 
-type Launches = Pick<Candidate, "launch" | "fallback">;
+type Launches = Pick<Candidate, "launch" | "fallback" | "challengeLaunch">;
 
 /** @param imported - the files that the script imports, directly or not */
 export function planScriptLaunch(
@@ -47,15 +49,14 @@ export function planScriptLaunch(
   imported: readonly SourceText[],
 ): Launches {
   if (JAVASCRIPT.test(script.path)) return planJavaScriptLaunch(tree, script, imported);
-  const { path, text } = script;
-  const environment = extname(path) === ".py" ? findVirtualEnvironment(tree, path) : null;
-  const interpreter =
-    environment ?? (isExecutable(tree, script) ? undefined : INTERPRETERS.get(extname(path)));
-  if (interpreter === undefined) return { launch: createLaunch("bin", path), fallback: null };
-  // Python allows a relative import only in a file that was started as a module.
-  const isPythonModule = /^from \./m.test(text);
-  const args = isPythonModule ? ["-m", path.replace(/\.py$/, "").replaceAll("/", ".")] : [toOperand(path)];
-  return { launch: createLaunch("bin", joinWords([interpreter, ...args])), fallback: null };
+  const { path } = script;
+  if (isPythonProgram(join(tree.root, path))) {
+    const launch = createLaunch("bin", formatPythonProcess(path, tree.root));
+    return { launch, fallback: null, challengeLaunch: createLaunch("module", path) };
+  }
+  const interpreter = isExecutable(tree, script) ? undefined : INTERPRETERS.get(extname(path));
+  const command = interpreter === undefined ? path : joinWords([interpreter, toOperand(path)]);
+  return { launch: createLaunch("bin", command), fallback: null };
 }
 
 function planJavaScriptLaunch(
@@ -86,12 +87,4 @@ function planJavaScriptLaunch(
 
 function isExecutable({ root }: SourceTree, { path, text }: SourceText): boolean {
   return text.startsWith("#!") && hasExecuteBit(join(root, path));
-}
-
-/** Returns the Python of the nearest virtual environment, which need not be activated. */
-function findVirtualEnvironment({ root }: SourceTree, path: string): string | null {
-  const interpreters = listParentFolders(path).flatMap((folder) =>
-    [".venv", "venv"].map((name) => join(folder, name, "bin", "python")),
-  );
-  return interpreters.find((interpreter) => hasExecuteBit(join(root, interpreter))) ?? null;
 }

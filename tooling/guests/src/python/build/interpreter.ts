@@ -1,0 +1,131 @@
+/**
+ * Finds the interpreter that a program would have had, and checks that the runner supports it.
+ *
+ * A shebang may lead through `env -S`, a shim of pyenv, uv or Poetry, each with rules of its own. So the program is
+ * started as it is in real time, with a `sitecustomize.py` that describes the interpreter and exits.
+ */
+import { spawnSync } from "node:child_process";
+import { existsSync, realpathSync } from "node:fs";
+import { delimiter } from "node:path";
+import { NeedsRealTime } from "@gossip-glomers/engine/data";
+import { BUILD_STEPS_FOLDER } from "../runner.ts";
+import { type PythonStart, readShebang } from "./start.ts";
+
+/** The runner replaces `_thread`, which is private, so each new version must be tested first. */
+const OLDEST_MINOR_VERSION = 9;
+const NEWEST_MINOR_VERSION = 14;
+
+/** At its first start, uv installs the script's dependencies. */
+const PROBE_TIMEOUT_MS = 60_000;
+
+/** With one of these in the shebang, Python would not import the probe, and would run the program. */
+const HIDES_PROBE = /\bpython[\d.]*( +-\w+)* +-[a-zA-Z]*[EIS]|\bPYTHONPATH=|\benv( +-\w+)* +-i\b/;
+
+type Variables = Readonly<Record<string, string>>;
+
+export interface Interpreter {
+  /** Its `sys.executable`. */
+  readonly executable: string;
+  /** Such as `3.12.1`. */
+  readonly version: string;
+  /** All variables of the program. Those of `-u` and `-O` stand for these flags. */
+  readonly environment: Variables;
+}
+
+/** The output of `sitecustomize.py`. */
+export interface Description {
+  readonly executable: string;
+  readonly implementation: string;
+  readonly version: readonly [major: number, minor: number, patch: number];
+  readonly isFreeThreaded: boolean;
+  readonly isUnbuffered: boolean;
+  readonly optimization: number;
+  readonly environment: Variables;
+}
+
+/**
+ * @param env - the variables that the program gets in addition to ours
+ * @throws {NeedsRealTime} if the interpreter is unknown or unsupported
+ */
+export function findInterpreter(
+  path: string,
+  start: PythonStart,
+  directory: string,
+  env: Variables,
+): Interpreter {
+  const inherited = { ...process.env, ...env };
+  const description = probe(path, start, directory, inherited);
+  if (description === null || !existsSync(description.executable)) {
+    const launcher = start.interpreter ?? readShebang(path);
+    throw createPythonNeed(`Virtual time cannot find the Python behind "${launcher}".`);
+  }
+  assertSupported(description);
+  return {
+    executable: description.executable,
+    version: description.version.join("."),
+    environment: restoreEnvironment(description, inherited),
+  };
+}
+
+function probe(
+  path: string,
+  { interpreter }: PythonStart,
+  directory: string,
+  inherited: NodeJS.ProcessEnv,
+): Description | null {
+  if (interpreter === null && HIDES_PROBE.test(readShebang(path))) return null;
+  const env = {
+    ...inherited,
+    PYTHONPATH: BUILD_STEPS_FOLDER,
+    PYTHONDONTWRITEBYTECODE: "1",
+    GLOMERS_PROBED_SCRIPT: realpathSync(path),
+  };
+  if (inherited.PYTHONPATH) env.PYTHONPATH += `${delimiter}${inherited.PYTHONPATH}`;
+  const { stdout } = spawnSync(interpreter ?? path, interpreter === null ? [] : [path], {
+    cwd: directory,
+    env,
+    encoding: "utf8",
+    stdio: ["ignore", "pipe", "ignore"],
+    timeout: PROBE_TIMEOUT_MS,
+  });
+  const json = /^glomers-interpreter (\{.*\})$/m.exec(stdout ?? "")?.[1];
+  return json === undefined ? null : JSON.parse(json);
+}
+
+/** @throws {NeedsRealTime} */
+export function assertSupported({
+  implementation,
+  version,
+  isFreeThreaded,
+}: Pick<Description, "implementation" | "version" | "isFreeThreaded">): void {
+  const [major, minor] = version;
+  const isKnown = major === 3 && minor >= OLDEST_MINOR_VERSION && minor <= NEWEST_MINOR_VERSION;
+  if (implementation === "CPython" && isKnown && !isFreeThreaded) return;
+  const supported = `CPython 3.${OLDEST_MINOR_VERSION} to 3.${NEWEST_MINOR_VERSION}`;
+  const found = `${isFreeThreaded ? "free-threaded " : ""}${implementation} ${major}.${minor}`;
+  throw createPythonNeed(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
+}
+
+/** Keeps what the launcher has set, such as `VIRTUAL_ENV`, and takes back what the probe has. */
+function restoreEnvironment(description: Description, inherited: NodeJS.ProcessEnv): Variables {
+  const {
+    GLOMERS_PROBED_SCRIPT: _script,
+    PYTHONDONTWRITEBYTECODE: _bytecode,
+    PYTHONPATH: probePath = "",
+    ...environment
+  } = description.environment;
+  const folders = probePath.split(delimiter).filter((folder) => folder !== BUILD_STEPS_FOLDER);
+  const { PYTHONDONTWRITEBYTECODE } = inherited;
+  return {
+    ...environment,
+    ...(folders.length > 0 && { PYTHONPATH: folders.join(delimiter) }),
+    ...(PYTHONDONTWRITEBYTECODE !== undefined && { PYTHONDONTWRITEBYTECODE }),
+    ...(description.isUnbuffered && { PYTHONUNBUFFERED: "1" }),
+    ...(description.optimization > 0 && { PYTHONOPTIMIZE: String(description.optimization) }),
+  };
+}
+
+/** @param reason - one sentence */
+export function createPythonNeed(reason: string): NeedsRealTime {
+  return new NeedsRealTime({ cause: "lack", reason }, "Run the program in real time, with --bin.");
+}

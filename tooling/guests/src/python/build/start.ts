@@ -1,0 +1,72 @@
+/** Tells a Python program from others, and how it starts as a process. Virtual time takes the same interpreter. */
+import { statSync } from "node:fs";
+import { dirname, extname, join, resolve } from "node:path";
+import { readHead } from "../../files.ts";
+
+/** Imports stand at the top of a file. */
+const HEAD_BYTES = 2 ** 20;
+
+const ENVIRONMENT_FOLDERS = [".venv", "venv"];
+
+export interface PythonStart {
+  /** A path, or a command on the PATH. Null if the script is started itself, by its shebang. */
+  readonly interpreter: string | null;
+  /** Set if it is started with `-m`. */
+  readonly moduleName: string | null;
+}
+
+/** Judges by the extension, or else by the shebang. The file need not exist yet. */
+export function isPythonProgram(path: string): boolean {
+  if (extname(path) !== "") return extname(path) === ".py";
+  return /^#!.*\b(python|pypy|uv\b)/.test(readShebang(path));
+}
+
+/**
+ * The first of these wins: a virtual environment beside or above the script, which need not be active; the shebang
+ * of an executable script; `python3`, which is that of the active environment if there is one.
+ *
+ * @param file - relative to `directory`, or absolute
+ */
+export function planPythonStart(file: string, directory: string): PythonStart {
+  const path = resolve(directory, file);
+  const environment = extname(file) === ".py" ? findVirtualEnvironment(file, directory) : null;
+  if (environment === null && isExecutable(path) && readShebang(path) !== "")
+    return { interpreter: null, moduleName: null };
+  // Python allows a relative import only in a file that was started as a module.
+  const isModule = !/^(\.\.)?\//.test(file) && /^from \./m.test(readIfPresent(path, HEAD_BYTES));
+  const moduleName = isModule ? file.replace(/\.py$/, "").replaceAll("/", ".") : null;
+  return { interpreter: environment ?? "python3", moduleName };
+}
+
+/** Returns the first line, or nothing if that is no shebang. */
+export function readShebang(path: string): string {
+  return /^#!.*/.exec(readIfPresent(path, 256))?.[0] ?? "";
+}
+
+function findVirtualEnvironment(file: string, directory: string): string | null {
+  for (let folder = file; folder !== dirname(folder); ) {
+    folder = dirname(folder);
+    const interpreters = ENVIRONMENT_FOLDERS.map((name) => join(folder, name, "bin", "python"));
+    const found = interpreters.find((interpreter) => isExecutable(resolve(directory, interpreter)));
+    if (found !== undefined) return found;
+  }
+  return null;
+}
+
+function isExecutable(path: string): boolean {
+  try {
+    const stats = statSync(path);
+    return stats.isFile() && (stats.mode & 0o111) !== 0;
+  } catch {
+    return false;
+  }
+}
+
+/** Reading a FIFO would block. */
+function readIfPresent(path: string, maxBytes: number): string {
+  try {
+    return statSync(path).isFile() ? readHead(path, maxBytes) : "";
+  } catch {
+    return "";
+  }
+}

@@ -1,0 +1,151 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { listPythons } from "@gossip-glomers/config/python";
+import { needsRealTime } from "@gossip-glomers/engine";
+import { describe, expect, it, vi } from "vitest";
+import { BuildCache } from "../../src/go/build/build-cache.ts";
+import { buildPythonProgram } from "../../src/python/build/build.ts";
+import { assertSupported } from "../../src/python/build/interpreter.ts";
+import { assertRunnerWorks, type RunSelfTest } from "../../src/python/build/self-test.ts";
+import { useTempDirectories } from "../temp-directories.ts";
+
+const createDirectory = useTempDirectories();
+
+/** A file with a shebang is made executable. */
+function createProject(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const { path: directory } = createDirectory();
+  for (const [name, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), text, { mode: String(text).startsWith("#!") ? 0o755 : 0o644 });
+  }
+  return directory;
+}
+
+describe.each(listPythons())("with Python $version", ({ version, executable }) => {
+  const PATH = `${dirname(executable)}:${process.env.PATH}`;
+
+  function build(directory: string, file = "node.py", env = {}) {
+    return buildPythonProgram(join(directory, file), [], { directory, env: { PATH, ...env } });
+  }
+
+  describe("the interpreter", () => {
+    it("is the python3 on the PATH, and none of the program runs", () => {
+      const directory = createProject({ "node.py": 'open("ran", "w")' });
+      expect(build(directory).version).toMatch(`${version}.`);
+      expect(readdirSync(directory)).toEqual(["node.py"]);
+    });
+
+    it("is that of a virtual environment above the script, before the shebang's", () => {
+      const directory = createProject({ "src/node.py": "#!/nowhere/python3" });
+      execFileSync(executable, ["-m", "venv", "--without-pip", join(directory, ".venv")]);
+      expect(build(directory, "src/node.py").interpreter).toBe(join(directory, ".venv/bin/python"));
+    });
+
+    it("is found behind a shim, whose variables it keeps", () => {
+      const shims = createProject({ python3: `#!/bin/sh\nFROM_SHIM=1 exec ${executable} "$@"` });
+      const directory = createProject({ node: "#!/usr/bin/env python3" });
+      const program = build(directory, "node", { PATH: `${shims}:${PATH}` });
+      expect(program).toMatchObject({ interpreter: executable, environment: { FROM_SHIM: "1" } });
+    });
+
+    it("is found behind a launcher that is written in Python", () => {
+      const launcher = `import os, sys\nos.execve(sys.executable, [sys.executable, sys.argv[1]], {**os.environ, "LAUNCHED": "1"})`;
+      const tools = createProject({ "run.py": launcher });
+      const directory = createProject({ "node.py": `#!/usr/bin/env -S python3 ${tools}/run.py` });
+      expect(build(directory).environment.LAUNCHED).toBe("1");
+    });
+
+    it("keeps the flags of the shebang, and nothing of the probe", () => {
+      const directory = createProject({ "node.py": "#!/usr/bin/env -S python3 -u -O" });
+      const { environment } = build(directory, "node.py", { PYTHONPATH: "lib", PYTHONUNBUFFERED: "" });
+      expect(environment).toMatchObject({ PYTHONUNBUFFERED: "1", PYTHONOPTIMIZE: "1", PYTHONPATH: "lib" });
+      expect(environment.GLOMERS_PROBED_SCRIPT).toBeUndefined();
+      expect(environment.PYTHONDONTWRITEBYTECODE).toBe(process.env.PYTHONDONTWRITEBYTECODE);
+    });
+
+    it.each(["python3 -I", "python3 -uS", "PYTHONPATH=lib python3", "no-such-launcher"])(
+      "is unknown behind env -S %s, and the program does not run",
+      (words) => {
+        const directory = createProject({ "node.py": `#!/usr/bin/env -S ${words}\nopen("ran", "w")` });
+        expect(() => build(directory)).toThrow(expect.toSatisfy(needsRealTime));
+        expect(existsSync(join(directory, "ran"))).toBe(false);
+      },
+    );
+  });
+
+  describe("the author's files", () => {
+    it("are those that the program imports, also from a folder above it", () => {
+      const directory = createProject({
+        "echo/node.py": "import json, helper\ndef late():\n    from shared import library",
+        "echo/helper.py": "",
+        "echo/other.py": "",
+        "shared/__init__.py": "",
+        "shared/library.py": "from . import wire",
+        "shared/wire.py": "",
+      });
+      const { sources, root } = build(directory, "echo/node.py");
+      expect(Array.from(sources.values(), ({ file }) => file)).toEqual([
+        "echo/helper.py",
+        "echo/node.py",
+        "shared/__init__.py",
+        "shared/library.py",
+        "shared/wire.py",
+      ]);
+      expect(root).toBe(directory);
+    });
+
+    it("leave out one that is not in UTF-8, whose text would change", () => {
+      const latin = Buffer.from('# coding: latin-1\nNAME = "\xe9"', "latin1");
+      const directory = createProject({ "node.py": "import names", "names.py": latin });
+      expect([...build(directory).sources.keys()]).toEqual([join(directory, "node.py")]);
+    });
+
+    it.each([
+      ["the script", { "node.py": "\nawait x" }, "node.py:2: SyntaxError"],
+      ["an import", { "node.py": "import a", "a.py": "if 1:\nx" }, "a.py:2: IndentationError"],
+    ])("fail the build for a syntax error in %s", (_, files, message) => {
+      expect(() => build(createProject(files))).toThrow(message);
+    });
+
+    it.each([
+      "pass",
+      "def never():\n    import broken",
+      "try:\n    import broken\nexcept SyntaxError:\n    pass",
+    ])("do not fail it for a broken file that the program may do without: %j", (text) => {
+      expect(() => build(createProject({ "node.py": text, "broken.py": "def (" }))).not.toThrow();
+    });
+  });
+
+  describe("the self-test", () => {
+    function replyAfter(seconds: number): RunSelfTest {
+      const send = (type: string, at: number) =>
+        ({ kind: "send", at, id: 0, src: "", dest: "", body: { type } }) as const;
+      return vi.fn(async () => [send("echo", 0), send("echo_ok", seconds * 1e9)]);
+    }
+
+    it("is repeated after a failure, and not after a pass", async () => {
+      const program = build(createProject({ "node.py": "" }));
+      const cache = new BuildCache(createDirectory().path);
+      const crash: RunSelfTest = () => Promise.reject(new Error("cannot fork"));
+      await expect(assertRunnerWorks(program, crash, cache)).rejects.toSatisfy(needsRealTime);
+      await expect(assertRunnerWorks(program, replyAfter(0), cache)).rejects.toSatisfy(needsRealTime);
+
+      const pass = replyAfter(0.4);
+      await assertRunnerWorks(program, pass, cache);
+      await assertRunnerWorks(program, pass, cache);
+      expect(pass).toHaveBeenCalledTimes(1);
+      await assertRunnerWorks({ ...program, version: "3.99.0" }, pass, cache);
+      expect(pass).toHaveBeenCalledTimes(2);
+    });
+  });
+});
+
+it.each([
+  ["CPython", [3, 8, 0], false, "this is CPython 3.8."],
+  ["CPython", [3, 15, 0], false, "this is CPython 3.15."],
+  ["CPython", [3, 14, 0], true, "this is free-threaded CPython 3.14."],
+  ["PyPy", [3, 11, 0], false, "this is PyPy 3.11."],
+] as const)("%s %j needs real time", (implementation, version, isFreeThreaded, reason) => {
+  expect(() => assertSupported({ implementation, version, isFreeThreaded })).toThrow(reason);
+});
