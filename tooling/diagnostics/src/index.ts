@@ -42,6 +42,7 @@ export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { abridgeFindings } from "./results/abridge.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
+export { explainObjection, type Objection } from "./results/objection.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export { describeRestart, listFailedSetupSteps } from "./results/setup-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";

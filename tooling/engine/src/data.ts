@@ -27,6 +27,7 @@ export {
 } from "./challenges/grade.ts";
 export { HARD_LATENCY_MS } from "./challenges/hard-runs.ts";
 export { hasAnsweredRequest, hasMalformedReply } from "./challenges/judge-hard-run.ts";
+export { listLimitWitness } from "./challenges/limit-witness.ts";
 export {
   ANY_NODE,
   describeWait,

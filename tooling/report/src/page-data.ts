@@ -12,6 +12,8 @@ export type PageData = {
   /** Null for a run of Maelstrom's, which has no seed. */
   readonly seed: number | null;
   readonly valid: Validity;
+  /** Set if the first finding fails a challenge, whatever the verdict on the run. It replaces that verdict. */
+  readonly failureLabel?: string;
   /** The headline to show if the run is valid. */
   readonly success: Headline;
   /** Set if the history has no times, so that the page shows none. */

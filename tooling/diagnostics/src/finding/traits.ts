@@ -226,6 +226,8 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
   "unknown-consistency-model": PLAIN,
 
   // The run as a whole, and its check.
+  disqualified: PLAIN,
+  "missed-limit": DELAY,
   "idle-partitions": PLAIN,
   "initial-value": PLAIN,
   interrupted: PLAIN,

@@ -20,6 +20,7 @@ export type HeadlineId =
   | "assumed-total-queue"
   | "call-unsupported"
   | "case-unexplained"
+  | "challenge-unmet"
   | "collection-returned-as-value"
   | "commit-forgotten"
   | "commit-invented"

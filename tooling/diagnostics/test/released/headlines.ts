@@ -22,6 +22,7 @@ interface Promised {
   "assumed-total-queue": None;
   "call-unsupported": { node: string; action: string };
   "case-unexplained": None;
+  "challenge-unmet": { text: string };
   "collection-returned-as-value": { node: string; value: Value };
   "commit-forgotten": { node: string; key: string; offset: number };
   "commit-invented": { node: string; key: string; offset: number };

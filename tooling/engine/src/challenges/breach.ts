@@ -1,4 +1,5 @@
 /** Finds what fails a challenge although the verdict of its run allows it. */
+import type { Objection } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { RunResult } from "../run/outcome.ts";
 import { type Challenge, hasDemand } from "./challenges.ts";
@@ -6,11 +7,9 @@ import { findServiceDependency } from "./own-transactions.ts";
 import { findValueFromService } from "./own-values.ts";
 
 /** A violation of what the challenge's page asks. */
-export interface Breach {
+export interface Breach extends Objection {
   /** A few words for the table of results. */
   readonly label: string;
-  readonly headline: string;
-  readonly because: string;
 }
 
 type RecordedRun = Pick<RunResult, "run" | "header">;
@@ -25,22 +24,28 @@ function checkOwnTransactions({ run, header }: RecordedRun): Breach | null {
   if (found === null) return null;
   return {
     label: "transactions through a service",
-    headline: `The nodes are not totally available: each of ${found.count} transactions with a write waited for a service, the first for ${found.service}.`,
+    headline: `The nodes are not totally available: each of ${found.count} transactions with a write waited for a service, the first for ${found.serviceReply.src}.`,
     because:
       "The history is valid only because partitions spare the services. The challenge asks a node to complete a transaction " +
       "while it is cut off: answer from its own copy, and send the writes from node to node afterwards.",
+    request: found.request.id,
+    messages: [found.serviceReply.id],
   };
 }
 
 function checkOwnValues(run: Run): Breach | null {
   const found = findValueFromService(run);
   if (found === null) return null;
-  const { value, origin, reader, service } = found;
+  const { value, broadcast, read, serviceReply } = found;
+  const { dest: origin } = broadcast;
+  const { src: service, dest: reader } = serviceReply;
   return {
     label: "values kept in a service",
     headline: `${reader} returned ${value}, which no node can have told it, after a reply from ${service}.`,
     because:
       `A client gave ${value} to ${origin}, and no chain of messages between nodes led from there to ${reader} before the read. ` +
       "The history is valid, but the challenge asks each node to answer from its own values: send them from node to node.",
+    request: read?.id,
+    messages: [broadcast.id, serviceReply.id],
   };
 }

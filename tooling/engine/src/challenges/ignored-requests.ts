@@ -6,6 +6,8 @@ import type { Breach } from "./breach.ts";
 const MIN_IGNORED_REQUESTS = 2;
 
 interface Tally {
+  /** The id of the first request. */
+  readonly first: number;
   asked: number;
   answered: number;
 }
@@ -14,7 +16,7 @@ export function findIgnoredRequests(run: Run): Breach | null {
   const talliesByType = new Map<string, Map<string, Tally>>();
   for (const { request } of clientRequests(run)) {
     const talliesByNode = getOrAdd(talliesByType, String(typeOf(request)), () => new Map<string, Tally>());
-    const tally = getOrAdd(talliesByNode, request.dest, () => ({ asked: 0, answered: 0 }));
+    const tally = getOrAdd(talliesByNode, request.dest, () => ({ first: request.id, asked: 0, answered: 0 }));
     tally.asked += 1;
     if (Journal.of(run).replyTo(request) !== undefined) tally.answered += 1;
   }
@@ -29,6 +31,8 @@ export function findIgnoredRequests(run: Run): Breach | null {
       label: `unanswered ${type} requests`,
       headline: `${nodes} never answered ${/^[aeiou]/.test(type) ? "an" : "a"} ${type}.`,
       because: `All ${count} such requests timed out, in a run without faults. The history is valid only because a request without a reply may or may not have taken effect.`,
+      request: Math.min(...silent.map(([, { first }]) => first)),
+      messages: [],
     };
   }
   return null;

@@ -26,8 +26,9 @@ import {
 const MIN_TRANSACTION_COUNT = 10;
 
 export interface ServiceDependency {
-  /** The service for which the first transaction waited. */
-  readonly service: string;
+  /** The first transaction, and the reply for which it waited. */
+  readonly request: SendEvent;
+  readonly serviceReply: SendEvent;
   /** The number of acknowledged transactions with a write. */
   readonly count: number;
 }
@@ -36,16 +37,16 @@ export interface ServiceDependency {
 export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
   // A process prints a call and then its reply. Without latency, the service may answer between the two lines.
   if (clock !== "virtual" && options.latency === 0) return null;
-  const services: string[] = [];
+  const waits: Omit<ServiceDependency, "count">[] = [];
   for (const { request, reply } of clientRequests(run)) {
     if (reply === undefined || typeOf(reply) !== "txn_ok" || !hasWrite(request)) continue;
-    const service = findAwaitedService(run, request, reply);
-    if (service === undefined) return null;
-    services.push(service);
+    const serviceReply = findAwaitedReply(run, request, reply);
+    if (serviceReply === undefined) return null;
+    waits.push({ request, serviceReply });
   }
-  const [service] = services;
-  if (service === undefined || services.length < MIN_TRANSACTION_COUNT) return null;
-  return { service, count: services.length };
+  const [first] = waits;
+  if (first === undefined || waits.length < MIN_TRANSACTION_COUNT) return null;
+  return { ...first, count: waits.length };
 }
 
 function hasWrite(request: SendEvent): boolean {
@@ -54,12 +55,12 @@ function hasWrite(request: SendEvent): boolean {
 }
 
 /** Finds a call that the node began after the request had arrived, and that returned before its reply. */
-function findAwaitedService(run: Run, request: SendEvent, reply: SendEvent): string | undefined {
+function findAwaitedReply(run: Run, request: SendEvent, reply: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   const start = journal.arrivalPosition(request);
   for (const { message } of journal.deliveriesBetween(request.dest, start, journal.sendPosition(reply))) {
     const call = isService(message.src) ? journal.requestOf(message) : undefined;
-    if (call !== undefined && journal.sendPosition(call) > start) return message.src;
+    if (call !== undefined && journal.sendPosition(call) > start) return message;
   }
   return undefined;
 }

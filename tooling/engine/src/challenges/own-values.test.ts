@@ -19,7 +19,20 @@ const THROUGH_SERVICE: readonly Hop[] = [
 ];
 
 test("a value that only a service can have carried is found, however it is encoded", () => {
-  expect(findAfter(THROUGH_SERVICE)).toEqual({ value: 7, origin: "n0", reader: "n2", service: "lin-kv" });
+  expect(findAfter(THROUGH_SERVICE)).toMatchObject({
+    value: 7,
+    broadcast: { dest: "n0" },
+    serviceReply: { src: "lin-kv", dest: "n2" },
+  });
+});
+
+test("the reply that has the value is blamed, and not a later one", () => {
+  const trace = new TraceBuilder();
+  trace.message(1, "c1", "n0", { type: "broadcast", message: 7 });
+  trace.message(2, "lin-kv", "n2", { type: "read_ok", value: "[6,7]" });
+  trace.message(3, "lin-kv", "n2", { type: "read_ok", value: [17] });
+  trace.message(9, "n2", "c2", { type: "read_ok", messages: [7] });
+  expect(findValueFromService(trace.run())?.serviceReply.body).toMatchObject({ value: "[6,7]" });
 });
 
 test("nodes may use a service as long as a chain of their own messages can have carried the value", () => {

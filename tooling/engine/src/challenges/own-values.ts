@@ -5,24 +5,33 @@
  * messages between nodes tell which broadcasts can have reached a node that way. If it returns any other, and
  * has heard from a service, the value came through the service.
  */
-import { bodyField, isClient, isService, type Run, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  getOrAdd,
+  isClient,
+  isService,
+  Journal,
+  printExactJson,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 
 /** A read that returned a value which no chain of messages between nodes had brought to its node. */
 export interface ValueFromService {
   readonly value: number;
-  /** The node to which a client gave the value. */
-  readonly origin: string;
-  readonly reader: string;
-  /** The service that the reader heard from last. */
-  readonly service: string;
+  /** The requests with which clients wrote and read it. The read is unknown if the reply does not name it. */
+  readonly broadcast: SendEvent;
+  readonly read: SendEvent | undefined;
+  /** The last message from a service to the reader that has the value's number, or else the last of all. */
+  readonly serviceReply: SendEvent;
 }
 
 /** For each node, the number of its broadcasts that can have reached the clock's owner. Never mutated. */
 type VectorClock = ReadonlyMap<string, number>;
 
-/** The `ordinal`-th broadcast that `origin` received, counted from 1. */
+/** The `ordinal`-th broadcast that a node received, counted from 1. */
 interface Broadcast {
-  readonly origin: string;
+  readonly request: SendEvent;
   readonly ordinal: number;
 }
 
@@ -33,35 +42,38 @@ export function findValueFromService(run: Run): ValueFromService | null {
   const clocksByNode = new Map<string, VectorClock>();
   const clocksByMessage = new Map<number, VectorClock>();
   const broadcasts = new Map<number, Broadcast>();
-  const lastServices = new Map<string, string>();
+  const serviceRepliesByNode = new Map<string, SendEvent[]>();
   const getClock = (node: string): VectorClock => clocksByNode.get(node) ?? EMPTY_CLOCK;
 
   function receive(message: SendEvent): void {
     const { id, src, dest } = message;
     if (isService(src)) {
-      lastServices.set(dest, src);
+      getOrAdd(serviceRepliesByNode, dest, (): SendEvent[] => []).push(message);
     } else if (!isClient(src)) {
       clocksByNode.set(dest, mergeClocks(getClock(dest), clocksByMessage.get(id) ?? EMPTY_CLOCK));
     } else {
       const value = bodyField(message, "message");
       if (typeof value !== "number") return;
       const ordinal = (getClock(dest).get(dest) ?? 0) + 1;
-      broadcasts.set(value, { origin: dest, ordinal });
+      broadcasts.set(value, { request: message, ordinal });
       clocksByNode.set(dest, new Map(getClock(dest)).set(dest, ordinal));
     }
   }
 
   function checkReply(reply: SendEvent): ValueFromService | null {
     const reader = reply.src;
-    const service = lastServices.get(reader);
+    const serviceReplies = serviceRepliesByNode.get(reader) ?? [];
+    const lastReply = serviceReplies.at(-1);
     const values = bodyField(reply, "messages");
-    if (service === undefined || !Array.isArray(values)) return null;
+    if (lastReply === undefined || !Array.isArray(values)) return null;
     for (const value of values) {
       // The workload's checker reports a value that nobody has broadcast.
       const broadcast = broadcasts.get(value);
       if (broadcast === undefined) continue;
-      const { origin, ordinal } = broadcast;
-      if (ordinal > (getClock(reader).get(origin) ?? 0)) return { value, origin, reader, service };
+      const { request, ordinal } = broadcast;
+      if (ordinal <= (getClock(reader).get(request.dest) ?? 0)) continue;
+      const serviceReply = serviceReplies.findLast((message) => hasNumber(message, value)) ?? lastReply;
+      return { value, broadcast: request, read: Journal.of(run).requestOf(reply), serviceReply };
     }
     return null;
   }
@@ -77,6 +89,11 @@ export function findValueFromService(run: Run): ValueFromService | null {
     }
   }
   return null;
+}
+
+function hasNumber(reply: SendEvent, value: number): boolean {
+  const numbers: readonly string[] = printExactJson(bodyField(reply, "value") ?? null).match(/-?\d+/g) ?? [];
+  return numbers.includes(String(value));
 }
 
 function usesService({ messages }: Run): boolean {

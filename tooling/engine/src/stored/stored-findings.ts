@@ -115,6 +115,6 @@ const hasFindingShape = objectWith({
 });
 
 /** Tests the fields that reports read. They show the stored text, and never render its phrases again. */
-function isFinding(value: unknown): value is Finding {
+export function isFinding(value: unknown): value is Finding {
   return hasFindingShape(value);
 }

@@ -86,7 +86,8 @@ export async function gradeStep(
 }
 
 function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failure"] {
-  if (verdict?.breach) return { ...graded, ...verdict.breach };
+  const breach = verdict?.breach;
+  if (breach) return { ...graded, headline: breach.headline, because: breach.because };
   const headline = describeProblem(graded.response) ?? `${verdict?.shortfalls.join("; ")}.`;
   return { ...graded, headline, because: explainViolatedLimit(graded.response)?.because ?? "" };
 }

@@ -9,16 +9,17 @@ import {
   WRONG_WORKLOAD_ADVICE,
 } from "@gossip-glomers/engine/stored";
 import { StoreError } from "@gossip-glomers/history";
-import { buildPageData } from "@gossip-glomers/report";
+import { buildPageData, leadWithRow } from "@gossip-glomers/report";
 import { createFileSystem } from "../upload/uploaded-files.ts";
 import { type CheckRequest, createStoppedRun, type RunResponse } from "./messages.ts";
 
 export function checkUpload({ files, path, workload }: CheckRequest): RunResponse {
   try {
-    const judged = toJudgedRun(checkRun(path, { ...NO_OVERRIDES, workload }, createFileSystem(files)));
+    const checked = checkRun(path, { ...NO_OVERRIDES, workload }, createFileSystem(files));
+    const judged = toJudgedRun(checked);
     return {
       kind: "finished",
-      data: buildPageData(judged),
+      data: leadWithRow(buildPageData(judged), checked.row),
       trace: printTrace(judged),
       stepLines: {},
       limits: [],

@@ -60,16 +60,16 @@ export function Page(props: Props): JSX.Element {
   const run = trace?.run ?? null;
   const analysis = useAnalysis(data, trace);
   const { ways, coverage, samples, cases } = analysis;
-  const { showsSuccess, shownCase, tracedValue, gridValue, timelineQuery } = deriveView(
+  const { showsSuccess, showsPropagation, shownCase, tracedValue, gridValue, timelineQuery } = deriveView(
     data,
     run,
     analysis,
     selection,
   );
   const propagation = useMemo(() => {
-    if (!showsSuccess || run === null || ways === null || tracedValue === null) return null;
+    if (!showsPropagation || run === null || ways === null || tracedValue === null) return null;
     return data.nodes.length > 1 ? tracePropagation(run, ways, Number(tracedValue)) : null;
-  }, [showsSuccess, run, ways, tracedValue, data.nodes]);
+  }, [showsPropagation, run, ways, tracedValue, data.nodes]);
 
   const [selectedStep, setSelectedStep] = useState<StoryStep | null>(null);
   const [stepMessage = null] = selectedStep === null ? [] : listStepMessages(selectedStep, run);
@@ -95,7 +95,7 @@ export function Page(props: Props): JSX.Element {
         {data.seed !== null && <span>seed {data.seed}</span>}
       </header>
       <section>
-        <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? null} />
+        <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? data.failureLabel ?? null} />
         <h1>{headline}</h1>
         {because !== "" && <p class="because">{because}</p>}
         {data.shrunk !== undefined && shownCase?.finding === 0 && shownCase.index === 0 && (
@@ -172,6 +172,7 @@ function useAnalysis(data: PageData, trace: LoadedTrace | null): Analysis {
 /** The parts of the page that depend on the selection. */
 interface View {
   readonly showsSuccess: boolean;
+  readonly showsPropagation: boolean;
   /** Null while the success is shown, and if there are no findings. */
   readonly shownCase: Case | null;
   /** The value that the reader selected. With the success, the default is a sample. */
@@ -184,12 +185,16 @@ interface View {
 
 function deriveView(data: PageData, run: Run | null, analysis: Analysis, selection: Selection): View {
   // A valid run shows its success, unless the reader has opened one of its warnings.
-  const showsSuccess = data.valid === true && selection.finding === null;
+  const showsSuccess = data.valid === true && data.failureLabel === undefined && selection.finding === null;
   const selectedCase = selectCase(analysis.cases, selection);
   const shownCase = showsSuccess ? null : (selectedCase ?? null);
-  const tracedValue = selection.value ?? (showsSuccess ? pickDefaultSample(analysis.samples, run) : null);
+  // The spread of one value shows best why a limit was missed.
+  const showsPropagation =
+    showsSuccess || (shownCase !== null && data.findings[shownCase.finding]?.kind === "missed-limit");
+  const tracedValue = selection.value ?? (showsPropagation ? pickDefaultSample(analysis.samples, run) : null);
   return {
     showsSuccess,
+    showsPropagation,
     shownCase,
     tracedValue,
     gridValue: tracedValue ?? selectedCase?.subject ?? null,

@@ -12,6 +12,7 @@ import {
   matchChallenges,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
+import type { StoredRow } from "@gossip-glomers/engine/stored";
 import {
   findPartitions,
   listCrashes,
@@ -69,6 +70,14 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
   };
+}
+
+/** Opens the page with the finding that has failed a row, if the run's own findings do not. */
+export function leadWithRow(page: PageData, row: StoredRow | null): PageData {
+  if (row === null || row.finding === null) return page;
+  const { challenge, finding } = row;
+  const others = page.findings.filter(({ kind }) => kind !== finding.kind);
+  return { ...page, failureLabel: `Challenge ${challenge} failed`, findings: [finding, ...others] };
 }
 
 /** The page shows only the first case of a shrunk run. */

@@ -3,7 +3,7 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import { type Finding, preferWholeRun } from "@gossip-glomers/diagnostics";
 import { collectRunMetrics } from "@gossip-glomers/engine/data";
-import type { CheckedRun, Difference } from "@gossip-glomers/engine/stored";
+import type { CheckedRun, Difference, StoredRow } from "@gossip-glomers/engine/stored";
 import {
   type Datum,
   type DatumRecord,
@@ -23,7 +23,14 @@ import { renderChallengeVerdict } from "./challenge-verdict.ts";
 import { renderCode, renderSetupCode } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { escapeControls } from "./escape.ts";
-import { formatValidity, leadsWithError, renderEvidence, renderOverload, renderVerdict } from "./findings.ts";
+import {
+  formatValidity,
+  leadsWithError,
+  renderEvidence,
+  renderLead,
+  renderOverload,
+  renderVerdict,
+} from "./findings.ts";
 import { renderAnomalyNames, renderStatistics } from "./statistics.ts";
 import { renderStderr } from "./stderr.ts";
 import { createStyle, type Palette } from "./style.ts";
@@ -54,18 +61,26 @@ export interface CheckReportOptions {
 export function renderCheck({ name, run: checked }: NamedRun, options: CheckReportOptions): string {
   const style = createStyle(options.colours, options.columns);
   const { columns, palette } = style;
-  const { findings, valid, results, header, isBareHistory } = checked;
+  const { valid, results, header, isBareHistory, row } = checked;
+  const objection = row?.finding ?? null;
+  const findings =
+    objection === null
+      ? preferWholeRun(checked.run, checked.findings, "full-report")
+      : [objection, ...checked.findings.filter(({ kind }) => kind !== objection.kind)];
   const latencies = checked.latencies();
   const summary = `${checked.config.workload} in ${name}: ${describeOperations(results)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
   const isGraded = header !== null && options.omitsGrade !== true;
   const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
-  const challenge = measured === null ? [] : renderChallengeVerdict(measured, palette).lines;
+  const challenge =
+    measured === null || objection !== null ? [] : renderChallengeVerdict(measured, palette).lines;
   const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
 
   const fields: string[] = [];
-  if (leadsWithError(valid, findings)) fields.push(renderField("Run", `${summary}.`, columns));
+  if (row !== null) fields.push(renderField("Row", describeRow(row), columns));
+  if (objection !== null || leadsWithError(valid, findings))
+    fields.push(renderField("Run", `${summary}.`, columns));
   fields.push(...renderStatistics(checked, latencies, columns));
   fields.push(...renderAnomalyNames(results, palette));
   // The debugger replays messages, which not every stored run has.
@@ -77,22 +92,30 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const listing =
     checked.status === "crashed" && checked.run.operationEvents.size === 0
       ? renderSetupCode(code, checked.run, style)
-      : renderCode(findings[0]?.story, code, checked.run, style);
+      : renderCode((objection ?? checked.findings[0])?.story, code, checked.run, style);
+  const verdict =
+    objection === null
+      ? renderVerdict(valid, summary, checked.findings, style)
+      : renderLead(palette.red("FAILED"), objection.story, [], style);
 
   return joinParagraphs([
-    [...overload, renderVerdict(valid, summary, findings, style)],
-    ...renderEvidence(
-      withExecutedLines(preferWholeRun(checked.run, findings, "full-report"), code),
-      style,
-      checked.isTimed,
-      listing,
-    ).map((paragraph) => [paragraph]),
+    [...overload, verdict],
+    ...renderEvidence(withExecutedLines(findings, code), style, checked.isTimed, listing).map((paragraph) => [
+      paragraph,
+    ]),
     renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),
     challenge.flatMap((line) => wrapText(line, columns)),
     isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, compareWithStored(checked, palette))],
   ]);
+}
+
+function describeRow({ challenge, outcome, shortfalls, finding }: StoredRow): string {
+  const verdict = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}: ${shortfalls.join("; ")}.`;
+  return escapeControls(
+    finding === null ? verdict : `${verdict} A challenge asks for more than a valid history.`,
+  );
 }
 
 function compareWithStored(checked: CheckedRun, palette: Palette): readonly string[] {
@@ -223,7 +246,12 @@ export function checkToJson(checked: CheckedRun): ExactRecord {
       ours: wireJson(ours),
       stored: wireJson(stored),
     })),
+    ...(checked.row !== null && { row: rowToJson(checked.row) }),
   };
+}
+
+function rowToJson({ challenge, run, outcome, shortfalls, finding }: StoredRow): ExactJson {
+  return { challenge, run, outcome, shortfalls, finding: finding === null ? null : findingToJson(finding) };
 }
 
 /** Drops the `at` of findings and steps, and the `time` of operations. A `value` is the user's, and stays whole. */

@@ -75,7 +75,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const { judged } = outcome;
   const [first] = judged.findings;
   if (first === undefined) return null;
-  const isFailure = judged.status !== "valid";
+  const isFailure = judged.status !== "valid" || first.kind === "disqualified";
   const isStorm = isStormFinding(first);
   // The story of a storm is over before the storm is. Any other story may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || judged.findings.some(isStormFinding));

@@ -9,9 +9,16 @@ import {
   printTrace,
   readJudgedRun,
   readRecordedOptions,
+  readStoredRow,
 } from "@gossip-glomers/engine/stored";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
-import { buildPageData, buildShrunkPage, type PageData, withExecutedLines } from "@gossip-glomers/report";
+import {
+  buildPageData,
+  buildShrunkPage,
+  leadWithRow,
+  type PageData,
+  withExecutedLines,
+} from "@gossip-glomers/report";
 import { renderPage } from "@gossip-glomers/report/html";
 import { startWithThisCopy } from "../cli/cli-name.ts";
 import { debugCommandFor } from "./blame.ts";
@@ -30,7 +37,8 @@ const MAX_TRACE_BYTES = 150_000_000;
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
   const code = readCodeFile(runPath);
-  const page = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
+  const runPage = buildPageData(withCurrentCommand(runPath, judged), debugCommand);
+  const page = leadWithRow(runPage, readStoredRow(runPath, disk));
   const data = {
     ...page,
     findings: withExecutedLines(page.findings, code),

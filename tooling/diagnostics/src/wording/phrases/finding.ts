@@ -5,6 +5,9 @@ import { formatTime } from "../time.ts";
 
 export const FINDING_WORDING = {
   "case-unexplained": "This case could not be explained.",
+  /** These two are worded by the challenge. */
+  "challenge-unmet": (p: { text: string }): string => p.text,
+  "challenge-demand": (p: { text: string }): string => p.text,
   "more-findings": (p: { count: number }): string =>
     p.count === 1 ? "There is 1 more finding." : `There are ${p.count} more findings.`,
   "advice-maelstrom-does-not-notice": "Maelstrom does not notice.",

@@ -237,12 +237,10 @@ function listOtherFailures(
       const { name, findings, store } = describeRow(row, context);
       const { argv, programArgs } = narrowCommand(row.result.row, context);
       const rerun = buildRepeatCommand(argv, programArgs, seed, getCliName());
-      // `check` knows nothing of what a challenge asks beyond a valid run.
-      const isCheckable = hasStarted(row.outcome) && findDecided(row)?.report.status !== "valid";
       return {
         id: name,
         text: findings[0]?.headline ?? "failed",
-        command: store !== null && isCheckable ? buildCheckCommand(store) : rerun,
+        command: store !== null && hasStarted(row.outcome) ? buildCheckCommand(store) : rerun,
       };
     });
 }

@@ -1,7 +1,7 @@
 /** Stores the run that a verdict names, and reports on it. Experiments and shrinking happen here, after the verdict. */
-import type { Verdict } from "@gossip-glomers/engine";
+import { explainObjection, type Finding } from "@gossip-glomers/diagnostics";
+import { listLimitWitness, type Verdict } from "@gossip-glomers/engine";
 import {
-  describeMessage,
   describeMissedLimits,
   describeNarrowPass,
   explainMissedLimits,
@@ -15,6 +15,7 @@ import { renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../../run/progres
 import { type CompletedRun, repeatForSourceLines, withSourceLines } from "../../run/run-test.ts";
 import { saveCode } from "../../run/save-code.ts";
 import { shrinkForReport } from "../../shrink/shrink-for-report.ts";
+import { writeRowFile } from "../../store/row-file.ts";
 import { writePage } from "../../store/write-page.ts";
 import { EMPTY_REPORT, type Report } from "../challenge-result.ts";
 
@@ -55,26 +56,46 @@ export async function explainVerdict(
   onProgress({ known, text: SEEKING_CAUSE });
   const run = await withExperiments(await addLinesToFailure(shown, signal), signal);
   const folder = shown.save(run);
-  await saveCode(run, folder, signal);
+  const { planned, evidence } = shown;
+  const objection = findObjection(verdict, runs, run);
+  const lead = evidence.isOnlyRace ? null : (objection ?? findMalformedReply(run));
+  const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
+  const { shortfalls } = verdict;
+  const row = { challenge: task.row.id, run: planned.name, outcome, shortfalls } as const;
+  writeRowFile(folder, { ...row, finding: outcome === "failed" ? lead : null });
+  await saveCode(lead?.kind === "disqualified" ? withOnlyFinding(run, lead) : run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
   const shrunk = (await isWorthShrinking())
     ? await shrinkForReport(run, folder, { signal, version, onStart })
     : null;
 
-  const { planned, evidence } = shown;
   const racingRun = evidence.isOnlyRace
     ? null
     : (others.find((other) => other.evidence.isOnlyRace)?.run ?? null);
-  const objection = describeObjection(verdict, runs);
   const store = displayPath(folder, directory);
-  const failure = { row: task.row, verdict, planned, evidence, objection, racingRun, folder, store, shrunk };
+  const failure = {
+    row: task.row,
+    verdict,
+    planned,
+    evidence,
+    lead,
+    objection,
+    racingRun,
+    folder,
+    store,
+    shrunk,
+  };
   const rendered = renderFailure(run, failure, task.presentation);
 
   const result = describeRun(run, folder, directory);
   const findings = [...result.findings];
   if (racingRun !== null && !findings.some(isRace))
     findings.push(...describeRun(racingRun, null, directory).findings.filter(isRace));
-  if (objection !== null) findings.splice(evidence.isOnlyRace ? 1 : 0, 0, objection);
+  if (objection !== null) {
+    const codeFolder = objection.kind === "disqualified" ? folder : null;
+    const described = describeRun(withOnlyFinding(run, objection), codeFolder, directory).findings;
+    findings.splice(evidence.isOnlyRace ? 1 : 0, 0, ...described);
+  }
   return { ...result, ...rendered, findings, notes: [] };
 }
 
@@ -89,20 +110,45 @@ function isRace({ kind }: ResultFinding): boolean {
   return kind === "data-race";
 }
 
-/** Describes a breach or the missed limits, which are no findings of a run. Limits matter once no result is wrong. */
-function describeObjection(verdict: Verdict, runs: readonly ExecutedRun[]): ResultFinding | null {
+function withOnlyFinding(run: CompletedRun, finding: Finding): CompletedRun {
+  const { outcome } = run;
+  if (outcome.kind === "crashed") return run;
+  const judged = { ...outcome.judged, findings: [finding], interrupted: null };
+  return { ...run, outcome: { ...outcome, judged } };
+}
+
+/** The findings of a valid run are warnings, of which only a malformed reply fails a challenge. */
+function findMalformedReply({ outcome }: CompletedRun): Finding | null {
+  if (outcome.kind === "crashed" || outcome.judged.status !== "valid") return null;
+  return outcome.judged.findings.find(({ kind }) => kind === "malformed-reply") ?? null;
+}
+
+/**
+ * Explains a breach or the missed limits, which are no findings of a run. Limits matter once no result is wrong.
+ *
+ * @param shownRun - the run that the verdict names, with the lines that sent its messages
+ */
+function findObjection(
+  verdict: Verdict,
+  runs: readonly ExecutedRun[],
+  shownRun: CompletedRun,
+): Finding | null {
   const { breach, missed, metrics, isOverBudget, shortfalls } = verdict;
-  if (breach !== null) return { ...describeMessage("disqualified", breach.headline), cause: breach.because };
-  const official = runs.find(({ planned }) => planned.kind === "official")?.run;
+  if (breach !== null && shownRun.outcome.kind === "judged")
+    return explainObjection(shownRun.outcome.judged.run, "disqualified", breach)[0] ?? null;
+  const official =
+    verdict.run === "official" ? shownRun : runs.find(({ planned }) => planned.kind === "official")?.run;
   const { problem, isOnlyRace } = getShownRun(verdict, runs).evidence;
   if (missed.length === 0 || official?.outcome.kind !== "judged" || (problem !== null && !isOnlyRace))
     return null;
 
   const { run, interrupted } = official.outcome.judged;
+  const { nodes } = official.options;
   const limits = describeMissedLimits(verdict, new Map(metrics)).join(" ") || `${shortfalls.join("; ")}.`;
   const headline = isOverBudget ? `At least ${limits} The run was ${interrupted}.` : limits;
-  const cause = explainMissedLimits(run, official.options.nodes, missed).join(" ");
-  return { ...describeMessage("missed-limit", headline), cause };
+  const because = explainMissedLimits(run, nodes, missed).join(" ");
+  const messages = listLimitWitness(run, nodes.length, missed);
+  return explainObjection(run, "missed-limit", { headline, because, messages })[0] ?? null;
 }
 
 /** Describes the official run, with each kind of warning of the other runs too. */

@@ -14,10 +14,11 @@ import {
   createStyle,
   escapeControls,
   formatMeasures,
-  type ResultFinding,
   renderBusyNote,
+  renderCode,
   renderCommand,
   renderCrash,
+  renderEvidence,
   renderLead,
   renderRunDetails,
   renderRunLocation,
@@ -50,7 +51,9 @@ interface Failure {
   readonly planned: PlannedRun;
   readonly evidence: Evidence;
   /** A breach, or the missed limits. */
-  readonly objection: ResultFinding | null;
+  readonly objection: Finding | null;
+  /** The finding that fails the row, unless that is the run's own first error. */
+  readonly lead: Finding | null;
   /** An earlier run of the row that had a data race, and no wrong result. */
   readonly racingRun: CompletedRun | null;
   readonly folder: string;
@@ -59,7 +62,7 @@ interface Failure {
   readonly shrunk: ShrunkRun | null;
 }
 
-/** Why a challenge has failed. A breach or a missed limit is no finding of its run. */
+/** Why a challenge has failed. */
 interface Reason {
   readonly headline: string;
   readonly because: string;
@@ -113,12 +116,8 @@ function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): str
   return hardRun.difference;
 }
 
-function findReason(judged: RunResult, { objection, evidence, verdict }: Failure): Reason {
-  if (objection !== null && !evidence.isOnlyRace)
-    return { headline: objection.headline, because: objection.cause, finding: null };
-  const { status, findings } = judged;
-  // The findings of a valid run are warnings, of which only a malformed reply fails a challenge.
-  const finding = status === "valid" ? findings.find(({ kind }) => kind === "malformed-reply") : findings[0];
+function findReason({ status, findings }: RunResult, { lead, verdict }: Failure): Reason {
+  const finding = lead ?? (status === "valid" ? undefined : findings[0]);
   if (finding === undefined)
     return { headline: `${verdict.shortfalls.join("; ")}.`, because: "", finding: null };
   return { headline: finding.story.headline, because: finding.story.because, finding };
@@ -132,7 +131,7 @@ function listFiguresBesideRace(
   if (!evidence.isOnlyRace || listRequirements(row).length === 0) return [];
   const figures = `The official run: ${formatMeasures(row, new Map(verdict.metrics)).join(", ")}.`;
   const lines = verdict.isOverBudget ? [] : [figures];
-  if (objection !== null) lines.push(`✗ ${objection.headline} ${objection.cause}`.trim());
+  if (objection !== null) lines.push(`✗ ${objection.story.headline} ${objection.story.because}`.trim());
   return lines.map((line) => wrap(line, presentation));
 }
 
@@ -144,7 +143,7 @@ function renderBriefly(
   failure: StoredFailure,
   presentation: Presentation,
 ): string {
-  const { row, folder, store, page, basis, shrunk } = failure;
+  const { row, folder, store, page, basis } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
   const { finding } = reason;
   const abridged = abridgeFindings(judged.findings);
@@ -158,8 +157,10 @@ function renderBriefly(
   // No load causes a breach.
   const busyNote = failure.verdict.breach === null ? renderBusyNote(judged, style) : [];
   const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
-  // Only the first finding has its code recorded.
-  const code = finding === judged.findings[0] ? readCodeFile(folder) : null;
+  // Only a breach or the first finding has its code recorded.
+  const isFirst = finding === judged.findings[0];
+  const code = isFirst || finding?.kind === "disqualified" ? readCodeFile(folder) : null;
+  const shrunk = isFirst ? failure.shrunk : null;
   const reservedRows = SURROUNDING_ROWS + (basis === "" ? 0 : countRows(wrap(basis, presentation)));
   const screen =
     finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
@@ -179,6 +180,10 @@ function renderInFull(
   presentation: Presentation,
 ): string {
   const { folder, store, page } = failure;
+  const isOwnFinding = finding !== null && judged.findings.includes(finding);
+  const code = readCodeFile(folder);
+  // The code of a breach belongs to its story, and not to the run's first warning.
+  const breachCode = finding?.kind === "disqualified" ? code : null;
   const details = renderRunDetails(judged, {
     store,
     page,
@@ -187,9 +192,14 @@ function renderInFull(
     commandColumns: getCommandColumns(presentation),
     debugCommand: debugCommandFor(store, judged),
     againLabel: getAgainLabel(presentation),
-    code: readCodeFile(folder),
+    code: breachCode === null ? code : null,
   });
-  const reason = finding === null ? [wrap(`${headline} ${because}`.trim(), presentation)] : [];
+  const reason = isOwnFinding ? [] : [wrap(`${headline} ${because}`.trim(), presentation)];
+  if (finding !== null && !isOwnFinding) {
+    const style = createStyle(presentation.colours, presentation.columns);
+    const listing = renderCode(finding.story, breachCode, judged.run, style);
+    reason.push(...renderEvidence([finding], style, true, listing));
+  }
   return [
     ...reason,
     details,

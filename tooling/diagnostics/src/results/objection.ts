@@ -1,0 +1,37 @@
+/** Gives a story to what fails a challenge although no checker objects to it: a breach, or a missed limit. */
+import { clientRequests, type Run } from "@gossip-glomers/history";
+import { buildFindings } from "../cases/build-findings.ts";
+import type { Finding } from "../finding/finding.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { phrase } from "../wording/phrase.ts";
+
+/** The challenge words its own demands, and names the messages that show one case. */
+export interface Objection {
+  readonly headline: string;
+  readonly because: string;
+  /** The id of a client's request whose reply is wrong, or missing. */
+  readonly request?: number | undefined;
+  /** The ids of further messages. Beside a request, the last one is the root cause. */
+  readonly messages: readonly number[];
+}
+
+export function explainObjection(
+  run: Run,
+  kind: "disqualified" | "missed-limit",
+  objection: Objection,
+): readonly Finding[] {
+  const shown = clientRequests(run).find(({ request }) => request.id === objection.request);
+  const messages = objection.messages.flatMap((id) => run.messages.get(id) ?? []);
+  const witness =
+    shown === undefined
+      ? { messages }
+      : { messages: [shown.request], symptom: shown.reply, cause: { facts: [], cited: messages } };
+  return buildFindings(run, kind, "error", [
+    {
+      headline: phrase("challenge-unmet", { text: objection.headline }),
+      because: [phrase("challenge-demand", { text: objection.because })],
+      steps: listWitnessSteps(run, witness),
+      signature: kind,
+    },
+  ]);
+}

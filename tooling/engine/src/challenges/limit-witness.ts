@@ -1,0 +1,42 @@
+/** Chooses a few messages that show why a broadcast has missed a limit, all of them about one value. */
+import { type Arrival, pickSampleValues, traceValueRoutes } from "@gossip-glomers/diagnostics";
+import { groupBy, type Run, type SendEvent } from "@gossip-glomers/history";
+import type { Grade } from "./grade.ts";
+
+/** The limits and their explanation take a third of the screen. */
+const MAX_CARRIERS = 7;
+
+/** Returns the ids of the messages, or none if the run has no value that we can follow to all nodes. */
+export function listLimitWitness(run: Run, nodeCount: number, missed: Grade["missed"]): readonly number[] {
+  const measures = new Set(missed.map(({ measure }) => measure));
+  const routes = traceValueRoutes(run);
+  const samples = pickSampleValues(routes, nodeCount);
+  const isOnlySlowest = measures.has("max latency") && !measures.has("median latency");
+  const sample = samples.find(({ name }) => name === (isOnlySlowest ? "slowest" : "typical"));
+  if (sample === undefined) return [];
+
+  const arrivals = routes.arrivalsOf(sample.value);
+  const isSlow = measures.has("max latency") || measures.has("median latency");
+  if (isSlow) return listPathToLast(arrivals).map(({ id }) => id);
+  const request = arrivals.slice(0, 1).map(({ message }) => message);
+  return [...request, ...listBusiestNodesCarriers(routes.carriersOf(sample.value))].map(({ id }) => id);
+}
+
+/** Follows the senders back from the last arrival to the client. */
+function listPathToLast(arrivals: readonly Arrival[]): readonly SendEvent[] {
+  const path: SendEvent[] = [];
+  let message = arrivals.at(-1)?.message;
+  while (message !== undefined && !path.includes(message)) {
+    path.unshift(message);
+    const sender = message.src;
+    message = arrivals.find(({ node }) => node === sender)?.message;
+  }
+  return path;
+}
+
+/** Returns the first carriers from and to the node that received the value most often. */
+function listBusiestNodesCarriers(carriers: readonly SendEvent[]): readonly SendEvent[] {
+  const byReceiver = [...groupBy(carriers, ({ dest }) => dest)];
+  const [busiest] = byReceiver.sort(([, a], [, b]) => b.length - a.length)[0] ?? [];
+  return carriers.filter(({ src, dest }) => src === busiest || dest === busiest).slice(0, MAX_CARRIERS);
+}
