@@ -10,7 +10,6 @@ export {
   type Regularity,
 } from "./conversation/conversation.ts";
 export { describeExitCause } from "./crashes/crash.ts";
-export { findLoggedError, type LoggedError, omitBacktraces } from "./crashes/stack-trace.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
@@ -26,6 +25,8 @@ export {
   type StoryStep,
 } from "./finding/story.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
+export { describeLoggedErrors } from "./logs/logged-errors.ts";
+export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
@@ -51,9 +52,9 @@ export { findIdlePartitions } from "./stored/idle-partitions.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
-export { describeLoggedErrors } from "./triage/logged-errors.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, triage } from "./triage/triage.ts";
+export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";

@@ -7,6 +7,7 @@ const LAYERS = [
   "evidence",
   "wording",
   "finding",
+  "logs",
   "stored",
   "performance",
   "exceptions",

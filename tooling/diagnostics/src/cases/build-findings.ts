@@ -13,6 +13,7 @@ import { namesCause } from "../finding/proven-cause.ts";
 import type { Step, StoryCase } from "../finding/story.ts";
 import { renderStep } from "../finding/story.ts";
 import type { OwnTraits } from "../finding/traits.ts";
+import { quoteLogAbout } from "../logs/about-message.ts";
 import { type CompletedStory, completeStory } from "../steps/complete-story.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
@@ -85,7 +86,10 @@ export function buildFindings(
   const storyBecause = appendAdviceIfItFits(because, advice);
 
   const { steps, quotes: stepQuotes } = completeCase(run, kind, first);
-  const quotes = [...ownQuotes, ...stepQuotes];
+  // A case with a line or with output has said what its node logged, and nothing is said twice.
+  const hasOutput = first.lines?.length || ownQuotes.some(({ id }) => id === "detail-output");
+  const logged = hasOutput ? [] : quoteLogAbout(run, steps, [headline, ...because, ...ownQuotes]);
+  const quotes = [...ownQuotes, ...logged, ...stepQuotes];
   const node = findNode(run, first);
   const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());

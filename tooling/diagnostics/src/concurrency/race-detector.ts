@@ -8,8 +8,8 @@
 import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { FRAME_FORMATS, findOwner } from "../crashes/frames.ts";
 import type { Finding } from "../finding/finding.ts";
+import { FRAME_FORMATS, findOwner } from "../logs/frames.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { LoggedAccess } from "../wording/phrases/concurrency.ts";

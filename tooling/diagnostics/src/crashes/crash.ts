@@ -2,7 +2,7 @@
  * A first question: did the node crash? The host records that a process exited. This file adds three things
  * from its last output and its messages:
  *
- *     n0 crashed: "panic: assignment to entry in nil map".     the error (stack-trace.ts)
+ *     n0 crashed: "panic: assignment to entry in nil map".     the error (logs/stack-trace.ts)
  *     The innermost frame in its own code is main.go:38.       where it was raised
  *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
  *
@@ -15,7 +15,6 @@ import {
   Journal,
   type Nanoseconds,
   type NodeFault,
-  perRun,
   printExactJson,
   type Run,
   type SendEvent,
@@ -24,15 +23,17 @@ import {
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
-import { readStderr } from "../finding/stderr.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
+import { listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { identifyError, withoutNumbers } from "../logs/logged-errors.ts";
+import { findLoggedError, GO_LOG_TIMESTAMP, type LoggedError } from "../logs/stack-trace.ts";
+import { readStderr } from "../logs/stderr.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
-import { findLoggedError, type LoggedError, listLoggedErrors } from "./stack-trace.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
 
@@ -52,9 +53,6 @@ const CRASH_OUTPUT_NS: Nanoseconds = 1e9;
 
 /** How libraries for Maelstrom, and most dispatchers that people write, reject a message. */
 const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|request)( type)?\b/i;
-
-/** The date and time with which Go's `log` begins each line. */
-const LOG_TIMESTAMP = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
 
 /** An exit, with the error and the message that the node's last output names. */
 interface ExitEvidence {
@@ -161,7 +159,7 @@ function describeExit(node: string, exit: Exit, error: LoggedError | null): Head
   if (error !== null) return phrase("crashed", { node, text: abbreviateError(error) });
   if (exit.signal !== null) return phrase("killed-by-signal", { node, signal: exit.signal });
   const status = exit.code ?? 0;
-  const lastLine = findLastLine(exit)?.replace(LOG_TIMESTAMP, "");
+  const lastLine = findLastLine(exit)?.replace(GO_LOG_TIMESTAMP, "");
   if (lastLine === undefined) return phrase("exited-silently", { node, status });
   return phrase("exited-with-message", { node, status, text: quoteExcerpt(lastLine, MAX_LAST_LINE_WORDS) });
 }
@@ -190,16 +188,6 @@ export function describeFrame(node: string, error: LoggedError | null): StatedFr
   return { facts: [phrase("raised-at", { node, ...error.frame })], lines: [error.frame] };
 }
 
-/** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
-export function identifyError({ frame, message }: LoggedError): string {
-  return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
-}
-
-/** `KeyError: 3` and `KeyError: -17` are the same mistake, and so are `bad [1]` and `bad [1, 2]`. */
-export function withoutNumbers(text: string): string {
-  return text.replace(/-?\d+([., ]+-?\d+)*/g, "0");
-}
-
 /** The fields of a case whose cause is an error that a node logged. */
 export interface ThrownError extends StatedFrame {
   readonly signature: string;
@@ -217,16 +205,10 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
   const text = reply && bodyField(reply, "text");
   if (reply === undefined || typeof text !== "string" || text === "") return undefined;
   const [firstLine] = text.split("\n");
-  const errors = listErrorsByNode(run).get(reply.src) ?? [];
+  const errors = listOwnExceptions(listEntries(run, reply.src));
   const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
   return error?.frame ? describeThrownError(reply.src, error) : undefined;
 }
-
-/** Every error with a stack trace that each node logged. */
-export const listErrorsByNode: (run: Run) => ReadonlyMap<string, readonly LoggedError[]> = perRun((run) => {
-  const readLines = (node: string) => readStderr(run, node).map(({ line }) => line);
-  return new Map([...run.logs.keys()].map((node) => [node, listLoggedErrors(readLines(node))]));
-});
 
 /** Says how the fatal message relates to the exit, without claiming that it caused it. */
 function describeFatalMessage(node: string, fatal: FatalMessage | null): Phrase {

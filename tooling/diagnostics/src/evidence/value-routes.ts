@@ -27,6 +27,8 @@ export interface ValueRoutes {
   carriedBy(message: SendEvent): readonly number[];
   /** The messages between nodes that carried a value, in the order of sending. */
   carriersOf(value: number): readonly SendEvent[];
+  /** The messages that a story draws for a value: its carriers or, if no node has learned from any, those that have it. */
+  messagesWith(value: number): readonly SendEvent[];
 }
 
 export function traceValueRoutes(run: Run): ValueRoutes {
@@ -43,6 +45,10 @@ export function traceValueRoutes(run: Run): ValueRoutes {
       return written === undefined ? [] : (arrivalsByIndex[written.index] ?? []);
     },
     carriedBy,
+    messagesWith: (value) => {
+      const written = writtenValues.find(value);
+      return written === undefined ? [] : flow.spreadOf(written).messages;
+    },
     carriersOf: (value) =>
       getOrAdd(carriersByValue, value, () =>
         [...run.messages.values()].filter((message) => carriedBy(message).includes(value)),

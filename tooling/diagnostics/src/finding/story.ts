@@ -44,7 +44,7 @@ export type Story = {
 };
 
 /** A line of evidence. `repeats` names a view that has the same, so that a report with that view can omit it. */
-export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "run" };
+export type Quote = Phrase & { readonly repeats?: "code" | "linearization" | "log" | "run" };
 
 /** A further case of a finding. */
 export type StoryCase = {

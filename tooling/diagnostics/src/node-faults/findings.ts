@@ -6,7 +6,7 @@ import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import type { Finding } from "../finding/finding.ts";
-import { quoteLastStderrLines } from "../finding/stderr.ts";
+import { quoteLastStderrLines } from "../logs/stderr.ts";
 import { explainBusyMachine } from "../triage/busy-machine.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainFault } from "./explain-fault.ts";

@@ -35,8 +35,8 @@ describe("a request that a living node never answers", () => {
     expect(finding?.story).toMatchObject({
       headline: TOLD,
       because: `Meanwhile n0 wrote to stderr: "KeyError: 'echo'".`,
-      quotes: ["stderr of n0 at 0.102 s: KeyError: 'echo'", "stderr of n0 at 0.250 s: all is well"],
     });
+    expect(finding?.story.quotes).toBeUndefined();
   });
 
   test("is not told of a machine that was late", () => {

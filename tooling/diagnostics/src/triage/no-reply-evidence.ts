@@ -13,7 +13,6 @@ import {
   isBetweenNodes,
   isService,
   Journal,
-  type LogEvent,
   type Nanoseconds,
   type Run,
   type SendEvent,
@@ -21,11 +20,13 @@ import {
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { abbreviateError, describeThrownError } from "../crashes/crash.ts";
-import { findLoggedError, type LoggedError, listLoggedErrors } from "../crashes/stack-trace.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { cause } from "../finding/cause.ts";
-import { quoteLogs, readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
+import { type LogEntry, listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { quoteRestOfError } from "../logs/logged-errors.ts";
+import { findLoggedError, type LoggedError } from "../logs/stack-trace.ts";
+import { readStderr } from "../logs/stderr.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -43,9 +44,6 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
   readonly cited?: readonly SendEvent[];
 }
 
-/** Quotations are short, because the node's whole log is stored with the run. */
-const MAX_QUOTED_LINES = 5;
-
 /** A node that calls a service less often is not working without a pause, even on a busy machine. */
 const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
 
@@ -57,18 +55,26 @@ const MAX_SHOWN_SERVICE_REPLIES = 2;
  * takes down only the handler's own thread.
  */
 export function findErrorAfterRequest(run: Run, request: ClientRequest): Evidence | null {
-  const logs = listLogsWhileOpen(run, request);
-  const lines = logs.map(({ line }) => line);
-  const error = listLoggedErrors(lines)[0] ?? findLoggedError(lines);
-  if (error === null) return null;
   const { node } = request;
-  const errorAt = logs.find(({ line }) => error.excerpt.includes(line))?.at ?? request.at;
+  const entries = listEntriesWhileOpen(run, request);
+  const thrownAt =
+    entries.find(({ exception }) => exception?.isInProject) ?? entries.findLast(readRuntimeError);
+  const error = thrownAt && readRuntimeError(thrownAt);
+  if (thrownAt === undefined || !error) return null;
+  return { ...stateError("logged-then", node, error), cited: listServiceReplies(run, request, thrownAt.at) };
+}
+
+function readRuntimeError({ exception, line }: LogEntry): LoggedError | null {
+  return exception ?? findLoggedError([line]);
+}
+
+function stateError(id: "logged-then" | "logged-before-silence", node: string, error: LoggedError): Evidence {
+  const text = abbreviateError(error);
   const thrown = describeThrownError(node, error);
   return {
     ...thrown,
-    cited: listServiceReplies(run, request, errorAt),
-    facts: [phrase("logged-then", { node, text: abbreviateError(error) }), ...thrown.facts],
-    quotes: quoteError(logs, error),
+    facts: [phrase(id, { node, text }), ...thrown.facts],
+    quotes: quoteRestOfError(error, text),
   };
 }
 
@@ -91,16 +97,9 @@ function listServiceReplies(run: Run, { node, request }: ClientRequest, until: N
  */
 export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Silence): Evidence | null {
   const since = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
-  const logs = readStderr(run, node).filter(({ at }) => at >= since && at < first.at);
-  const error = findLoggedError(logs.map(({ line }) => line));
-  if (error === null || !error.isInProject) return null;
-  const logged = phrase("logged-before-silence", { node, text: abbreviateError(error) });
-  const thrown = describeThrownError(node, error);
-  return {
-    ...thrown,
-    facts: [logged, ...thrown.facts],
-    quotes: quoteError(logs, error),
-  };
+  const entries = listEntries(run, node).filter(({ at }) => at >= since && at < first.at);
+  const error = listOwnExceptions(entries).at(-1);
+  return error === undefined ? null : stateError("logged-before-silence", node, error);
 }
 
 /**
@@ -203,25 +202,12 @@ function describeSending(node: string, sent: readonly SendEvent[]): readonly Phr
   return [phrase("still-sent", { node, count, receivers, lastAt: last.at })];
 }
 
-/** Says so if the node logged nothing while the client waited. Otherwise its lines are quoted. */
+/** Says so if the node logged nothing while the client waited. */
 export function describeLogs(run: Run, request: ClientRequest): Evidence {
-  if (listLogsWhileOpen(run, request).length > 0) return { facts: [] };
+  if (listEntriesWhileOpen(run, request).length > 0) return { facts: [] };
   return cause(phrase("logged-nothing-then", { node: request.node }));
 }
 
-function listLogsWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEvent[] {
-  return readStderr(run, node).filter((log) => at <= log.at && log.at <= until);
-}
-
-/** Quotes each line of an error once, although the node may have logged it again. */
-function quoteError(logs: readonly LogEvent[], { excerpt }: LoggedError): readonly Phrase[] {
-  return quoteLogs([...new Set(excerpt)].flatMap((line) => logs.find((log) => log.line === line) ?? []));
-}
-
-/** Quotes the stderr that followed a request, from the first mention of its client on if there is one. */
-export function quoteLogsAbout(run: Run, request: ClientRequest): readonly Phrase[] {
-  const logs = listLogsWhileOpen(run, request);
-  const mention = logs.findIndex(({ line }) => line.includes(`"${request.request.src}"`));
-  const start = Math.max(0, mention);
-  return quoteLogs(logs.slice(start, start + MAX_QUOTED_LINES));
+function listEntriesWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEntry[] {
+  return listEntries(run, node).filter((log) => at <= log.at && log.at <= until);
 }

@@ -24,8 +24,8 @@ import {
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
-import { quoteLastStderrLines } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
+import { quoteLastStderrLines } from "../logs/stderr.ts";
 import { findUnansweredCall } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
@@ -39,7 +39,6 @@ import {
   findErrorBeforeSilence,
   findLeakedLock,
   findWorkUntilEnd,
-  quoteLogsAbout,
 } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
@@ -152,7 +151,7 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
       messages: [request, ...(evidence.cited ?? [])],
       symptom: { role: "silence", phrase: sentence, at: until, node },
     }),
-    details: evidence.quotes ?? quoteLogsAbout(run, skipped),
+    details: evidence.quotes ?? [],
     label: phrase("label-request", { client, at: request.at }),
     at,
     node,

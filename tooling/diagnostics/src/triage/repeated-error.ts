@@ -16,12 +16,14 @@
 import { groupBy, type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { describeThrownError, listErrorsByNode, withoutNumbers } from "../crashes/crash.ts";
-import type { LoggedError } from "../crashes/stack-trace.ts";
+import { describeThrownError } from "../crashes/crash.ts";
 import type { Finding } from "../finding/finding.ts";
-import { readStderr } from "../finding/stderr.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { listEntriesByNode, listOwnExceptions } from "../logs/entries.ts";
+import { isProgrammingError, quoteRestOfError, withoutNumbers } from "../logs/logged-errors.ts";
+import type { LoggedError } from "../logs/stack-trace.ts";
+import { readStderr } from "../logs/stderr.ts";
+import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { Evidence } from "./no-reply-evidence.ts";
 
@@ -33,16 +35,6 @@ const MAX_ERRORS_PER_NODE = 3;
 
 /** The error is quoted in a headline. */
 const MAX_ERROR_WORDS = 10;
-
-/**
- * Panics, and the errors with which a runtime reports a mistake in the code. A correct node may well log the
- * stack traces of others, such as timeouts and failed RPCs.
- */
-const PROGRAMMING_ERRORS: readonly RegExp[] = [
-  /^panic: |^thread '.*panicked at /,
-  /\b(Assertion|Attribute|Index|Key|Name|NoMethod|Range|Reference|Type|UnboundLocal|Value|ZeroDivision)Error\b/,
-  /(Arithmetic|ClassCast|ConcurrentModification|NullPointer|OutOfBounds)Exception\b/,
-];
 
 /**
  * The errors that count without a frame in the author's code. A program may raise and catch a `KeyError` or a
@@ -99,16 +91,17 @@ function describeError(
     headline: phrase("logged-error-repeatedly", { node, count, text }),
     ...describeThrownError(node, error),
     traits: NODE_MISTAKE,
-    quotes: error.excerpt.map((line) =>
-      phrase("detail-output", { stream: "stderr", line: truncateLine(line) }),
-    ),
+    quotes: quoteRestOfError(error, text),
   };
 }
 
 const listRepeatedErrorsByNode = perRun((run: Run): ReadonlyMap<string, readonly RepeatedError[]> => {
-  const errorsByNode = [...listErrorsByNode(run)];
+  const entriesByNode = [...listEntriesByNode(run)];
   return new Map(
-    errorsByNode.map(([node, errors]) => [node, listRepeatedErrors(readStderr(run, node), errors)]),
+    entriesByNode.map(([node, entries]) => [
+      node,
+      listRepeatedErrors(readStderr(run, node), listOwnExceptions(entries)),
+    ]),
   );
 });
 
@@ -164,10 +157,4 @@ function listUntracedErrors(
 /** An error without a stack trace has only one line. */
 function findMessageLine({ message, excerpt }: LoggedError): string {
   return excerpt.findLast((line) => line.includes(message)) ?? excerpt[0] ?? "";
-}
-
-export function isProgrammingError({ message, excerpt }: LoggedError): boolean {
-  // Rust says "panicked" on the line before the message.
-  const lines = [message, ...excerpt.filter((line) => line.startsWith("thread '"))];
-  return lines.some((line) => PROGRAMMING_ERRORS.some((pattern) => pattern.test(line)));
 }

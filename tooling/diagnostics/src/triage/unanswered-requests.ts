@@ -23,10 +23,12 @@ import {
   type Run,
   type SendEvent,
   type TracePosition,
+  typeOf,
 } from "@gossip-glomers/history";
 import { CONCURRENCY_FAULTS } from "../concurrency/findings.ts";
 import { listReactions } from "../evidence/handler-activity.ts";
 import { MAX_KILL_DELAY_NS } from "../replies/failed-operation.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** A handler may wait for a lost message for as long as a client waits for the handler. */
 const MAX_PEER_WAIT_NS: Nanoseconds = 5e9;
@@ -128,6 +130,19 @@ function wasOvertaken(run: Run, { node, at, until }: ClientRequest): boolean {
 
 function hasOtherExplanation(run: Run, request: ClientRequest): boolean {
   return hasUnusableReply(run, request) || wasStopped(run, request) || mayHaveWaitedForPeer(run, request);
+}
+
+/** Counts the requests that timed out without any reply, whatever the reason. A valid run may have some. */
+export function describeUnansweredRequests(run: Run): readonly Phrase[] {
+  const requests = clientRequests(run).filter((each) => hasTimedOut(each) && !hasUnusableReply(run, each));
+  const [first] = requests;
+  if (first === undefined) return [];
+  const byType = [...groupBy(requests, ({ request }) => typeOf(request))];
+  const counts = byType.map(([type, { length }]) => ({ type, count: length }));
+  const total = phrase("requests-never-answered", { counts, node: first.node, at: first.at });
+  const hasLoss = ({ node, at, until }: ClientRequest) =>
+    listLosses(run).some(({ message, at: lostAt }) => at <= lostAt && lostAt <= until && [message.src, message.dest].includes(node));
+  return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
 }
 
 /** False for a request that was still open when the run ended. */

@@ -9,21 +9,14 @@
 import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
-import { identifyError } from "../crashes/crash.ts";
-import { findLoggedError, type LoggedError } from "../crashes/stack-trace.ts";
 import type { Finding } from "../finding/finding.ts";
-import { readStderr } from "../finding/stderr.ts";
-import { firstWords, truncateLine } from "../wording/excerpts.ts";
+import { listEntries } from "../logs/entries.ts";
+import { identifyError, quoteRestOfError } from "../logs/logged-errors.ts";
+import type { LoggedError } from "../logs/stack-trace.ts";
+import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 
 const UNCAUGHT = /^(?:\S+ )?ERROR Uncaught exception; the node keeps running: (.*)/;
-
-/** A further line of the same record, which repeats the logger's prefix. */
-const CONTINUATION = /^(?:\S+ )?ERROR\b/;
-const FRAME = /\s\sat \S/;
-
-/** A message may have several lines, such as the difference that an assertion found. */
-const MAX_RECORD_LINES = 50;
 
 /** Further errors often follow from the first ones. */
 const MAX_FINDINGS = 3;
@@ -50,19 +43,18 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): readonly
   const [first] = occurrences;
   if (first === undefined) return [];
   const { node, at, error } = first;
+  const text = firstWords(error.message, MAX_ERROR_WORDS);
   const explanation = buildCase({
     headline: phrase("error-uncaught", {
       nodes: [...new Set(occurrences.map((occurrence) => occurrence.node))].sort(),
-      text: firstWords(error.message, MAX_ERROR_WORDS),
+      text,
       count: occurrences.length,
       frame: error.frame,
     }),
     facts: [],
     steps: [],
     lines: error.frame === null ? [] : [error.frame],
-    details: error.excerpt.map((line) =>
-      phrase("detail-output", { stream: "stderr", line: truncateLine(line) }),
-    ),
+    details: quoteRestOfError(error, text),
     signature: identifyError(error),
     at,
     node,
@@ -71,26 +63,10 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): readonly
 }
 
 function listUncaughtErrors(run: Run, node: string): readonly UncaughtError[] {
-  const logs = readStderr(run, node);
-  const errors: UncaughtError[] = [];
-  for (const [index, { at, line }] of logs.entries()) {
+  return listEntries(run, node).flatMap(({ at, line, exception }) => {
     const message = UNCAUGHT.exec(line)?.[1];
-    if (message === undefined) continue;
-    const following = logs.slice(index + 1, index + MAX_RECORD_LINES).map((log) => log.line);
-    const record = [line, ...takeRestOfRecord(following)];
-    const frame = findLoggedError(record)?.frame ?? null;
-    errors.push({ node, at, error: { message, frame, isInProject: frame !== null, excerpt: [line] } });
-  }
-  return errors;
-}
-
-/** A record ends with its last frame. */
-function takeRestOfRecord(lines: readonly string[]): readonly string[] {
-  const rest: string[] = [];
-  for (const line of lines) {
-    const isAfterFrames = FRAME.test(rest.at(-1) ?? "") && !FRAME.test(line);
-    if (isAfterFrames || !CONTINUATION.test(line) || UNCAUGHT.test(line)) break;
-    rest.push(line);
-  }
-  return rest;
+    if (message === undefined) return [];
+    const frame = exception?.frame ?? null;
+    return { node, at, error: { message, frame, isInProject: frame !== null, excerpt: [line] } };
+  });
 }

@@ -1,7 +1,7 @@
 /** Proofs of the facts that a node never replied, logged nothing, or refused all requests. */
-import { isDeepStrictEqual } from "node:util";
+import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
 import { listFaults, readLogs } from "./node-output.ts";
-import type { Proofs } from "./proof.ts";
+import { exempting, type Proofs } from "./proof.ts";
 import {
   isClient,
   isOnLink,
@@ -61,6 +61,34 @@ export const TRIAGE_PROOFS: Proofs = {
         isTypeServedLater === fact.isTypeServedLater
       );
     }),
+  "requests-never-answered": ({ counts, node, at }, raw) => {
+    const requests = listTimeouts(raw).map(({ request }) => request);
+    const countOf = (type: string) => requests.filter(({ body }) => body.type === type).length;
+    const isCounted = ({ body }: RawMessage) => counts.some(({ type }) => type === body.type);
+    const [first] = requests.toSorted((a, b) => a.arrivalPosition - b.arrivalPosition);
+    const isFirst = first?.dest === node && raw.timeAt(first.arrivalPosition) === at;
+    return isFirst && requests.every(isCounted) && counts.every(({ type, count }) => countOf(type) === count);
+  },
+  "each-waited-during-loss": (_, raw) =>
+    listTimeouts(raw).every(({ request, until }) => {
+      const own = raw.messages.filter(({ src, dest }) => src === request.dest || dest === request.dest);
+      const ids = new Set(own.map(({ id }) => id));
+      const from = raw.timeAt(request.arrivalPosition);
+      return raw.events.some((event) => event.kind === "drop" && ids.has(event.id) && from <= event.at && event.at <= until);
+    }),
+  "detail-stderr": ({ node, at, line }, raw) =>
+    raw.events.some(
+      (event) => event.kind === "log" && event.node === node && event.at === at && hasExcerpt(event.line, line),
+    ),
+  "error-logged": exempting(
+    { count: "Threads garble each other's traces, so a naive count differs.", nodes: "A node may be left out." },
+    ({ nodes, text, frame }, raw) => {
+      const logs = nodes.map((node) => readLogs(raw, node));
+      const hasFrame = (line: string) =>
+        frame === null || (line.includes(frame.file) && new RegExp(`(:|line )${frame.line}\\b`).test(line));
+      return logs.every((lines) => lines.some(hasFrame)) && logs.flat().some((line) => hasExcerpt(line, text));
+    },
+  ),
   "request-unanswered": (fact, raw, shown) => shown.some((request) => isUnanswered(fact, raw, request)),
   "rpc-not-answered": ({ to, type }, raw, shown) =>
     shown.some((request) => request.dest === to && request.body.type === type && !raw.replyTo(request)),
@@ -131,6 +159,21 @@ export const TRIAGE_PROOFS: Proofs = {
     return requests.length === total && rejected.length === count;
   },
 };
+
+function hasExcerpt(line: string, excerpt: string): boolean {
+  const [start = ""] = excerpt.split("…");
+  const squeeze = (text: string) => stripVTControlCharacters(text).replace(/\s+/g, " ");
+  return squeeze(line).includes(squeeze(start));
+}
+
+/** The delivered requests on which a client gave up, and to which no node ever replied. */
+function listTimeouts(raw: RawTrace): readonly { request: RawMessage; until: number }[] {
+  return listCompletions(raw).flatMap(({ request: id, reply, at }) => {
+    const request = reply === undefined ? raw.messages.find((message) => message.id === id) : undefined;
+    const isOpen = request !== undefined && wasDelivered(request) && !hasReplyFromAnyNode(raw, request);
+    return isOpen ? [{ request, until: at }] : [];
+  });
+}
 
 /** The clients' requests of one type that reached a node. */
 function listDeliveredRequests(raw: RawTrace, type: string): readonly RawMessage[] {

@@ -34,7 +34,7 @@ export function followValue(run: Run, ways: ValueRoutes | null, input: string): 
   if (ways?.values.includes(value)) {
     return {
       query,
-      messageIds: new Set(ways.carriersOf(value).map(({ id }) => id)),
+      messageIds: new Set(ways.messagesWith(value).map(({ id }) => id)),
       receivedAt: new Map(ways.arrivalsOf(value).map(({ node, at }) => [node, at])),
     };
   }

@@ -120,14 +120,14 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
   const notes = renderTraffic(0);
 
   if (code !== null) {
-    const quotes = renderQuotes(listQuotesBesideCode(story));
+    const quotes = renderQuotes(listQuotes(story, "code", "log"));
     const diagram = renderDiagram(countFreeRows(quotes, notes) - LISTING_ROWS.preferred - 1);
     const renderListing = (rows: number) => renderExecutedLines(story.steps, code, run, style, rows);
     const traffic = renderTraffic(countFreeRows(diagram, quotes, renderListing(LISTING_ROWS.preferred)));
     const listing = renderListing(countListingRows(countFreeRows(diagram, quotes, traffic)));
     if (listing.length > 0) return joinParagraphs([[lead], diagram, quotes, listing, traffic]);
   }
-  const quotes = renderQuotes(story.quotes ?? []);
+  const quotes = renderQuotes(listQuotes(story, "log"));
   const allSendingLines = code === null ? [] : renderSendingLines(story, code, style);
   const diagram = renderDiagram(countFreeRows(quotes, allSendingLines, notes));
   const sendingLines =
@@ -141,7 +141,10 @@ function countListingRows(freeRows: number): number {
   return Math.max(freeRows, withSpareRows, LISTING_ROWS.min);
 }
 
-/** The listing has the lines that the story of a race or a deadlock quotes. */
-function listQuotesBesideCode({ quotes = [], phrases }: Story): readonly string[] {
-  return quotes.filter((_, index) => phrases.quotes[index]?.repeats !== "code");
+/** Omits what another part of the screen has: the listing the lines of code, and the lead the logged errors. */
+function listQuotes(
+  { quotes = [], phrases }: Story,
+  ...shown: readonly ("code" | "log")[]
+): readonly string[] {
+  return quotes.filter((_, index) => !shown.some((view) => view === phrases.quotes[index]?.repeats));
 }

@@ -16,8 +16,8 @@ import {
 } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
 import { describeFrame } from "../../crashes/crash.ts";
-import { findLoggedError } from "../../crashes/stack-trace.ts";
 import { type Cause, joinCauses } from "../../finding/cause.ts";
+import { findLoggedError } from "../../logs/stack-trace.ts";
 import { firstWords } from "../../wording/excerpts.ts";
 import { type Phrase, phrase } from "../../wording/phrase.ts";
 import { findProcessedPosition, listHolders, type MissingValue } from "../missing-value.ts";

@@ -54,7 +54,7 @@ function nameMessage(type: string): string {
 }
 
 /** A relative path is short, and in virtual time it is the one from the user's directory. */
-function shortenPath(file: string): string {
+export function shortenPath(file: string): string {
   const isAbsolute = /^(\w+:|[\\/])/.test(file);
   return isAbsolute ? (file.split(/[\\/]/).at(-1) ?? "") : file;
 }
@@ -69,6 +69,16 @@ export const TRIAGE_WORDING = {
     `The ${p.name} by ${p.client} that was open then got no answer.`,
   "type-never-answered": (p: { request: string; answered: string }): string =>
     `No ${p.request} was ever answered, though every ${p.answered} was.`,
+  "requests-never-answered": (p: {
+    counts: readonly { type: string; count: number }[];
+    node: string;
+    at: Nanoseconds;
+  }): string => {
+    const requests = joinWithAnd(p.counts.map(({ type, count }) => pluralize(count, `${type} request`)));
+    const isOne = p.counts.length === 1 && p.counts[0]?.count === 1;
+    return `${requests} ${isOne ? "was never answered. It" : "were never answered. The first"} reached ${p.node} at ${formatTime(p.at)}.`;
+  },
+  "each-waited-during-loss": "Each time, a message from or to the node was lost while the client waited.",
   "request-skipped": (p: {
     node: string;
     type: string;

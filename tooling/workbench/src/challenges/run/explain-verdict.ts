@@ -23,6 +23,7 @@ import type { ExecutedRun } from "./execute-plan.ts";
 import { renderFailure } from "./render-failure.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
+import { warnOfUnansweredRequests } from "./unanswered.ts";
 import { describeUntested } from "./untested.ts";
 import { addWarning, listWarnings } from "./warnings.ts";
 
@@ -177,5 +178,6 @@ async function describeValidRuns(
     others.map(({ evidence }) => evidence),
   );
   const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
-  return { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
+  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
+  return addWarning(report, warnOfUnansweredRequests([official, ...others]));
 }

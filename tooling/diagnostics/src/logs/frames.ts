@@ -13,6 +13,7 @@ export interface PrintedFrame extends Frame {
   readonly owner: "author" | "helper" | "library";
   /** The indexes of the lines that make up the frame. */
   readonly indexes: readonly number[];
+  readonly source?: string;
 }
 
 export interface FrameFormat {

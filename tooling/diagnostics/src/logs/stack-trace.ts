@@ -2,7 +2,7 @@
  * Finds an uncaught error in a node's stderr, and the innermost stack frame in the author's own code.
  *
  * Each runtime prints a fixed format. To add one, describe its frames in frames.ts, write a `Parser` that says
- * where its message and its frames stand, and teach `beginsTrace` its first line.
+ * where its message and its frames stand, and teach `findTraceStart` its first line.
  */
 import { FRAME_FORMATS, type Frame, findOwner, type PrintedFrame, readFrames } from "./frames.ts";
 
@@ -15,6 +15,8 @@ export interface LoggedError {
   readonly isInProject: boolean;
   /** The lines of stderr that show the error and the frame, in their original order. */
   readonly excerpt: readonly string[];
+  /** The code at the frame, if the runtime prints it. */
+  readonly source?: string | undefined;
 }
 
 interface ParsedError {
@@ -42,11 +44,16 @@ const CONTEXT_LINES = 3;
 /** Returns the last error in the output, or null if nothing in it looks like one. */
 export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   const lines = omitBacktraces(stderr).filter((line) => line.trim() !== "");
+  const error = parseLastTrace(lines) ?? parseErrorLine(lines);
+  return error && toLoggedError(error, lines);
+}
+
+function parseLastTrace(lines: readonly string[]): ParsedError | undefined {
   const candidates = PARSERS.flatMap((parse) => parse(lines) ?? []);
-  const lastCandidate = candidates.toSorted((a, b) => a.index - b.index).at(-1);
-  const error = lastCandidate ?? parseErrorLine(lines);
-  if (error === null) return null;
-  const { index, message, frames } = error;
+  return candidates.toSorted((a, b) => a.index - b.index).at(-1);
+}
+
+function toLoggedError({ index, message, frames }: ParsedError, lines: readonly string[]): LoggedError {
   const isInProject = frames.some(({ owner }) => owner !== "library");
   const frame = frames.find(isAuthors);
   if (frame === undefined) {
@@ -55,7 +62,8 @@ export function findLoggedError(stderr: readonly string[]): LoggedError | null {
   }
   const shown = new Set([index, ...frame.indexes]);
   const excerpt = lines.filter((_, lineIndex) => shown.has(lineIndex));
-  return { message, frame: { file: frame.file, line: frame.line }, isInProject, excerpt };
+  const { file, line, source } = frame;
+  return { message, frame: { file, line }, isInProject, excerpt, source };
 }
 
 /** `  8: __libc_start_main_impl`, or the location under it. */
@@ -82,36 +90,83 @@ function isAuthors({ owner }: PrintedFrame): boolean {
 /** Ordinary logs follow a stack trace, up to the next one. This limit keeps them from being parsed. */
 const MAX_TRACE_LINES = 200;
 
-/** Returns every error in the output that has a frame outside libraries, in order. */
-export function listLoggedErrors(printed: readonly string[]): readonly LoggedError[] {
-  const stderr = omitBacktraces(printed);
-  const starts = [...stderr.keys()].filter((index) =>
-    beginsTrace(stderr[index] ?? "", stderr[index + 1] ?? ""),
-  );
-  const errors: LoggedError[] = [];
-  for (const [index, start] of starts.entries()) {
-    const end = Math.min(starts[index + 1] ?? stderr.length, start + MAX_TRACE_LINES);
-    const error = findLoggedError(stderr.slice(start, end));
-    if (error?.isInProject) errors.push(error);
-  }
-  return errors;
+/** The lines of one exception, with its causes: from `from` to before `end`. */
+interface Trace {
+  readonly error: LoggedError;
+  /** Before `start` if a runtime or a logger has announced the trace. */
+  readonly from: number;
+  readonly start: number;
+  readonly end: number;
 }
 
-function beginsTrace(line: string, nextLine: string): boolean {
-  if ([PYTHON_HEADER, GO_PANIC, RUST_PANIC, RUBY_ERROR].some((header) => header.test(line))) return true;
-  // On the JVM and in JavaScript, a trace begins with any unindented line that a frame follows.
-  const isHeader = /^\S/.test(line) && !ANY_AT_FRAME.test(line) && ANY_AT_FRAME.test(nextLine);
-  return isHeader && !CAUSE.test(line);
+/** Gets the lines of stderr without the empty ones. Returns their stack traces, in order. */
+export function findTraces(lines: readonly string[]): readonly Trace[] {
+  const starts: number[] = [];
+  for (const index of lines.keys()) {
+    const start = findTraceStart(lines, index, starts.at(-1) ?? -1);
+    if (start !== null) starts.push(start);
+  }
+  const traces: Trace[] = [];
+  for (const [index, start] of starts.entries()) {
+    const limit = Math.min(starts[index + 1] ?? lines.length, start + MAX_TRACE_LINES);
+    const own = omitBacktraces(lines.slice(start, limit));
+    const parsed = parseLastTrace(own);
+    if (parsed === undefined) continue;
+    const from = Math.max(findAnnouncement(lines, start, parsed.message), traces.at(-1)?.end ?? 0);
+    const end = start + Math.max(parsed.index, ...parsed.frames.flatMap(({ indexes }) => indexes)) + 1;
+    traces.push({ error: toLoggedError(parsed, own), from, start, end });
+  }
+  return traces;
+}
+
+/** Returns the first line of a trace, if the line at `index` shows that a new one has begun. */
+function findTraceStart(lines: readonly string[], index: number, lastStart: number): number | null {
+  const line = lines[index] ?? "";
+  const previous = lines[index - 1] ?? "";
+  if (PYTHON_HEADER.test(line)) return PYTHON_CHAIN.test(previous) ? null : index;
+  // A syntax error has no header.
+  if (FRAME_FORMATS.python.location.test(line))
+    return previous.startsWith(" ") || PYTHON_HEADER.test(previous) ? null : index;
+  if (RUBY_ERROR.test(line)) {
+    const isCause = previous.startsWith("\tfrom ") && RUBY_WRAPPER.test(lines[lastStart] ?? "");
+    return isCause ? null : index;
+  }
+  if (RUST_PANIC.test(line) || isGoPanic(lines, index)) return index;
+  // On the JVM and in JavaScript, only the first frame tells that the lines above it are an error.
+  if (!ANY_AT_FRAME.test(line) || isAtFrame(previous) || BACKTRACE_LINE.test(previous)) return null;
+  const offset = Math.max(lastStart + 1, index - MAX_MESSAGE_LINES);
+  const header = findHeader(lines.slice(offset, index), index);
+  return header < 0 || CAUSE.test(lines[offset + header] ?? "") ? null : offset + header;
+}
+
+/** The line above a trace belongs to it, and so does one nearby that names its type, as Node's `throw` does. */
+function findAnnouncement(lines: readonly string[], start: number, message: string): number {
+  const [type] = /\w+(Error|Exception)\b/.exec(message) ?? [];
+  for (let index = start - NODE_PREAMBLE_LINES; index < start; index++) {
+    if (type !== undefined && lines[index]?.includes(type)) return index;
+  }
+  return start - 1;
 }
 
 const GO_PANIC = /^(panic|fatal error): /;
 
-/** Go prints `panic: assignment to entry in nil map`, and then the frames. */
+/** The date and time with which Go's `log` begins each line. */
+export const GO_LOG_TIMESTAMP: RegExp = /^\d{4}\/\d\d\/\d\d [\d:.]+ (?=\S)/;
+
+/** A handler that recovers from a panic prints it in words of its own, and then its stack. */
+function isGoPanic(lines: readonly string[], index: number): boolean {
+  return GO_PANIC.test(lines[index] ?? "") || lines[index + 2] === "runtime/debug.Stack()";
+}
+
+/** Go prints `panic: assignment to entry in nil map`, and then the frames. Those above `panic(…)` only handle it. */
 function parseGoPanic(lines: readonly string[]): ParsedError | null {
-  const index = lines.findLastIndex((line) => GO_PANIC.test(line));
-  const message = lines[index];
+  const index = lines.findLastIndex((_, lineIndex) => isGoPanic(lines, lineIndex));
+  const message = lines[index]?.replace(GO_LOG_TIMESTAMP, "");
   if (message === undefined) return null;
-  return { index, message, frames: readFrames(FRAME_FORMATS.go, lines, index + 1, lines.length) };
+  const isRecovered = lines[index + 2] === "runtime/debug.Stack()";
+  const first = isRecovered ? lines.findLastIndex((line) => line.startsWith("panic(")) : index;
+  if (first < index) return null;
+  return { index, message, frames: readFrames(FRAME_FORMATS.go, lines, first + 1, lines.length) };
 }
 
 /** Before Rust 1.73 the message stood in quotes before the location. Since then it is on the next line. */
@@ -142,7 +197,9 @@ function parseRustPanic(lines: readonly string[]): ParsedError | null {
   return { index, message, frames: [{ ...origin, owner, indexes: [start] }, ...backtrace] };
 }
 
-const PYTHON_HEADER = /^( +\| )?Traceback /;
+const PYTHON_HEADER = /^( +\+ Exception Group )?Traceback /;
+
+const PYTHON_CHAIN = /^(During handling of the|The) above exception/;
 
 /** The margin of the errors in a group, such as those of an `asyncio.TaskGroup`. */
 const PYTHON_GROUP_MARGIN = /^ +\| /;
@@ -166,7 +223,7 @@ function parsePythonTraceback(printed: readonly string[]): ParsedError | null {
   const frames = outermostFirst.map((frame) => addSourceLine(frame, lines)).toReversed();
 
   // An error can set off others inside a library, as when asyncio cancels its tasks. Each has a traceback.
-  const isChained = /^(During handling of the|The) above exception/.test(lines[start - 1] ?? "");
+  const isChained = PYTHON_CHAIN.test(lines[start - 1] ?? "");
   if (!isChained || frames.some(isAuthors)) return { index, message, frames };
   const original = parsePythonTraceback(lines.slice(0, start - 1));
   return original?.frames.some(isAuthors) ? original : { index, message, frames };
@@ -174,10 +231,15 @@ function parsePythonTraceback(printed: readonly string[]): ParsedError | null {
 
 function addSourceLine(frame: PrintedFrame, lines: readonly string[]): PrintedFrame {
   const next = Math.max(...frame.indexes) + 1;
-  return lines[next]?.startsWith("    ") ? { ...frame, indexes: [...frame.indexes, next] } : frame;
+  const source = lines[next];
+  if (!source?.startsWith("    ")) return frame;
+  return { ...frame, indexes: [...frame.indexes, next], source: source.trim() };
 }
 
 const RUBY_ERROR = /^\S[^:]*(?::[^:]+)?:\d+:(?:in [`'].*?': | (?=syntax error))(.*)/;
+
+/** An error that was raised while another was handled. That one follows it. */
+const RUBY_WRAPPER = /:in [`']rescue in /;
 
 /**
  * Ruby prints the innermost frame and the error on one line. In a chain of causes, the root cause comes last.
@@ -197,6 +259,10 @@ const ANY_AT_FRAME = /(^\s|\s\s)at \S/;
 
 /** `... 12 more`, which stands for frames that are left out. */
 const OMITTED_FRAMES = /^\s+\.\.\. \d+ /;
+
+function isAtFrame(line: string): boolean {
+  return ANY_AT_FRAME.test(line) || OMITTED_FRAMES.test(line);
+}
 
 const CAUSE = /(^|\s)(Caused by|\[cause\]): /;
 
@@ -244,11 +310,10 @@ function parseAtFrames(lines: readonly string[]): ParsedError | null {
 
 /** Returns the index of the first line of the message above the frames that end at `lastFrame`, or -1. */
 function findHeader(lines: readonly string[], lastFrame: number): number {
-  const isFrame = (line: string) => ANY_AT_FRAME.test(line) || OMITTED_FRAMES.test(line);
-  const lastLine = lines.findLastIndex((line, index) => index <= lastFrame && !isFrame(line));
+  const lastLine = lines.findLastIndex((line, index) => index <= lastFrame && !isAtFrame(line));
   for (let index = lastLine; index >= Math.max(0, lastLine - MAX_MESSAGE_LINES); index--) {
     const line = lines[index] ?? "";
-    if (isFrame(line)) break;
+    if (isAtFrame(line)) break;
     if (CAUSE.test(line) || JVM_PREAMBLE.test(line) || NAMED_ERROR.test(line)) return index;
   }
   return lastLine;

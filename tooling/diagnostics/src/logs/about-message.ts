@@ -1,0 +1,91 @@
+/**
+ * Quotes what a node logged about the message that a story marks. The node often says why it did nothing:
+ *
+ *     stderr of n3 at 0.001 s: gossip from n0 failed with error 10: unknown message type gossip
+ *
+ * A line is about a message if it came before the node's next input, or if it names the message's type and sender.
+ */
+import {
+  isClient,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import type { Quote, Step } from "../finding/story.ts";
+import type { Phrase } from "../wording/phrase.ts";
+import { type LogEntry, listEntries } from "./entries.ts";
+import { findCountedError, isQuotedIn, quoteSourceLine } from "./logged-errors.ts";
+import { quoteLogs } from "./stderr.ts";
+
+/** A later line is rather a timer's. */
+const MAX_DELAY_NS: Nanoseconds = 1e8;
+
+/** Many libraries print each message, as in `Received {…}`. The story has those. */
+const MESSAGE_RECORD =
+  /(^|[<>]|\b(recv|receiv(ed?|ing)|sen(t|d|ding)|got)( (message|msg|request|reply|line))?)\W*(\w+ )?\{/i;
+
+/** Longer lines are data. */
+const MAX_SEARCHED_CHARS = 200;
+
+/** @param stated the sentences and quotes of the story, which may have the log already */
+export function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
+  const entries = findEntries(run, steps);
+  for (const entry of entries) {
+    const counted = findCountedError(run, entry);
+    if (counted === null) continue;
+    if (isQuotedIn(stated, counted.error)) return [];
+    return [{ ...counted.sentence, repeats: "log" }, ...quoteSourceLine(counted.error)];
+  }
+  const quoted = stated.flatMap((fact) => (fact.id === "detail-stderr" ? fact.params.at : []));
+  return quoteLogs(entries.slice(-1).filter(({ at }) => !quoted.includes(at)));
+}
+
+/** If the mark is on a node's reply, the mistake may be in the handler of any message that the story brings it. */
+function findEntries(run: Run, steps: readonly Step[]): readonly LogEntry[] {
+  const marked = steps.find(({ isGuilty }) => isGuilty);
+  if (marked === undefined) return [];
+  const getMessage = ({ message }: Step) => (message === undefined ? undefined : run.messages.get(message));
+  const markedMessage = getMessage(marked);
+  if (markedMessage !== undefined && !isClient(markedMessage.dest))
+    return listEntriesAbout(run, markedMessage);
+
+  const earlier = steps.slice(0, steps.indexOf(marked)).flatMap((step) => getMessage(step) ?? []);
+  const isSilent = marked.role === "silence";
+  for (const message of earlier.filter(({ dest }) => dest === marked.node).toReversed()) {
+    if (isClient(message.src) && !isSilent) continue;
+    const entries = listEntriesAbout(run, message).filter(
+      (entry) => isSilent || names(entry, typeOf(message)) || findCountedError(run, entry) !== null,
+    );
+    if (entries.length > 0) return entries;
+  }
+  return [];
+}
+
+function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
+  const journal = Journal.of(run);
+  const arrival = journal.arrivalPosition(message);
+  const latest = journal.timeAt(arrival) + MAX_DELAY_NS;
+  const following = listEntries(run, message.dest)
+    .filter(({ position, at }) => position > arrival && at <= latest)
+    .filter(({ line, exception }) => exception || !MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS)));
+  const nextInput = journal.deliveriesTo(message.dest).find(({ position }) => position > arrival);
+  const immediate = following.filter(
+    ({ position }) => nextInput === undefined || position < nextInput.position,
+  );
+  // In real time, further input may overtake the log.
+  const isNamed = (entry: LogEntry) => names(entry, typeOf(message)) && names(entry, message.src);
+  const named = following.find(isNamed);
+  return named === undefined || immediate.includes(named) ? immediate : [named];
+}
+
+function names({ line }: LogEntry, word: string): boolean {
+  return (
+    word !== "" &&
+    line
+      .slice(0, MAX_SEARCHED_CHARS)
+      .split(/[^\w-]+/)
+      .includes(word)
+  );
+}

@@ -1,0 +1,17 @@
+/** A timeout fits any history, so a row can pass although its clients waited in vain. The pass then says so. */
+import { describeUnansweredRequests, render } from "@gossip-glomers/diagnostics";
+import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
+import type { ExecutedRun } from "./execute-plan.ts";
+
+/** Describes the first of the runs that has such requests. A hard run with an excuse proves nothing. */
+export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFinding | null {
+  for (const { planned, run, evidence } of runs) {
+    if (run.outcome.kind === "crashed" || evidence.excuse !== undefined) continue;
+    const [total, ...circumstances] = describeUnansweredRequests(run.outcome.judged.run);
+    if (total === undefined) continue;
+    const place = planned.kind === "official" ? "" : `In the ${planned.name} run, `;
+    const warning = describeMessage("unanswered-requests", place + render(total));
+    return { ...warning, severity: "warning", cause: render(circumstances) };
+  }
+  return null;
+}
