@@ -27,7 +27,7 @@ export interface ValueRoutes {
   carriedBy(message: SendEvent): readonly number[];
   /** The messages between nodes that carried a value, in the order of sending. */
   carriersOf(value: number): readonly SendEvent[];
-  /** The messages that a story draws for a value: its carriers or, if no node has learned from any, those that have it. */
+  /** The carriers of a value or, if we know none, the messages that have its number in a field that may carry it. */
   messagesWith(value: number): readonly SendEvent[];
 }
 
@@ -47,7 +47,7 @@ export function traceValueRoutes(run: Run): ValueRoutes {
     carriedBy,
     messagesWith: (value) => {
       const written = writtenValues.find(value);
-      return written === undefined ? [] : flow.spreadOf(written).messages;
+      return written === undefined ? [] : flow.traceSpreads([written]).flatMap(({ messages }) => messages);
     },
     carriersOf: (value) =>
       getOrAdd(carriersByValue, value, () =>

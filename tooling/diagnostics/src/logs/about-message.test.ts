@@ -1,7 +1,7 @@
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { readRawTrace } from "../../test/proofs/raw-trace.ts";
 import { verifyFact } from "../../test/proofs/proofs.ts";
+import { readRawTrace } from "../../test/proofs/raw-trace.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { messageStep } from "../steps/steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -66,5 +66,7 @@ test("an exception is one error and its line of code, and is left out if the sto
     `n1 logged "KeyError: 'value'", from node.py:18.`,
     'node.py:18: values.add(body["value"])',
   ]);
-  expect(quote(run, [gossip], [phrase("logged-then", { node: "n1", text: "KeyError: 'value'" })])).toEqual([]);
+  expect(quote(run, [gossip], [phrase("logged-then", { node: "n1", text: "KeyError: 'value'" })])).toEqual(
+    [],
+  );
 });

@@ -27,6 +27,7 @@ function explain(arrivals: readonly Arrival[]): string | null {
     arrivalsOf: () => arrivals,
     carriedBy: () => [7],
     carriersOf: () => [],
+    messagesWith: () => [],
   };
   const propagation = tracePropagation(runOfEvents([]), ways, 7);
   return propagation === null ? null : renderPropagation(propagation);
@@ -67,6 +68,7 @@ test("picks the typical value from the middle of the run", () => {
     arrivalsOf: (value) => arrivals[value] ?? [],
     carriedBy: () => [],
     carriersOf: () => [],
+    messagesWith: () => [],
   };
   expect(pickSampleValues(ways, 2)).toEqual([
     { name: "typical", value: 2 },

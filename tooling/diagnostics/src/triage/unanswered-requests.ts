@@ -141,7 +141,10 @@ export function describeUnansweredRequests(run: Run): readonly Phrase[] {
   const counts = byType.map(([type, { length }]) => ({ type, count: length }));
   const total = phrase("requests-never-answered", { counts, node: first.node, at: first.at });
   const hasLoss = ({ node, at, until }: ClientRequest) =>
-    listLosses(run).some(({ message, at: lostAt }) => at <= lostAt && lostAt <= until && [message.src, message.dest].includes(node));
+    listLosses(run).some(
+      ({ message, at: lostAt }) =>
+        at <= lostAt && lostAt <= until && [message.src, message.dest].includes(node),
+    );
   return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
 }
 

@@ -74,19 +74,27 @@ export const TRIAGE_PROOFS: Proofs = {
       const own = raw.messages.filter(({ src, dest }) => src === request.dest || dest === request.dest);
       const ids = new Set(own.map(({ id }) => id));
       const from = raw.timeAt(request.arrivalPosition);
-      return raw.events.some((event) => event.kind === "drop" && ids.has(event.id) && from <= event.at && event.at <= until);
+      return raw.events.some(
+        (event) => event.kind === "drop" && ids.has(event.id) && from <= event.at && event.at <= until,
+      );
     }),
   "detail-stderr": ({ node, at, line }, raw) =>
     raw.events.some(
-      (event) => event.kind === "log" && event.node === node && event.at === at && hasExcerpt(event.line, line),
+      (event) =>
+        event.kind === "log" && event.node === node && event.at === at && hasExcerpt(event.line, line),
     ),
   "error-logged": exempting(
-    { count: "Threads garble each other's traces, so a naive count differs.", nodes: "A node may be left out." },
+    {
+      count: "Threads garble each other's traces, so a naive count differs.",
+      nodes: "A node may be left out.",
+    },
     ({ nodes, text, frame }, raw) => {
       const logs = nodes.map((node) => readLogs(raw, node));
       const hasFrame = (line: string) =>
         frame === null || (line.includes(frame.file) && new RegExp(`(:|line )${frame.line}\\b`).test(line));
-      return logs.every((lines) => lines.some(hasFrame)) && logs.flat().some((line) => hasExcerpt(line, text));
+      return (
+        logs.every((lines) => lines.some(hasFrame)) && logs.flat().some((line) => hasExcerpt(line, text))
+      );
     },
   ),
   "request-unanswered": (fact, raw, shown) => shown.some((request) => isUnanswered(fact, raw, request)),

@@ -1,5 +1,10 @@
 /** Verifies all that a report is made of: its findings, its counts of messages, and a small run in full. */
-import { countConversation, describeUnansweredRequests, expandToWholeRun, type Finding } from "@gossip-glomers/diagnostics";
+import {
+  countConversation,
+  describeUnansweredRequests,
+  expandToWholeRun,
+  type Finding,
+} from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import { verifyConversation } from "../../../diagnostics/test/proofs/messages.ts";
 import { verifyFact } from "../../../diagnostics/test/proofs/proofs.ts";

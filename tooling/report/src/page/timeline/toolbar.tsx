@@ -34,7 +34,7 @@ export function Toolbar(props: Props): JSX.Element {
         {formatCount(operationCount, "operation")}
         {followed !== null &&
           tracks.messages.length > 0 &&
-          `. In all, ${formatCount(followed.messageIds.size, "message")} carried ${followed.query}`}
+          `. In all, ${formatCount(followed.messageIds.size, "message")} contained ${followed.query}`}
       </span>
       <span class="keys">
         {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
