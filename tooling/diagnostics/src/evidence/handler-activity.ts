@@ -13,12 +13,14 @@ import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
  * fired, they belong to that request.
  */
 export function listReactions(run: Run, request: SendEvent): readonly SendEvent[] {
+  return listSentBeforeNextInput(run, request).filter(({ dest }) => !isClient(dest));
+}
+
+export function listSentBeforeNextInput(run: Run, input: SendEvent): readonly SendEvent[] {
   const journal = Journal.of(run);
-  const arrival = journal.arrivalPosition(request);
-  const nextInput = journal.deliveriesTo(request.dest).find(({ position }) => position > arrival);
-  return journal
-    .sentBetween(request.dest, arrival, nextInput?.position ?? Number.POSITIVE_INFINITY)
-    .filter(({ dest }) => !isClient(dest));
+  const arrival = journal.arrivalPosition(input);
+  const next = journal.deliveriesTo(input.dest).find(({ position }) => position > arrival);
+  return journal.sentBetween(input.dest, arrival, next?.position ?? Number.POSITIVE_INFINITY);
 }
 
 /** The service calls that the handler began before it replied. */

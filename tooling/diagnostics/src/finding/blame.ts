@@ -7,7 +7,10 @@ import type { Story, StoryStep } from "./story.ts";
 
 /** Whether the root cause of a story is an act of the network or the nemesis, and not of a node's code. */
 export function blamesFault(run: Run, { steps }: Story): boolean {
-  return steps.some((step) => step.isGuilty === true && showsFault(run, step));
+  // A retry that stopped needs a lost message as much as one that never began.
+  const followsLoss =
+    steps.some(({ precedesSilence }) => precedesSilence) && steps.some(({ role }) => role === "lost");
+  return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));
 }
 
 function showsFault(run: Run, { message, operation }: StoryStep): boolean {
@@ -29,7 +32,7 @@ export function withdrawDiagnosis(finding: Finding): Finding {
     story: {
       ...story,
       because: render(because),
-      steps: story.steps.map(({ isGuilty: _, ...step }) => step),
+      steps: story.steps.map(({ isGuilty: _, precedesSilence: __, ...step }) => step),
       phrases: { ...story.phrases, because },
     },
   };

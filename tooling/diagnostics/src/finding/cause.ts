@@ -31,6 +31,8 @@ export interface Cause extends StatedCause {
   readonly effect?: Phrase | undefined;
   /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
+  /** Whether the last cited message is marked for what its receiver then failed to do. */
+  readonly endsInSilence?: boolean;
 }
 
 /** Builds a cause with a single fact. */

@@ -122,6 +122,8 @@ export type StoryStep = {
    * node, it is the first wrong reply. A story has at most one.
    */
   readonly isGuilty?: boolean;
+  /** Set on a guilty step whose message is the last related one that its receiver handled before a silence. */
+  readonly precedesSilence?: boolean;
 };
 
 /** A step before it is rendered. */

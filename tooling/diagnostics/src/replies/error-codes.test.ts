@@ -26,16 +26,29 @@ describe("explainInvalidErrorCodes", () => {
       messages: [0],
     });
     expect(finding?.story.headline).toBe(
-      `n0 answered with the error code ${code}, which Maelstrom does not know.`,
+      `n0 answered with the error code ${code}, which Maelstrom cannot use.`,
     );
   });
 
   test("says that an unknown code makes the check weaker", () => {
     const [finding] = explainInvalidErrorCodes(runFromMessages(replyToClient(errorWithCode("40"))));
-    expect(finding?.story.headline).toBe(
-      "n0 answered with the error code 40, which Maelstrom does not know.",
-    );
+    expect(finding?.story.headline).toBe("n0 answered with the error code 40, which Maelstrom cannot use.");
     expect(finding?.story.because).toContain("may have happened, which makes the check weaker");
+  });
+
+  test.each([
+    ["error", "n0 refused all 2 echo requests. The code is a string, and must be a number."],
+    ["echo_ok", "The code is a string, and must be a number."],
+  ])("says what is wrong with a code in quotes, if the next reply is %s", (type, because) => {
+    const run = runFromMessages(
+      ["c1", "n0", { type: "echo", msg_id: 1 }],
+      replyToClient(errorWithCode('"10"')),
+      ["c1", "n0", { type: "echo", msg_id: 2 }],
+      replyToClient({ type, in_reply_to: 2, code: "10" }),
+    );
+    const findings = explainInvalidErrorCodes(run);
+    expect(verifyFactsOf(findings, run.events)).toEqual([]);
+    expect(findings[0]?.story.because).toBe(because);
   });
 
   test("warns once for all errors of a node that have no code", () => {

@@ -7,7 +7,10 @@
 
 import {
   bodyField,
+  clientRequests,
+  findOutcome,
   isClient,
+  Journal,
   printExactJson,
   type Run,
   type SendEvent,
@@ -19,7 +22,7 @@ import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 /** The codes that Maelstrom's protocol defines. */
 const MAELSTROM_CODES: ReadonlySet<number> = new Set([0, 1, 10, 11, 12, 13, 14, 20, 21, 22, 30]);
@@ -56,7 +59,10 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
   const json = truncateLine(printExactJson(reply.body));
   return buildCase({
     headline: describeCode(reply),
-    advice: phrase("advice-use-known-error-code"),
+    facts: describeRefusals(run, reply),
+    advice: phrase(
+      typeof bodyField(reply, "code") === "string" ? "advice-code-is-number" : "advice-use-known-error-code",
+    ),
     steps: listWitnessSteps(run, { symptom: reply }),
     at: reply.at,
     node: reply.src,
@@ -64,6 +70,18 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
     messages: [reply.id],
     details: [phrase("detail-message", { messageId: reply.id, json })],
   });
+}
+
+/** That a node serves no request of a type matters more than the code with which it says so. */
+function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
+  const received = clientRequests(run).filter(({ node }) => node === reply.src);
+  const request = Journal.of(run).requestOf(reply);
+  const ofType = received.filter(
+    (other) => request !== undefined && typeOf(other.request) === typeOf(request),
+  );
+  const areAllRefused = ofType.every((other) => findOutcome(run, other.request).kind === "refused");
+  if (request === undefined || ofType.length < 2 || !areAllRefused) return [];
+  return [phrase("type-always-refused", { node: reply.src, type: typeOf(request), count: ofType.length })];
 }
 
 function describeCode(reply: SendEvent): HeadlinePhrase {

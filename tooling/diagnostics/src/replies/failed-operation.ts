@@ -184,7 +184,7 @@ export function findCallBlockingInit(run: Run, node: string): PhraseOf<"call-una
   return (init && findUnansweredCall(run, init.message, Number.POSITIVE_INFINITY))?.facts[0] ?? null;
 }
 
-function describeUnansweredCall(call: SendEvent, outcome: CallOutcome): UnansweredCall {
+export function describeUnansweredCall(call: SendEvent, outcome: CallOutcome): UnansweredCall {
   const isLost = outcome.kind === "request-lost" || outcome.kind === "reply-lost";
   const cited = outcome.kind === "reply-lost" ? [call, outcome.reply] : [call];
   const params: Params["call-unanswered"] = {

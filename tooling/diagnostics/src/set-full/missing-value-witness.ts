@@ -63,17 +63,20 @@ export function buildMissingValueWitness(
 /** Once a lost message explains the failure, the value's way to nodes that have no part in it is beside the point. */
 function listContext(
   missing: MissingValue,
-  { cited = [], messages = [], rootCause = cited.at(-1) }: MissingValueCause,
+  { cited = [], messages = [], rootCause = cited.at(-1), endsInSilence }: MissingValueCause,
   operations: readonly WitnessOperation[],
 ): readonly SendEvent[] {
   const { run, nodes } = missing.flow;
-  if (rootCause === undefined || run.deliveries.has(rootCause.id))
+  if (rootCause === undefined || (run.deliveries.has(rootCause.id) && !endsInSilence))
     return nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...missing.arrivals.values()] : [];
   const reply = findReusedId(run, rootCause)?.nextReply;
   const replies = reply === undefined ? [] : [reply];
-  const senders = [...cited, ...messages, ...replies].map(({ src }) => src);
+  const senders = [...cited, ...messages].filter(({ id }) => run.drops.has(id)).map(({ src }) => src);
   const readers = operations.flatMap(({ operation }) => run.operationEvents.get(operation.index)?.node ?? []);
-  const shownNodes = nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...senders, ...readers] : [];
+  const shownNodes =
+    nodes.length <= MAX_NODES_FOR_ALL_ROUTES
+      ? [...senders, ...replies.map(({ src }) => src), ...readers]
+      : [];
   return [...replies, ...shownNodes.flatMap((node) => listRoute(missing, node))];
 }
 

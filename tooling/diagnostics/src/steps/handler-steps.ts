@@ -58,6 +58,8 @@ export function quoteHandlers(run: Run, steps: readonly Step[], key?: string): H
   const wrong = steps.find(({ isWrong }) => isWrong);
   // The trace does not say which goroutine sent a message, so any that is added here might be a bystander's.
   if (wrong?.visit !== undefined) return { failures: [], others: [] };
+  // A story of a silence has the calls that matter already.
+  if (steps.some(({ precedesSilence }) => precedesSilence)) return { failures: [], others: [] };
   const operations = listOperations(run, wrong === undefined ? steps : [wrong, ...steps]);
   const handlers = operations.map((operation) => ({
     operation,

@@ -60,7 +60,10 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
   function drawMessage(message: SendEvent): Step {
     const drawn = operationSteps.find((step) => step.message === message.id);
     const step = drawn ?? describeMessage(run, witness, message);
-    return message === rootCause ? { ...step, isGuilty: true } : step;
+    if (message !== rootCause) return step;
+    return cause?.endsInSilence
+      ? { ...step, isGuilty: true, precedesSilence: true }
+      : { ...step, isGuilty: true };
   }
   const symptomStep = symptom === undefined || "role" in symptom ? symptom : drawMessage(symptom);
   const steps = [
@@ -106,7 +109,8 @@ function listOperationSteps(run: Run, { operation, request = {}, reply }: Witnes
 /** A client is never to blame. Its request stands for the handler, whose reply is marked instead. */
 function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly SendEvent[]) {
   const blamed = rootCause ?? (cause?.isInternal ? undefined : cited.at(-1));
-  return blamed !== undefined && isClient(blamed.src) ? Journal.of(run).replyTo(blamed) : blamed;
+  if (blamed === undefined || cause?.endsInSilence) return blamed;
+  return isClient(blamed.src) ? Journal.of(run).replyTo(blamed) : blamed;
 }
 
 function describeMessage(run: Run, witness: Witness, message: SendEvent): Step {

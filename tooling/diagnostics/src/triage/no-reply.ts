@@ -8,9 +8,8 @@
  *     a skip (`unanswered`)           it leaves out a request, and replies to later ones
  *
  * The headline names the pattern, or the type of request if that is never answered (unanswered-types.ts). The
- * reason is the best evidence of what the node did instead (no-reply-evidence.ts).
- * An error that the node logs
- * over and over from then on becomes the headline (repeated-error.ts).
+ * story marks the last related message that the node handled (replies/silence.ts), after any error that it logged
+ * (no-reply-evidence.ts). An error that it logs over and over from then on becomes the headline (repeated-error.ts).
  */
 
 import {
@@ -25,24 +24,22 @@ import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import { quoteLastStderrLines } from "../logs/stderr.ts";
-import { findUnansweredCall } from "../replies/failed-operation.ts";
+import { quoteLastStderrLines, readStderr } from "../logs/stderr.ts";
+import { explainStop, explainUnanswered } from "../replies/silence.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
 import {
-  describeActivity,
   describeLogs,
   type Evidence,
   findErrorAfterRequest,
   findErrorBeforeSilence,
-  findLeakedLock,
   findWorkUntilEnd,
 } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
-import { describeEqualRequests, findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
+import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
 
 /** After a stall of the machine this long, a single missing reply proves nothing. */
 const MAX_HARMLESS_STALL_NS: Nanoseconds = 1e9;
@@ -75,7 +72,6 @@ export function explainMissingReplies(
       const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
       return !mayHaveStalled || isTypeNeverAnswered(run, request);
     });
-  const nodeOf = ({ node }: ClientRequest) => node;
   // A node that skips many requests may skip the last ones too, without having stopped.
   const hasStopped = ({ node, requests }: Silence) =>
     skipped.filter((request) => request.node === node).length <= requests.length;
@@ -85,10 +81,16 @@ export function explainMissingReplies(
       .flatMap((silence) =>
         buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
       ),
-    ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
-      explainSkip(run, request),
-    ),
+    ...explainUnansweredRequests(run, skipped),
   ];
+}
+
+/** Explains requests that timed out, whether or not their node alone is to blame. Returns a finding for each node. */
+export function explainUnansweredRequests(run: Run, requests: readonly ClientRequest[]): readonly Finding[] {
+  const nodeOf = ({ node }: ClientRequest) => node;
+  return buildFindingsByNode(run, "unanswered", "warning", requests, nodeOf, (request) =>
+    explainSkip(run, request),
+  );
 }
 
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
@@ -96,24 +98,34 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
   const { request, at } = first;
   const pattern = findTypePattern(run, first);
-  // The node's own words come first, then its messages, and last what can be said of any silent node.
-  const evidence: Evidence =
+  const evidence =
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
     findErrorAfterRequest(run, first) ??
     findErrorBeforeSilence(run, silence) ??
-    (pattern === null ? (findWorkUntilEnd(run, first) ?? findLeakedLock(run, silence)) : null) ??
-    describeActivity(run, silence, end);
+    (pattern === null ? findWorkUntilEnd(run, first) : null);
+  let cause = explainUnanswered(run, request);
+  const journal = Journal.of(run);
+  const count = journal.sentBetween(node, journal.arrivalPosition(request), run.events.length).length;
+  if (evidence === null && cause.cited === undefined) {
+    const stop = pattern === null ? explainStop(run, request) : undefined;
+    const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
+    cause = { ...stop, facts: [...(stop?.facts ?? []), activity] };
+  }
+  // A node that sends nothing, but logs after its client has given up, is not merely slow.
+  const onlyLogs =
+    evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
   const sentence = phrase("step-still-silent", { node });
   return buildCase({
-    ...arrangeFacts(pattern ?? describeSilence(silence), evidence, describeEqualRequests(run, first)),
-    signature: evidence.signature,
-    lines: evidence.lines,
-    traits: pattern === null ? evidence.traits : NODE_MISTAKE,
+    ...arrangeFacts(pattern ?? describeSilence(silence), evidence, cause.facts),
+    signature: evidence?.signature,
+    lines: evidence?.lines,
+    traits: pattern !== null || onlyLogs ? NODE_MISTAKE : evidence?.traits,
     steps: listWitnessSteps(run, {
-      messages: [request, ...(evidence.cited ?? [])],
+      messages: [request],
+      cause,
       symptom: { role: "silence", phrase: sentence, at: end, node },
     }),
-    details: evidence.quotes ?? quoteLastStderrLines(run, node, end),
+    details: evidence?.quotes ?? quoteLastStderrLines(run, node, end),
     at,
     node,
     operations: [],
@@ -135,20 +147,21 @@ function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;
   const pattern = findTypePattern(run, skipped);
+  const cause = explainUnanswered(run, request);
   const evidence: Evidence =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findErrorAfterRequest(run, skipped) ??
     (pattern === null ? findWorkUntilEnd(run, skipped) : null) ??
-    findUnansweredCall(run, request, until) ??
-    describeLogs(run, skipped);
+    (cause.cited === undefined ? describeLogs(run, skipped) : { facts: [] });
   const sentence = phrase("step-gives-up", { client });
   return buildCase({
-    ...arrangeFacts(pattern ?? describeSkip(run, skipped), evidence, describeEqualRequests(run, skipped)),
+    ...arrangeFacts(pattern ?? describeSkip(run, skipped), evidence, cause.facts),
     signature: evidence.signature,
     lines: evidence.lines,
     traits: pattern === null ? evidence.traits : NODE_MISTAKE,
     steps: listWitnessSteps(run, {
-      messages: [request, ...(evidence.cited ?? [])],
+      messages: [request],
+      cause,
       symptom: { role: "silence", phrase: sentence, at: until, node },
     }),
     details: evidence.quotes ?? [],
@@ -172,11 +185,11 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlineP
 /** The missing reply is the headline, unless the evidence has a better one. */
 function arrangeFacts(
   missingReply: HeadlinePhrase,
-  evidence: Evidence,
+  evidence: Evidence | null,
   context: readonly Phrase[],
 ): Pick<CaseDraft, "headline" | "facts"> {
-  const { headline, facts } = evidence;
+  const { headline, facts = [], replacesPattern } = evidence ?? {};
   if (headline === undefined)
-    return { headline: evidence.replacesPattern ?? missingReply, facts: [...facts, ...context] };
+    return { headline: replacesPattern ?? missingReply, facts: [...facts, ...context] };
   return { headline, facts: [...facts, missingReply, ...context] };
 }

@@ -32,8 +32,9 @@ describe("a node that falls silent", () => {
         kind: "unresponsive",
         severity: "warning",
         summary:
-          "n1 stopped answering: 2 requests had no answer. An echo by c1 stayed unanswered for 10.0 s. " +
-          "n1 sent nothing at all after that. It still wrote to stderr.",
+          `n1 stopped answering: 2 requests had no answer. n1 answered no request that arrived after c1's "echo". ` +
+          "n1 sent nothing at all after the unanswered echo.",
+        traits: { mayBeDueToLoad: false },
         at: 3_001_000_000,
         node: "n1",
         operations: [],
@@ -69,9 +70,7 @@ describe("a node that falls silent", () => {
     script.message(10, "c0", "n0", { type: "init", msg_id: 1 });
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
     script.operation(300, 1, "n0", "echo", "b", { at: 5_300, ...unanswered });
-    expect(check(script)[0]?.summary).toMatch(
-      /^n0 answered init, but not echo\. An echo by c1 stayed unanswered/,
-    );
+    expect(check(script)[0]?.summary).toMatch(/^n0 answered init, but not echo\. n0 sent nothing at all/);
   });
 
   test("owes an answer only to requests", () => {
@@ -85,24 +84,7 @@ describe("a node that falls silent", () => {
   test("is known to be alive if it still talks to other nodes", () => {
     const script = hanging();
     script.message(9_000, "n1", "n0", { type: "gossip" });
-    script.message(9_001, "n1", "n1", { type: "note to self" });
-    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to other nodes, at 9\.000 s\.$/);
-  });
-
-  test("is described by the traffic that went on longest, and by when that ended", () => {
-    const script = hanging();
-    script.message(8_000, "n1", "n0", { type: "gossip" });
-    script.message(8_500, "n1", "lin-tso", { type: "ts" });
-    script.message(9_000, "n1", "lin-tso", { type: "ts" });
-    expect(check(script)[0]?.summary).toMatch(
-      /n1 still sent 2 messages to services, the last at 9\.000 s\.$/,
-    );
-  });
-
-  test("talks to a service, and not to a node, if it asks lin-tso", () => {
-    const script = hanging();
-    script.message(9_000, "n1", "lin-tso", { type: "ts", msg_id: 1 });
-    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 message to services, at 9\.000 s\.$/);
+    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 other message after the unanswered echo\.$/);
   });
 
   test("is said to have sent nothing if its last message came before the request", () => {
@@ -110,7 +92,7 @@ describe("a node that falls silent", () => {
     script.operation(100, 0, "n0", "echo", "a", { at: 105, ...ok });
     script.message(200, "n0", "n1", { type: "gossip" });
     script.operation(300, 0, "n0", "echo", "b", { at: 5_300, ...unanswered });
-    expect(check(script)[0]?.summary).toContain("n0 sent nothing at all after that.");
+    expect(check(script)[0]?.summary).toContain("n0 sent nothing at all after the unanswered echo.");
   });
 
   test("is not accused if another node replies in its place, as a Raft leader does", () => {

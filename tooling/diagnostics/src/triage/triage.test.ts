@@ -230,7 +230,7 @@ describe("a missing reply", () => {
 
   test("to every request of one type names that type", () => {
     expect(summarize(ignoreReads().diagnose(checkCounter))).toEqual([
-      "error unresponsive: No read was ever answered, though every add was. A read by c4 stayed unanswered for 5.0 s. n0 sent nothing at all after that.",
+      "error unresponsive: No read was ever answered, though every add was. n0 sent nothing at all after the unanswered read.",
     ]);
   });
 
@@ -248,7 +248,7 @@ describe("a missing reply", () => {
     expect(listKinds(run.diagnose(checkUniqueIds, { latenessMs: 3_000 }))).toEqual(["error unheard-answer"]);
   });
 
-  test("from a node that hangs after a known value says so", () => {
+  test("from a node that hangs names the last message before that", () => {
     const run = new RunBuilder();
     broadcast(run, "n0", 1);
     run.send("n0", "n1", { type: "share", message: 1 });
@@ -257,8 +257,8 @@ describe("a missing reply", () => {
     run.log("n0", "got read");
     run.timeOut(read);
     expect(summarize(run.diagnose(checkSetFull))).toEqual([
-      "error unresponsive: n0 never answered a read request by c2. n0 answered before and still writes to " +
-        "stderr, but answered no message after the one that brought it a value for the second time.",
+      "error unresponsive: n0 never answered a read request by c2. n0 answered no request that arrived after " +
+        `n1's "share". n0 sent nothing at all after the unanswered read.`,
     ]);
   });
 
@@ -327,19 +327,6 @@ test("in Maelstrom's mode, a line that mutes the node explains why nothing succe
   run.fault("n0", { fault: "not-json", line: "ready", reason: "" });
   run.timeOut(run.call("n0", { type: "generate" }));
   expect(listKinds(run.diagnose(checkUniqueIds, { maelstromCompat: true }))).toEqual(["error not-json"]);
-});
-
-test.each([
-  [{}, true],
-  [{ a: 1 }, false],
-])("unanswered requests are quoted only if all are equal: %j", (offsets, isQuoted) => {
-  const run = new RunBuilder();
-  run.timeOut(
-    run.call("n0", { type: "generate", offsets: {} }),
-    run.call("n0", { type: "generate", offsets }),
-  );
-  const sentence = 'All 2 unanswered requests of that type were "generate": offsets {}.';
-  expect(run.diagnose(checkUniqueIds)[0]?.story.because.includes(sentence)).toBe(isQuoted);
 });
 
 test("a stray line with text is quoted in place of the empty one before it", () => {

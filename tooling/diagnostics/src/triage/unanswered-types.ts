@@ -18,10 +18,8 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { fingerprintFields } from "../evidence/message-body.ts";
-import { excerptBody, hasShortBody } from "../wording/body-excerpt.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
 
 /** One unanswered request does not show that its type is the reason. */
@@ -71,18 +69,6 @@ function findOnlyInitAnswered(run: Run, node: string, type: string): HeadlinePhr
     .filter(({ dest }) => isClient(dest));
   if (replies.length === 0 || replies.some((reply) => typeOf(reply) !== "init_ok")) return null;
   return phrase("replied-only-to-init", { node, type });
-}
-
-/** Quotes the request if every unanswered one of its type had the same fields. */
-export function describeEqualRequests(run: Run, { request }: ClientRequest): readonly Phrase[] {
-  if (!hasShortBody(request)) return [];
-  const unanswered = clientRequests(run).filter(
-    (other) => other.reply === undefined && typeOf(other.request) === typeOf(request),
-  );
-  const fields = fingerprintFields(request);
-  const areEqual = unanswered.every((other) => fingerprintFields(other.request) === fields);
-  if (!areEqual || unanswered.length < MIN_REQUESTS_OF_TYPE) return [];
-  return [phrase("unanswered-requests-equal", { count: unanswered.length, body: excerptBody(request) })];
 }
 
 interface Tally {

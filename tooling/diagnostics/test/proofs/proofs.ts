@@ -26,6 +26,7 @@ import { REGISTER_PROOFS } from "./registers.ts";
 import { RESTATEMENTS } from "./restatements.ts";
 import { SERVICE_PROOFS } from "./service.ts";
 import { SET_PROOFS } from "./set-full.ts";
+import { SILENCE_PROOFS } from "./silences.ts";
 import { TRANSACTION_PROOFS } from "./transactions.ts";
 import { TRIAGE_PROOFS } from "./triage.ts";
 
@@ -34,6 +35,7 @@ const PROOFS: Proofs = {
   ...MESSAGE_PROOFS,
   ...SERVICE_PROOFS,
   ...TRIAGE_PROOFS,
+  ...SILENCE_PROOFS,
   ...SET_PROOFS,
   ...COUNTER_PROOFS,
   ...KAFKA_PROOFS,

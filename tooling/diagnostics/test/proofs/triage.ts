@@ -1,5 +1,5 @@
 /** Proofs of the facts that a node never replied, logged nothing, or refused all requests. */
-import { isDeepStrictEqual, stripVTControlCharacters } from "node:util";
+import { stripVTControlCharacters } from "node:util";
 import { listFaults, readLogs } from "./node-output.ts";
 import { exempting, type Proofs } from "./proof.ts";
 import {
@@ -31,18 +31,6 @@ export const TRIAGE_PROOFS: Proofs = {
     if (ignored.length === 0 || served.length === 0) return false;
     const isAnswered = (message: RawMessage) => hasReplyFromAnyNode(raw, message);
     return !ignored.some(isAnswered) && served.every(isAnswered);
-  },
-  "unanswered-requests-equal": ({ count, body }, raw) => {
-    const answered = new Set(
-      listCompletions(raw).flatMap(({ request, reply }) => (reply === undefined ? [] : request)),
-    );
-    const unanswered = listDeliveredRequests(raw, body.type).filter(({ id }) => !answered.has(id));
-    const isQuoted = (request: RawMessage) => {
-      const { type: _type, msg_id: _msgId, ...fields } = request.body;
-      const printed = Object.entries(fields).map(([name, value]) => ({ name, json: JSON.stringify(value) }));
-      return isDeepStrictEqual(printed, body.fields);
-    };
-    return unanswered.length === count && unanswered.every(isQuoted);
   },
   "request-skipped": (fact, raw, shown) =>
     shown.some((request) => {
@@ -113,16 +101,6 @@ export const TRIAGE_PROOFS: Proofs = {
     // Another node may have replied to some in its place.
     return count > 1 && count <= unanswered.length;
   },
-  "request-open-until-end": (fact, raw, shown) =>
-    shown.some((request) => {
-      const end = raw.events.at(-1)?.at ?? 0;
-      const isOpen = isUnanswered({ ...fact, node: request.dest }, raw, request);
-      return isOpen && end - raw.timeAt(request.arrivalPosition) === fact.duration;
-    }),
-  "sent-nothing-after": (fact, raw, shown) =>
-    shown.some((request) => {
-      return isClient(request.src) && request.dest === fact.node && listSentAfter(raw, request).length === 0;
-    }),
   "logged-nothing-then": (fact, raw, shown) =>
     shown.some((request) => {
       const start = raw.timeAt(request.arrivalPosition);
@@ -133,10 +111,6 @@ export const TRIAGE_PROOFS: Proofs = {
         !events.some((event) => event.kind === "log" && event.node === fact.node)
       );
     }),
-  "silent-since-duplicate": ({ node }, raw, shown) => {
-    const copies = shown.filter(({ dest }) => dest === node);
-    return copies.some((original) => copies.some((copy) => isSilentSinceDuplicate(raw, original, copy)));
-  },
   "open-request-unanswered": (fact, raw, shown) =>
     shown.some((request) => {
       const completion = listCompletions(raw).find((event) => event.request === request.id);
@@ -156,6 +130,12 @@ export const TRIAGE_PROOFS: Proofs = {
   "never-succeeded": ({ type, attemptCount }, raw) => {
     const attempts = listCompletions(raw).filter(({ op }) => op.f === type);
     return attempts.length === attemptCount && attempts.every(({ op }) => op.type !== "ok");
+  },
+  "type-always-refused": ({ node, type, count }, raw) => {
+    const requests = listDeliveredRequests(raw, type).filter(({ dest }) => dest === node);
+    return (
+      requests.length === count && requests.every((request) => raw.replyTo(request)?.body.type === "error")
+    );
   },
   "type-rejected": ({ type, code, count, total }, raw) => {
     const requests = raw.messages.filter(
@@ -202,27 +182,4 @@ function listReplies(raw: RawTrace, node: string): readonly RawMessage[] {
 function isUnanswered(fact: RequestFact, raw: RawTrace, request: RawMessage): boolean {
   const isDescribed = isOnLink(request, fact.client, fact.node) && request.body.type === fact.type;
   return isDescribed && wasDelivered(request) && raw.replyTo(request) === undefined;
-}
-
-/** The messages that a node sent after a request had reached it. */
-function listSentAfter(raw: RawTrace, request: RawMessage): readonly RawMessage[] {
-  return raw.messages.filter(
-    ({ src, sendPosition }) => src === request.dest && sendPosition > request.arrivalPosition,
-  );
-}
-
-function isSilentSinceDuplicate(raw: RawTrace, original: RawMessage, duplicate: RawMessage): boolean {
-  const node = duplicate.dest;
-  // If the network made the duplicate, both are one message that arrived twice.
-  const lastArrival = duplicate.arrivalPositions.at(-1);
-  if (lastArrival === undefined || lastArrival <= original.arrivalPosition) return false;
-  const envelope = { type: null, msg_id: null, in_reply_to: null };
-  if (!isDeepStrictEqual({ ...original.body, ...envelope }, { ...duplicate.body, ...envelope })) return false;
-
-  const hadReplied = listReplies(raw, node).length > 0;
-  const answeredLater = raw
-    .to(node)
-    .some((message) => message.arrivalPosition > lastArrival && raw.replyTo(message) !== undefined);
-  const loggedLater = readLogs(raw, node, lastArrival).length > 0;
-  return hadReplied && !answeredLater && loggedLater;
 }

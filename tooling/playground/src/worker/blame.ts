@@ -1,6 +1,6 @@
 /** Maps the steps of an explanation to source lines, and chooses the line to mark in the editor. */
 import type { Finding, Story, StoryStep } from "@gossip-glomers/diagnostics";
-import { isExactRecord, isVector, printExactJson, type Run } from "@gossip-glomers/history";
+import { isExactRecord, isVector, Journal, printExactJson, type Run, typeOf } from "@gossip-glomers/history";
 import type { LineTracker } from "./line-tracker.ts";
 import { type FinishedRun, getStepKey, type LineNote } from "./messages.ts";
 
@@ -37,6 +37,10 @@ export function blameRootCause(
 ): LineNote | null {
   const rootCause = story.steps.find(({ isGuilty }) => isGuilty);
   if (rootCause === undefined) return null;
+  if (rootCause.precedesSilence) {
+    const line = findHandlingLine(rootCause, run, lines);
+    return line === null ? null : { line, text: rootCause.sentence };
+  }
   const [nodeLackingValue] = rootCause.takes ?? [];
   if (nodeLackingValue === undefined) {
     const line = stepLines[getStepKey(rootCause)];
@@ -48,6 +52,14 @@ export function blameRootCause(
   const line = findReceivingHandler(value, nodeLackingValue, run, lines);
   if (line === null) return null;
   return { line, text: `A message with ${value} came here, but ${nodeLackingValue} never showed it` };
+}
+
+/** Returns the first line of a message's handler or, for a reply without one, the line that awaited it. */
+function findHandlingLine({ message: id }: StoryStep, run: Run, lines: LineTracker): number | null {
+  const message = id === undefined ? undefined : run.messages.get(id);
+  if (message === undefined) return null;
+  const call = Journal.of(run).requestOf(message);
+  return lines.getHandlerLine(typeOf(message)) ?? (call === undefined ? null : lines.getCallingLine(call.id));
 }
 
 /** Returns the number that a client adds to the set in a story. */

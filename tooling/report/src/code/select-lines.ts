@@ -74,11 +74,13 @@ export function selectExcerpts(
     ...steps.filter(({ isWrong }) => isWrong),
     ...steps,
   ];
+  const cited = ranked.flatMap(({ message }) => message ?? []);
+  const lastHandler = selectLastHandler(steps, executions, cited);
+  if (lastHandler.length > 0) return lastHandler;
   const step = ranked.find((each) => findActor(each, executions, run) !== undefined);
   const actor = step && findActor(step, executions, run);
   const guilty = (step && findReplier(step, executions)) ?? actor;
   const chosen = executions.filter((execution) => execution === guilty || execution.lines.some(isNamed));
-  const cited = ranked.flatMap(({ message }) => message ?? []);
   let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
   const [sender] = excerpts;
   const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
@@ -102,6 +104,40 @@ export function selectExcerpts(
   if (other === undefined) return excerpts;
   const lines = excerpts.length === 0 ? listStatements(other) : other.lines.filter(hasFact);
   return [...excerpts, ...foldLoops(other, lines, cited)];
+}
+
+/**
+ * Before a silence, the marked message matters for what its receiver did with it. The work that then stopped comes second:
+ * the handler of the unanswered request, or the sender of the last lost message.
+ */
+function selectLastHandler(
+  steps: readonly StoryStep[],
+  executions: readonly Execution[],
+  cited: readonly number[],
+): Excerpt[] {
+  const id = steps.find(({ precedesSilence }) => precedesSilence)?.message;
+  const marked = steps.find(({ message }) => message === id);
+  if (id === undefined || marked === undefined) return [];
+  const receiver = marked.to ?? marked.node;
+  const atReceiver = executions.filter(
+    (execution) => execution.node === receiver && listStatements(execution).length > 0,
+  );
+  // The code that awaited a reply goes on in the execution that sent the request.
+  const handler =
+    atReceiver.find(({ lines }) => lines.some(({ messages }) => messages.includes(id))) ??
+    atReceiver.find(({ message }) => message === id);
+  if (handler === undefined) return [];
+  const lost = steps.findLast(({ role, node }) => role === "lost" && node === receiver)?.message;
+  const stopped =
+    executions.find(({ lines }) => lines.some(({ messages }) => messages.some((sent) => sent === lost))) ??
+    executions.find(({ message, lines }) => cited.some((each) => each === message) && lines.some(hasFact));
+  const excerpts = [...foldLoops(handler, listStatements(handler), cited)];
+  if (stopped === undefined || stopped === handler) return excerpts;
+  const context = foldLoops(stopped, listStatements(stopped), cited).map((excerpt) => ({
+    ...excerpt,
+    remoteness: 1,
+  }));
+  return [...excerpts, ...context].sort(compareByAnchor);
 }
 
 /** A lost message, an error and a malformed reply are wrong whatever value they have. */

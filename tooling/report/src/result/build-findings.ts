@@ -118,7 +118,8 @@ function listCandidateLines({ failedAt = [], steps }: Story): readonly Candidate
   return [
     ...failedAt.map((line): CandidateLine => [line, "failed"]),
     relateStep(
-      steps.find(({ isGuilty }) => isGuilty),
+      // The sender of a message that precedes a silence has done nothing wrong.
+      steps.find(({ isGuilty, precedesSilence }) => isGuilty && !precedesSilence),
       "failed",
     ),
     relateStep(

@@ -12,8 +12,10 @@ import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { REACTION_NS } from "../../evidence/handler-exchanges.ts";
 import { joinCauses } from "../../finding/cause.ts";
+import { phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
+import { explainStoppedResending } from "./stopped-resending.ts";
 
 /** A story has room for few steps, so it shows a lost message on only this many links. */
 const MAX_SHOWN_LINKS = 4;
@@ -35,13 +37,25 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   if (kill !== undefined) return { ...kill, ...joinCauses(loss.cause, kill), node };
 
   const carriers = losses.flatMap(({ fate }) => (fate.kind === "lost" ? [fate.carrier] : []));
-  const links = [...carriers, ...listOtherSendersAttempts(flow.run, loss, node)];
-  const shown = [...attempts.slice(0, 1), ...links.slice(0, MAX_SHOWN_LINKS), ...listLastResend(loss, last)];
-  return {
-    ...explainLoss(loss),
-    node,
-    messages: shown,
-  };
+  const otherAttempts = listOtherSendersAttempts(flow.run, loss, node);
+  const listShown = (links: readonly SendEvent[]) => [
+    ...attempts.slice(0, 1),
+    ...links.slice(0, MAX_SHOWN_LINKS),
+  ];
+  const lost = explainLoss(loss);
+  const [fact, ...otherFacts] = lost.facts;
+  // A goroutine that is blocked has not dropped the retry, and says more.
+  const isOver = fact?.id === "write-lost" && fact.params.isFinal && otherFacts.length === 0;
+  const stop = isOver ? explainStoppedResending(missing, attempts) : undefined;
+  if (!isOver || stop === undefined)
+    return {
+      ...lost,
+      node,
+      messages: [...listShown([...carriers, ...otherAttempts]), ...listLastResend(loss, last)],
+    };
+  // The words that this saves go to the second sentence, which implies them.
+  const shortened = { ...lost, facts: [phrase("write-lost", { ...fact.params, isFinal: false })] };
+  return { ...joinCauses(shortened, stop), endsInSilence: true, node, messages: listShown(otherAttempts) };
 }
 
 /** The sender's last message with the value, if it came later. It shows where the value went instead. */

@@ -27,8 +27,19 @@ interface NodeRequest {
   readonly type: string;
 }
 
-interface UnansweredCall extends NodeRequest {
+interface Call extends NodeRequest {
   readonly callee: string;
+}
+
+interface RepeatedCall extends Call {
+  readonly count: number;
+  readonly lastAt: Nanoseconds;
+  readonly isAnswered: boolean;
+  /** Set if every reply was an error with this code. */
+  readonly code: number | null;
+}
+
+interface UnansweredCall extends Call {
   readonly outcome: CallFailure;
   /** Null if the network dropped neither message. */
   readonly reason: DropReason | null;
@@ -60,6 +71,26 @@ export const REPLY_WORDING = {
   "sent-no-reply": (p: { node: string; isLate: boolean }): string =>
     `${p.node} gave no answer${p.isLate ? " in time" : ""}.`,
 
+  // Silences
+  /** `request` is null unless the node's later messages can all be put down to later input. */
+  "silent-after-reply": (p: Call & { isRefused: boolean; request: string | null }): string => {
+    const silence = p.request === null ? "before its next input" : `more for that ${p.request}`;
+    return `${p.callee} ${p.isRefused ? "refused" : "answered"} ${p.node}'s ${nameType(p)}, and ${p.node} sent nothing ${silence}.`;
+  },
+  "silent-after-every-reply": (p: { callee: string; count: number }): string =>
+    `The same followed all ${p.count} replies of ${p.callee}.`,
+  "repeated-call": (p: RepeatedCall): string => {
+    const repeats = `${p.node} kept sending its ${nameType(p)} to ${p.callee}: ${p.count} times, until ${formatTime(p.lastAt)}.`;
+    if (!p.isAnswered) return `${repeats} It got no reply.`;
+    return p.code === null ? repeats : `${repeats} Every reply was error ${p.code}.`;
+  },
+  "answered-nothing-after": (p: NodeRequest & { from: string }): string =>
+    `${p.node} answered no request that arrived after ${p.from}'s ${nameType(p)}.`,
+  "sent-after-request": (p: NodeRequest & { count: number }): string =>
+    p.count === 0
+      ? `${p.node} sent nothing at all after the unanswered ${p.type}.`
+      : `${p.node} still sent ${pluralize(p.count, "other message")} after the unanswered ${p.type}.`,
+
   // Operations that ended in an exception
   "request-timed-out": (p: NodeRequest & { time: Nanoseconds }): string =>
     `${p.node} did not answer ${withArticle(p.type)} within ${formatRoughDuration(p.time)}.`,
@@ -87,7 +118,10 @@ export const REPLY_WORDING = {
   // Error codes
   "error-code-missing": (p: { node: string }): string => `${p.node} answered with an error that has no code.`,
   "error-code-unknown": (p: { node: string; excerpt: string }): string =>
-    `${p.node} answered with the error code ${p.excerpt}, which Maelstrom does not know.`,
+    `${p.node} answered with the error code ${p.excerpt}, which Maelstrom cannot use.`,
+  "type-always-refused": (p: NodeRequest & { count: number }): string =>
+    `${p.node} refused all ${p.count} ${p.type} requests.`,
+  "advice-code-is-number": "The code is a string, and must be a number.",
 
   // Replies that a client cannot use
   "advice-client-drops-reply": "The client drops such an answer and keeps waiting.",
@@ -110,6 +144,10 @@ export const REPLY_WORDING = {
   "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
     `answered with the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
 } as const;
+
+function nameType({ type }: { readonly type: string }): string {
+  return type === "" ? "message" : quoteExcerpt(type, 2);
+}
 
 function formatAnswered({ node, type }: NodeRequest): string {
   return `${node} answered ${withArticle(type)} request`;

@@ -1,7 +1,9 @@
 /** The wording of findings about sets. */
+
 import type { UnexpectedValue as UnexpectedRead } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { endSentence, listNodes, pluralize } from "../english.ts";
+import { firstWords } from "../excerpts.ts";
 import type { HistoryValue, Renderer } from "../phrase.ts";
 import { formatTime } from "../time.ts";
 import { formatOperand } from "../values.ts";
@@ -57,7 +59,31 @@ interface UnexpectedValue {
   readonly reason: UnexpectedValueKind;
 }
 
+/** What a message has to do with a lost one: a field has its `msg_id`, or it acknowledges one of its type. */
+export type Relation = "in_reply_to" | "msg_id" | "same-value" | "other-value";
+
+interface StoppedResending {
+  readonly node: string;
+  readonly to: string;
+  readonly value: number;
+  /** The sender and the type of the last related message. */
+  readonly from: string;
+  readonly type: string;
+  readonly relation: Relation;
+}
+
+const RELATION_CLAUSES: { readonly [relation in Relation]: string } = {
+  in_reply_to: "whose in_reply_to was the lost msg_id",
+  msg_id: "which had the lost message's msg_id",
+  "same-value": "which answered a message with that value",
+  "other-value": "which answered a message without that value",
+};
+
 export const SET_WORDING = {
+  "nodes-resend": (p: { resendsAnswered: boolean }): string =>
+    `The nodes do resend${p.resendsAnswered ? ", even acknowledged messages" : ""}.`,
+  "stopped-resending": (p: StoppedResending): string =>
+    `But ${p.node} never resent ${p.value} to ${p.to} after ${p.from}'s "${firstWords(p.type, 1)}", ${RELATION_CLAUSES[p.relation]}.`,
   // The headlines, which state the symptom that clients observed
   "value-missing": (p: AbsentValue): string => formatAbsentValue(p),
   "collection-returned-as-value": (p: { node: string; value: HistoryValue }): string =>

@@ -1,8 +1,7 @@
 /** The facts, advice, steps and details of the first questions. Advice is given only where the run points to it. */
 
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
-import { type BodyExcerpt, formatBodyExcerpt } from "../body-excerpt.ts";
-import { capitalize, endSentence, joinWithAnd, listNodes, pluralize, withArticle } from "../english.ts";
+import { endSentence, joinWithAnd, listNodes, pluralize, withArticle } from "../english.ts";
 import type { BodyValue } from "../phrase.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 import { formatBodyValue } from "../values.ts";
@@ -94,19 +93,12 @@ export const TRIAGE_WORDING = {
     `${p.node} was still working when the run ended, and had not yet answered ${withArticle(p.type)} request by ${p.client}.`,
   "kept-calling-services": (p: { count: number; duration: Nanoseconds }): string =>
     `In the ${formatRoughDuration(p.duration)} since, it called services ${p.count} times without a pause.`,
-  "unanswered-requests-equal": (p: { count: number; body: BodyExcerpt }): string =>
-    `All ${p.count} unanswered requests of that type were ${formatBodyExcerpt(p.body)}.`,
   "never-replied": (p: { node: string }): string => `${p.node} never answered a client.`,
   "replied-only-to-init": (p: { node: string; type: string }): string =>
     `${p.node} answered init, but not ${p.type}.`,
   "stopped-replying": (p: { node: string; count: number }): string =>
     `${p.node} stopped answering: ${pluralize(p.count, "request")} had no answer.`,
-  "request-open-until-end": (p: { type: string; client: string; duration: Nanoseconds }): string =>
-    `${capitalize(withArticle(p.type))} by ${p.client} stayed unanswered for ${formatRoughDuration(p.duration)}.`,
-  "sent-nothing-after": (p: { node: string }): string => `${p.node} sent nothing at all after that.`,
   "logged-nothing-then": (p: { node: string }): string => `${p.node} wrote nothing to stderr then.`,
-  "silent-since-duplicate": (p: { node: string }): string =>
-    `${p.node} answered before and still writes to stderr, but answered no message after the one that brought it a value for the second time.`,
 
   "reply-lacks-newline": (p: { node: string; client: string }): string =>
     `${p.node} printed its answer to ${p.client} without a newline, so it was never read.`,
@@ -176,18 +168,10 @@ export const TRIAGE_WORDING = {
     `${p.from} and ${p.to} reply to each other's replies, ${p.count} times in a row.`,
   "operations-timed-out": (fact: { count: number }): string =>
     `${pluralize(fact.count, "operation")} timed out.`,
-  "still-sent": (p: {
-    node: string;
-    count: number;
-    receivers: "other nodes" | "services";
-    lastAt: Nanoseconds;
-  }): string =>
-    `${p.node} still sent ${pluralize(p.count, "message")} to ${p.receivers}, ${p.count === 1 ? "" : "the last "}at ${formatTime(p.lastAt)}.`,
   "logged-before-silence": (p: { node: string; text: string }): string =>
     `After its last reply, ${p.node} wrote to stderr: ${quote(p.text)}.`,
   "logged-then": ({ node, text }: { node: string; text: string }): string =>
     `Meanwhile ${node} wrote to stderr: ${quote(text)}.`,
-  "still-logged": (_: { node: string }): string => "It still wrote to stderr.",
   "last-rejection": (p: { text: string }): string => `The last was ${p.text}.`,
 
   "advice-read-lines": "Two messages arrived together, and so may share one chunk: read stdin by lines.",

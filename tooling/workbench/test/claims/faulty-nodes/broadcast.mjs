@@ -69,6 +69,21 @@ export const broadcastBugs = {
     });
   },
 
+  "takes one neighbour's acknowledgement for that of all": (node) => {
+    const replica = new Replica();
+    const pending = new Set();
+    const tell = (value) => {
+      for (const neighbour of replica.neighbours) {
+        node.rpc(neighbour, GOSSIP, { value }).then(() => pending.delete(value), ignore);
+      }
+    };
+    const learn = (value) => {
+      if (replica.add(value)) pending.add(value);
+    };
+    serveBroadcast(node, replica, { onBroadcast: learn, onGossip: ({ value }) => learn(value) });
+    everyAfterInit(node, 300, () => pending.forEach(tell));
+  },
+
   "advances its version vector past gaps": (node) => {
     const replica = new Replica();
     const versionVector = {};

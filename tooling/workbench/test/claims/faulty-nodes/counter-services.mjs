@@ -1,7 +1,7 @@
 /** Faulty counters that keep their state in a key-value service. To add one, see `index.mjs`. */
 import { RpcError } from "@gossip-glomers/protocol";
 import { serveCounter } from "./counter-helpers.mjs";
-import { compareAndSet, everyAfterInit, ignore, readOrDefault, WRITE } from "./helpers.mjs";
+import { compareAndSet, everyAfterInit, ignore, readOrDefault, sleep, WRITE } from "./helpers.mjs";
 
 const SUM_KEY = "sum";
 
@@ -25,6 +25,29 @@ export const serviceCounterBugs = {
       add: async (delta) => {
         const sum = await readSum(node, "seq-kv");
         await compareAndSet(node, "seq-kv", { key: SUM_KEY, from: sum, to: sum + delta }).catch(ignore);
+      },
+      read: () => readSum(node, "seq-kv"),
+    });
+  },
+
+  "hangs after a failed compare-and-set": (node) => {
+    serveCounter(node, {
+      add: async (delta) => {
+        const sum = await readSum(node, "seq-kv");
+        const swap = compareAndSet(node, "seq-kv", { key: SUM_KEY, from: sum, to: sum + delta });
+        await swap.catch(() => new Promise(ignore));
+      },
+      read: () => readSum(node, "seq-kv"),
+    });
+  },
+
+  "retries a compare-and-set for ever, with the sum that it read first": (node) => {
+    serveCounter(node, {
+      add: async (delta) => {
+        const sum = await readSum(node, "seq-kv");
+        const swap = { key: SUM_KEY, from: sum, to: sum + delta };
+        while ((await compareAndSet(node, "seq-kv", swap).catch(ignore)) === undefined)
+          await sleep(node, 300);
       },
       read: () => readSum(node, "seq-kv"),
     });

@@ -1,0 +1,77 @@
+/**
+ * Follows a node's work for a request, from the messages alone.
+ *
+ * No message says for which request it was sent. So a call counts if it directly follows the arrival of the request, or
+ * of the reply to an earlier such call. If other input comes in between, the trail ends early.
+ */
+import {
+  bodyField,
+  clientRequests,
+  findOutcome,
+  groupBy,
+  isClient,
+  isService,
+  Journal,
+  type Nanoseconds,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+
+/** A message that follows its node's last input by more than this is put down to a timer. */
+const MAX_REACTION_NS: Nanoseconds = 5e7;
+
+/** Lists the requests to peers and services that can be traced to a request, in the order of sending. */
+export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  const node = request.dest;
+  const calls = new Set<SendEvent>();
+  let ownInputAt: Nanoseconds | null = null;
+  for (const event of run.events.slice(journal.arrivalPosition(request), journal.positionAt(until + 1))) {
+    const input = event.kind === "recv" ? run.messages.get(event.id) : undefined;
+    if (input?.dest === node) {
+      const isOwn = input === request || calls.has(journal.requestOf(input) ?? input);
+      ownInputAt = isOwn ? event.at : null;
+    }
+    if (event.kind !== "send" || event.src !== node || isClient(event.dest) || event.dest === node) continue;
+    const isReaction = ownInputAt !== null && event.at - ownInputAt <= MAX_REACTION_NS;
+    if (isReaction && (isService(event.dest) || journal.isRequest(event))) calls.add(event);
+  }
+  return [...calls];
+}
+
+/** Equal for the calls that one line makes in each round of a loop, whatever values it has read by then. */
+export function identifyCall(call: SendEvent): string {
+  return `${call.dest} ${typeOf(call)} ${printExactJson(bodyField(call, "key") ?? null)}`;
+}
+
+/**
+ * Finds a call of a request that its node still repeated in the second half of the client's wait, a refused one if any.
+ * A loop that sleeps leaves no trail, so this counts the copies that no other request accounts for: one that is answered
+ * may make any number, and one that hangs as many as this one.
+ */
+export function findRepeatedCall(
+  run: Run,
+  request: SendEvent,
+  calls: readonly SendEvent[],
+  until: Nanoseconds,
+): SendEvent | undefined {
+  const halfTime = (request.at + until) / 2;
+  const others = clientRequests(run).filter(({ node, at }) => node === request.dest && at <= until);
+  const hangingCount = others.filter(({ at, reply }) => at > halfTime && reply === undefined).length;
+  const ownCalls = new Set(calls);
+  const mayServeOther = ({ id }: SendEvent) =>
+    others.some(({ request, reply }) => reply !== undefined && request.id < id && id < reply.id);
+  const lateCalls = Journal.of(run)
+    .sentDuring(request.dest, halfTime, until)
+    .filter((call) => ownCalls.has(call) || !mayServeOther(call));
+  const copiesByKind = groupBy(lateCalls, identifyCall);
+  const ownByKind = groupBy(calls, identifyCall);
+  const repeated = calls.filter((call) => {
+    const copyCount = copiesByKind.get(identifyCall(call))?.length ?? 0;
+    const ownCount = ownByKind.get(identifyCall(call))?.length ?? 0;
+    return copyCount > 1 && (call.at > halfTime || copyCount > hangingCount * ownCount);
+  });
+  return repeated.findLast((call) => findOutcome(run, call).kind === "refused") ?? repeated.at(-1);
+}

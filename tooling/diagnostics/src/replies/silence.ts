@@ -1,0 +1,145 @@
+/**
+ * Explains a request without a reply by the last related message that its node handled, and by what did not follow.
+ *
+ *     c1 → n2       add
+ *     n2 → seq-kv   cas
+ *     seq-kv → n2   error 22     (marked: n2 sends nothing more for that add)
+ *
+ * If the node went on for ever instead, the story has one round. All of this is read off the messages, so it holds for
+ * any language and either clock. set-full/causes/stopped-resending.ts does the same for a value.
+ */
+import {
+  bodyField,
+  clientRequests,
+  findOutcome,
+  hasReturned,
+  isClient,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { listSentBeforeNextInput } from "../evidence/handler-activity.ts";
+import { findRepeatedCall, identifyCall, traceCalls } from "../evidence/request-trail.ts";
+import type { Cause } from "../finding/cause.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import { describeUnansweredCall } from "./failed-operation.ts";
+
+/** A read and a cas, and one call before them. */
+const MAX_SHOWN_CALLS = 3;
+
+/** The last cited message is the one to mark. None is cited if the request itself is the last related one. */
+export function explainUnanswered(run: Run, request: SendEvent): Cause {
+  const journal = Journal.of(run);
+  const timeout = clientRequests(run).find((asked) => asked.request === request)?.until;
+  const until = Math.min(timeout ?? Number.POSITIVE_INFINITY, run.events.at(-1)?.at ?? 0);
+  const calls = traceCalls(run, request, until);
+  const repeated = findRepeatedCall(run, request, calls, until);
+  if (repeated !== undefined) return explainLoop(run, calls, repeated);
+  // A node that was still at work did not fall silent.
+  if (calls.some(({ at }) => at > (request.at + until) / 2))
+    return { facts: [], cited: listExchanges(run, calls) };
+
+  const open = calls.findLast(
+    (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
+  );
+  if (open !== undefined) {
+    const outcome = findOutcome(run, open, until);
+    return { ...describeUnansweredCall(open, outcome), endsInSilence: outcome.kind === "unanswered" };
+  }
+
+  const arrivals = calls
+    .flatMap((call) => journal.replyTo(call) ?? [])
+    .filter(({ id }) => run.deliveries.has(id));
+  const last = arrivals.sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b)).at(-1);
+  const call = last && journal.requestOf(last);
+  if (last === undefined || call === undefined) return { facts: [] };
+  const cited = [...listExchanges(run, calls), last];
+  // A message that is no call, or that came too late for the trail, may yet be the node's reaction.
+  if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
+  const fact = phrase("silent-after-reply", {
+    ...describeCall(call),
+    isRefused: typeOf(last) === "error",
+    request: isLastSignOfWork(run, last, until) ? typeOf(request) : null,
+  });
+  return {
+    facts: [fact, ...describeEqualSilences(run, last)],
+    cited,
+    endsInSilence: true,
+  };
+}
+
+function describeCall(call: SendEvent) {
+  return { node: call.src, callee: call.dest, type: typeOf(call) };
+}
+
+function listExchanges(run: Run, calls: readonly SendEvent[]): readonly SendEvent[] {
+  return calls.slice(-MAX_SHOWN_CALLS).flatMap((call) => {
+    const reply = Journal.of(run).replyTo(call);
+    return reply === undefined ? [call] : [call, reply];
+  });
+}
+
+/** Whether the node's later messages never outnumber its later inputs, so that each can be the reaction to one. */
+function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boolean {
+  const journal = Journal.of(run);
+  const start = journal.arrivalPosition(input) + 1;
+  const end = journal.positionAt(until + 1);
+  const inputs = journal.deliveriesBetween(input.dest, start, end);
+  return journal
+    .sentBetween(input.dest, start, end)
+    .every((message, index) => (inputs[index]?.position ?? end) < journal.sendPosition(message));
+}
+
+/** Tells a node that hears none of a callee's replies from one that mishandles this kind. */
+function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
+  const journal = Journal.of(run);
+  const replies = journal
+    .sentBy(reply.src)
+    .filter((other) => !isClient(other.dest) && run.deliveries.has(other.id) && journal.isReply(other));
+  const isIgnored = (other: SendEvent) => listSentBeforeNextInput(run, other).length === 0;
+  if (replies.length < 2 || !replies.every(isIgnored)) return [];
+  return [phrase("silent-after-every-reply", { callee: reply.src, count: replies.length })];
+}
+
+/** Shows the first round that ends with `last`'s kind of call. */
+function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Cause {
+  const journal = Journal.of(run);
+  const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
+  const round = calls.slice(0, calls.findIndex(isSame) + 1);
+  const first = round.at(-1) ?? last;
+  const copies = journal.sentBy(last.src).filter((call) => call.id >= first.id && isSame(call));
+  const replies = copies.flatMap((call) => journal.replyTo(call) ?? []);
+  const codes = new Set(
+    replies.map((reply) => (typeOf(reply) === "error" ? bodyField(reply, "code") : null)),
+  );
+  const [code] = codes;
+  const fact = phrase("repeated-call", {
+    ...describeCall(last),
+    count: copies.length,
+    lastAt: (copies.at(-1) ?? last).at,
+    isAnswered: replies.length > 0,
+    code: codes.size === 1 && typeof code === "number" ? code : null,
+  });
+  const cited = listExchanges(run, round);
+  return { facts: [fact], cited, endsInSilence: cited.every(({ id }) => run.deliveries.has(id)) };
+}
+
+/**
+ * Explains a node that answers nothing from a request on, although it does nothing for that request. An earlier handler
+ * may have left it so, as with a lock. The last one that can have run precedes the first request without a reply.
+ */
+export function explainStop(run: Run, request: SendEvent): Cause | undefined {
+  const journal = Journal.of(run);
+  const inputs = journal.deliveriesTo(request.dest).map(({ message }) => message);
+  const lastAnswered = inputs.findLastIndex((input) => findOutcome(run, input).reply !== undefined);
+  const index = inputs.findIndex((input, each) => each > lastAnswered && journal.isRequest(input));
+  const last = inputs[index - 1];
+  if (last === undefined || index > inputs.indexOf(request)) return undefined;
+  return {
+    facts: [phrase("answered-nothing-after", { node: last.dest, from: last.src, type: typeOf(last) })],
+    cited: [inputs[index] ?? request, last],
+    endsInSilence: true,
+  };
+}

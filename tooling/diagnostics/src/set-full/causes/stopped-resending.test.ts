@@ -1,0 +1,79 @@
+import { checkSetFull } from "@gossip-glomers/checkers";
+import type { ExactRecord } from "@gossip-glomers/history";
+import { runOfEvents } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { judgeAndDiagnose } from "../../../test/checkers-with-findings.ts";
+import { chooseDecoder } from "../../../test/proofs/value-decoders.ts";
+import { verifyFindings } from "../../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../../test/run-builder.ts";
+
+const EARLIER_VALUES = [60, 61, 62, 63, 64, 65, 66, 67];
+
+const gossip = (value: number, msgId: number): ExactRecord => ({ type: "gossip", value, msg_id: msgId });
+
+/** n0 is cut off from n1. It tries 71 twice and 70 more often, and handles `meanwhile` after the last try of 71. */
+function explainLoss(meanwhile: (run: RunBuilder) => number | undefined, { triesOfOther = 4 } = {}) {
+  const run = new RunBuilder();
+  // These show which field carries the values.
+  for (const value of EARLIER_VALUES) {
+    run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+    for (const peer of ["n1", "n2"]) run.send("n0", peer, gossip(value, value - 50));
+  }
+  for (const value of [70, 71]) run.reply(run.callBroadcast("n0", value), { type: "broadcast_ok" });
+  run.send("n0", "n2", gossip(70, 30));
+  run.send("n0", "n2", gossip(71, 31));
+  let handled: number | undefined;
+  for (let round = 1; round <= 4; round++) {
+    if (round <= triesOfOther) run.drop(run.sendInFlight("n0", "n1", gossip(70, 20)));
+    if (round <= 2) run.drop(run.sendInFlight("n0", "n1", gossip(71, 21)));
+    run.wait(100);
+    if (round === 2) handled = meanwhile(run);
+    run.wait(400);
+  }
+  run.send("n2", "n1", gossip(70, 1));
+  run.wait(10_000);
+  for (const node of ["n0", "n1", "n2"]) {
+    const messages = [...EARLIER_VALUES, ...(node === "n1" ? [70] : [70, 71])];
+    run.reply(
+      run.call(node, { type: "read" }),
+      { type: "read_ok", messages },
+      { type: "ok", value: messages, final: true },
+    );
+  }
+  const options = { availability: null, maelstromCompat: false };
+  const { findings } = judgeAndDiagnose(runOfEvents(run.events), checkSetFull, options);
+  expect(verifyFindings(findings, run.events, chooseDecoder("broadcast", run.events)).problems).toEqual([]);
+  const { because = "", steps = [] } = findings[0]?.story ?? {};
+  return { because, handled, marked: steps.find(({ precedesSilence }) => precedesSilence)?.message };
+}
+
+describe("a retry that stops", () => {
+  const acknowledge = (msgId: number) => (run: RunBuilder) =>
+    run.send("n2", "n0", { type: "ok", in_reply_to: msgId });
+
+  test.each([
+    ["whose in_reply_to was the lost msg_id", acknowledge(21)],
+    [
+      "which had the lost message's msg_id",
+      (run: RunBuilder) => run.send("n2", "n0", { type: "ok", msg_id: 21 }),
+    ],
+    ["which answered a message with that value", acknowledge(31)],
+    ["which answered a message without that value", acknowledge(30)],
+  ])("is marked at the message %s", (clause, meanwhile) => {
+    const { because, handled, marked } = explainLoss(meanwhile);
+    expect(because).toContain(
+      `The nodes do resend. But n0 never resent 71 to n1 after n2's "ok", ${clause}.`,
+    );
+    expect(marked).toBe(handled);
+  });
+
+  test("is not put down to a message that has nothing to do with it", () => {
+    expect(explainLoss((run) => run.send("n2", "n0", { type: "ping" })).marked).toBeUndefined();
+  });
+
+  test("is not put down to any message if no other was tried more often", () => {
+    const { because, marked } = explainLoss(acknowledge(31), { triesOfOther: 2 });
+    expect(because).toMatch(/^n0 sent 2 messages with 71 to n1 .* No message with it ever reached n1\.$/);
+    expect(marked).toBeUndefined();
+  });
+});

@@ -1,0 +1,130 @@
+/** Proofs of the facts about what did not follow a message. */
+import { exempting, type Proofs } from "./proof.ts";
+import {
+  hasType,
+  isClient,
+  isNode,
+  isOnLink,
+  NEVER,
+  type RawMessage,
+  type RawTrace,
+  toJson,
+  wasDelivered,
+} from "./raw-trace.ts";
+
+const SAYS_LESS = "Without it, the fact only says less.";
+
+export const SILENCE_PROOFS: Proofs = {
+  "silent-after-reply": exempting({ request: SAYS_LESS }, (fact, raw, shown) =>
+    shown.some((reply) => {
+      const call = shown.find((each) => hasType(each, fact.type) && isReplyTo(raw, reply, each));
+      const isDescribed = call !== undefined && isOnLink(call, fact.node, fact.callee);
+      const isAsked = shown.some(({ src, body }) => isClient(src) && body.type === fact.request);
+      if (!isDescribed || (fact.request !== null && !isAsked)) return false;
+      return hasType(reply, "error") === fact.isRefused && isFollowedByNothing(raw, reply);
+    }),
+  ),
+
+  "silent-after-every-reply": ({ callee, count }, raw) => {
+    const replies = raw.messages.filter(
+      (reply) =>
+        reply.src === callee &&
+        !isClient(reply.dest) &&
+        wasDelivered(reply) &&
+        reply.body.in_reply_to !== undefined,
+    );
+    return replies.length === count && replies.every((reply) => isFollowedByNothing(raw, reply));
+  },
+
+  "repeated-call": (fact, raw, shown) =>
+    shown.some((first) => {
+      const copies = raw.messages.filter(
+        (call) =>
+          call.id >= first.id &&
+          isOnLink(call, fact.node, fact.callee) &&
+          hasType(call, fact.type) &&
+          toJson(call.body.key) === toJson(first.body.key),
+      );
+      const replies = raw.to(fact.node).filter((reply) => copies.some((call) => isReplyTo(raw, reply, call)));
+      return (
+        copies.length === fact.count &&
+        raw.timeAt(copies.at(-1)?.sendPosition ?? NEVER) === fact.lastAt &&
+        replies.length > 0 === fact.isAnswered &&
+        (fact.code === null || replies.every(({ body }) => body.code === fact.code))
+      );
+    }),
+
+  "answered-nothing-after": ({ node, from, type }, raw, shown) =>
+    shown.some((last) => {
+      const isAnswered = (input: RawMessage) =>
+        raw.to(input.src).some((reply) => isReplyTo(raw, reply, input));
+      const lastArrival = last.arrivalPositions.at(-1) ?? NEVER;
+      const later = raw.to(node).filter(({ arrivalPosition }) => arrivalPosition > lastArrival);
+      return isOnLink(last, from, node) && hasType(last, type) && !later.some(isAnswered);
+    }),
+
+  "sent-after-request": ({ node, type, count }, raw, shown) =>
+    shown.some((request) => {
+      const later = raw.messages.filter(
+        ({ src, sendPosition }) => src === node && sendPosition > request.arrivalPosition,
+      );
+      return (
+        isClient(request.src) && request.dest === node && hasType(request, type) && later.length === count
+      );
+    }),
+
+  "nodes-resend": exempting({ resendsAnswered: SAYS_LESS }, ({ resendsAnswered }, raw) => {
+    const identify = ({ src, dest, body }: RawMessage) =>
+      `${src} ${dest} ${toJson({ ...body, msg_id: null })}`;
+    const firstCopies = new Map<string, RawMessage>();
+    return raw.messages.some((message) => {
+      if (message.values.length === 0 || !isNode(message.src)) return false;
+      const first = firstCopies.get(identify(message));
+      if (first === undefined) firstCopies.set(identify(message), message);
+      if (first === undefined || !resendsAnswered) return first !== undefined;
+      return raw
+        .to(first.src)
+        .some((reply) => mayAnswer(reply, first) && reply.arrivalPosition < message.sendPosition);
+    });
+  }),
+
+  "stopped-resending": ({ node, to, value, from, type, relation }, raw, shown) => {
+    const hasValue = ({ values }: RawMessage) => values.includes(value);
+    const lost = raw.to(to).findLast((message) => message.src === node && hasValue(message));
+    if (lost === undefined) return false;
+    return shown.some((last) => {
+      const isAfter = last.arrivalPositions.some((position) => position > lost.sendPosition);
+      if (!isAfter || !isOnLink(last, from, node) || !hasType(last, type)) return false;
+      if (relation === "msg_id" || relation === "in_reply_to")
+        return last.body[relation] === lost.body.msg_id;
+      const answered = shown.filter((message) => mayAnswer(last, message));
+      if (relation === "same-value") return answered.some(hasValue);
+      return relation === "other-value" && answered.some((message) => !hasValue(message));
+    });
+  },
+};
+
+function isReplyTo(raw: RawTrace, reply: RawMessage, call: RawMessage): boolean {
+  if (raw.replyTo(call) === reply) return true;
+  return (
+    call.body.msg_id !== undefined && reply.body.in_reply_to === call.body.msg_id && mayAnswer(reply, call)
+  );
+}
+
+/** Without `in_reply_to`, a reply repeats a field of its request. */
+function mayAnswer(reply: RawMessage, call: RawMessage): boolean {
+  if (!isOnLink(reply, call.dest, call.src) || reply.sendPosition < call.arrivalPosition) return false;
+  if (reply.body.in_reply_to !== undefined) return reply.body.in_reply_to === call.body.msg_id;
+  return Object.keys(reply.body).some(
+    (name) => name !== "type" && toJson(reply.body[name]) === toJson(call.body[name]),
+  );
+}
+
+function isFollowedByNothing(raw: RawTrace, { dest, arrivalPosition }: RawMessage): boolean {
+  if (arrivalPosition === NEVER) return false;
+  const arrivals = raw.to(dest).flatMap(({ arrivalPositions }) => arrivalPositions);
+  const next = arrivals.sort((a, b) => a - b).find((position) => position > arrivalPosition) ?? NEVER;
+  return !raw.messages.some(
+    ({ src, sendPosition }) => src === dest && arrivalPosition < sendPosition && sendPosition < next,
+  );
+}
