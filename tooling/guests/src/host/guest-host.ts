@@ -256,6 +256,11 @@ class GuestNode implements HostedNode, GuestSystem {
     return machine.lastReading;
   }
 
+  noteReading(reading: Nanoseconds): void {
+    const { machine } = this.#context;
+    machine.lastReading = Math.max(machine.lastReading, reading);
+  }
+
   setTimer(delay: Nanoseconds, callback: () => void): Scheduled {
     const { clock, lastReading } = this.#context.machine;
     let isCancelled = false;

@@ -1,40 +1,143 @@
-import { closeSync, openSync, readSync, writeSync } from "node:fs";
-import { join } from "node:path";
-import { parseReply, type Reply } from "./protocol.ts";
+/** The simulator's connection to one process. The pipes of `spawn` cannot be read synchronously, so it uses FIFOs. */
+import { closeSync, writeSync } from "node:fs";
+import { type Keeper, TICKS_PER_SECOND } from "./keeper.ts";
+import { readProcessState } from "./process-state.ts";
+import { type Effect, parseReply, type Reply } from "./protocol.ts";
 
-const NEWLINE = 0x0a;
+/** A process that sleeps this long within one request waits for something other than the simulator. */
+const MAX_ASLEEP_TICKS = 2 * TICKS_PER_SECOND;
 
-/** All channels of a thread share this, because only one of them is read at a time. */
-let received = Buffer.alloc(1 << 16);
+/** A process that has ended may have replied just before, and that reply comes with the next read. */
+const MAX_ENDED_TICKS = 2;
 
-/** A pair of FIFOs. The pipes of `spawn` cannot be read synchronously, and an event of the clock cannot wait otherwise. */
+const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
+
+/** The process will never reply. All processes of its keeper are ended, because it may have left half a reply. */
+export class ProcessLost extends Error {
+  override readonly name: string = "ProcessLost";
+  readonly state: "asleep" | "ended";
+  readonly lastWords: readonly Effect[];
+
+  constructor(state: "asleep" | "ended", lastWords: readonly Effect[] = []) {
+    super(state === "ended" ? "the process has ended" : "the process does not reply");
+    this.state = state;
+    this.lastWords = lastWords;
+  }
+}
+
+/** The channel on which this thread has waited for more than a tick. */
+let slowChannel: Channel | null = null;
+let slowPidSlot: Int32Array = new Int32Array(1);
+
+/** Keeps the id of a process for which this thread has long waited in `slot[0]`, so that a watchdog can measure it. */
+export function publishSlowProcess(slot: Int32Array): void {
+  slowPidSlot = slot;
+}
+
+/** Returns the last words of the process for which this thread has long waited, if there is one. */
+export function interruptSlowProcess(): readonly Effect[] {
+  return slowChannel?.interrupt() ?? [];
+}
+
 export class Channel {
-  readonly #requests: number;
-  readonly #replies: number;
+  readonly #keeper: Keeper;
+  readonly #requestFd: number;
+  readonly #pid: number;
+  #placeholderFd: number | null;
+  #isClosed = false;
 
-  /** Blocks until the other side has opened the FIFOs. */
-  constructor(folder: string) {
-    this.#requests = openSync(join(folder, "requests"), "w");
-    this.#replies = openSync(join(folder, "replies"), "r");
+  /** @param placeholderFd - a reader of the requests that stands in until the process has opened them itself */
+  constructor(keeper: Keeper, pid: number, requestFd: number, placeholderFd: number | null = null) {
+    this.#keeper = keeper;
+    this.#pid = pid;
+    this.#requestFd = requestFd;
+    this.#placeholderFd = placeholderFd;
   }
 
-  /** Returns the reply to a request, or null if the other side has ended. */
-  exchange(head: string, payload: Uint8Array): Reply | null {
-    const bytes = Buffer.concat([Buffer.from(`${head} ${payload.length}\n`), payload]);
-    for (let sent = 0; sent < bytes.length; ) sent += writeSync(this.#requests, bytes, sent);
-    let length = 0;
-    do {
-      if (length === received.length) received = Buffer.concat([received, received]);
-      const count = readSync(this.#replies, received, length, received.length - length, null);
-      if (count === 0) return null;
-      length += count;
-    } while (received[length - 1] !== NEWLINE);
-    return parseReply(received.toString("latin1", 0, length));
+  get isOpen(): boolean {
+    return !this.#isClosed && !this.#keeper.isClosed;
   }
 
-  /** The other side exits when its requests end. */
+  /**
+   * Sends a request, and blocks until its reply has come.
+   * @throws {ProcessLost | ProtocolError}
+   */
+  exchange(head: string, payload: string | Uint8Array = ""): Reply {
+    try {
+      this.#send(head, payload);
+      const reply = parseReply(this.#receive());
+      this.#closePlaceholder();
+      return reply;
+    } catch (error) {
+      this.#keeper.close();
+      throw error;
+    } finally {
+      if (slowChannel === this) this.#markAsSlow(false);
+    }
+  }
+
+  /** Asks a process that is within a turn for its effects and its stack. It exits then. */
+  interrupt(): readonly Effect[] {
+    try {
+      process.kill(this.#pid, "SIGURG");
+      let line = "";
+      for (let ticks = 0; ticks < LAST_WORDS_TICKS; ) {
+        const piece = this.#keeper.read();
+        if (piece === "") ticks += 1;
+        line += piece;
+        if (piece.endsWith("\n")) return parseReply(line).effects;
+      }
+    } catch {
+      // Last words only add to a report.
+    }
+    return [];
+  }
+
+  /** The process exits when its requests end. */
   close(): void {
-    closeSync(this.#requests);
-    closeSync(this.#replies);
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    closeSync(this.#requestFd);
+    this.#closePlaceholder();
+  }
+
+  #send(head: string, payload: string | Uint8Array): void {
+    if (!this.isOpen) throw new ProcessLost("ended");
+    const line = `${head} ${Buffer.byteLength(payload)}\n`;
+    const bytes =
+      typeof payload === "string" ? Buffer.from(line + payload) : Buffer.concat([Buffer.from(line), payload]);
+    try {
+      for (let sent = 0; sent < bytes.length; ) sent += writeSync(this.#requestFd, bytes, sent);
+    } catch {
+      throw new ProcessLost("ended");
+    }
+  }
+
+  #receive(): string {
+    const ticks = { all: 0, awake: 0, asleep: 0, ended: 0 };
+    let line = "";
+    for (;;) {
+      const piece = this.#keeper.read();
+      line += piece;
+      if (piece.endsWith("\n")) return line;
+      if (piece !== "") continue;
+      ticks.all += 1;
+      // The first tick may have been written long before the request.
+      if (ticks.all === 1) continue;
+      this.#markAsSlow(true);
+      ticks[readProcessState(this.#pid)] += 1;
+      if (ticks.ended >= MAX_ENDED_TICKS) throw new ProcessLost("ended");
+      if (ticks.asleep >= MAX_ASLEEP_TICKS) throw new ProcessLost("asleep", this.interrupt());
+    }
+  }
+
+  #markAsSlow(isSlow: boolean): void {
+    slowChannel = isSlow ? this : null;
+    Atomics.store(slowPidSlot, 0, isSlow ? this.#pid : 0);
+  }
+
+  #closePlaceholder(): void {
+    if (this.#placeholderFd !== null) closeSync(this.#placeholderFd);
+    this.#placeholderFd = null;
   }
 }

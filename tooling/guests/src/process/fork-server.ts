@@ -1,34 +1,89 @@
-import { execFileSync, spawn } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { Channel } from "./channel.ts";
+/** A process that loads a language's runtime once, and forks the nodes. That takes a hundredth of a start. */
+import { spawn } from "node:child_process";
+import { closeSync, constants, openSync, readFileSync } from "node:fs";
+import { Channel, ProcessLost } from "./channel.ts";
+import { type Keeper, openPlaceholder } from "./keeper.ts";
+import { ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 export interface ServerCommand {
-  readonly command: readonly string[];
+  readonly executable: string;
+  readonly args: readonly string[];
   readonly directory: string;
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** A process that loads a runtime once, and forks the nodes. */
+/** What makes one node differ from the others that are forked from the same server. */
+export interface Identity {
+  readonly seed: number;
+  /** The id that the program sees for its process. */
+  readonly pid: number;
+}
+
+/** The server has not started, or has stopped forking. The message is a clause. */
+export class ServerFailed extends Error {
+  override readonly name: string = "ServerFailed";
+}
+
 export class ForkServer {
-  readonly #channel: Channel;
+  readonly #keeper: Keeper;
+  /** Reads what the server has printed. The file itself is gone as soon as the server is lost. */
+  readonly #logFd: number;
+  readonly #requestFd: number;
+  /** The id of the process that was spawned. Undefined if there is none. */
+  readonly #launcherPid: number | undefined;
+  #channel: Channel | null = null;
 
-  constructor({ command, directory, env }: ServerCommand) {
-    const folder = mkdtempSync(join(tmpdir(), "glomers-"));
-    execFileSync("mkfifo", ["requests", "replies"], { cwd: folder });
-    const script = 'exec "$@" 3<"$0/requests" 4>"$0/replies"';
-    spawn("/bin/sh", ["-c", script, folder, ...command], { cwd: directory, stdio: "ignore", env }).unref();
-    this.#channel = new Channel(folder);
-    rmSync(folder, { recursive: true });
+  /** Does not wait, so that several servers can load at the same time. */
+  constructor(keeper: Keeper, { executable, args, directory, env }: ServerCommand) {
+    this.#keeper = keeper;
+    const logPath = keeper.createPath();
+    const requests = keeper.createFifo();
+    const placeholder = openPlaceholder(requests);
+    this.#requestFd = openSync(requests, constants.O_WRONLY);
+    const readFd = openSync(requests, constants.O_RDONLY);
+    const logFd = openSync(logPath, "w");
+    this.#logFd = openSync(logPath, "r");
+    const stdio = ["ignore" as const, logFd, logFd, readFd, keeper.replyFd];
+    // It leads a process group, which the nodes inherit.
+    const launcher = spawn(executable, args, { cwd: directory, env, stdio, detached: true });
+    launcher.on("error", () => {}).unref();
+    this.#launcherPid = launcher.pid;
+    if (launcher.pid !== undefined) keeper.adopt(launcher.pid);
+    for (const fd of [placeholder, readFd, logFd]) closeSync(fd);
   }
 
-  fork(seed: number): Channel {
-    const folder = mkdtempSync(join(tmpdir(), "glomers-"));
-    if (this.#channel.exchange(`fork ${seed}`, Buffer.from(folder)) === null)
-      throw new Error("the fork server has ended");
-    const channel = new Channel(folder);
-    rmSync(folder, { recursive: true });
-    return channel;
+  /** @throws {ServerFailed} */
+  fork({ seed, pid }: Identity): Channel {
+    try {
+      this.#channel ??= this.#connect();
+      const requests = this.#keeper.createPath();
+      const realPid = readPid(this.#channel.exchange(`fork ${seed} ${pid}`, requests));
+      const placeholder = openPlaceholder(requests);
+      return new Channel(this.#keeper, realPid, openSync(requests, constants.O_WRONLY), placeholder);
+    } catch (error) {
+      if (!(error instanceof ProcessLost || error instanceof ProtocolError)) throw error;
+      this.#keeper.close();
+      const lastLine = readFileSync(this.#logFd, "utf8").trim().split("\n").at(-1);
+      throw new ServerFailed(lastLine || error.message);
+    }
   }
+
+  close(): void {
+    closeSync(this.#requestFd);
+    closeSync(this.#logFd);
+  }
+
+  #connect(): Channel {
+    if (this.#launcherPid === undefined) throw new ServerFailed("its executable does not start");
+    const reply = new Channel(this.#keeper, this.#launcherPid, this.#requestFd).exchange("start");
+    return new Channel(this.#keeper, readPid(reply), this.#requestFd);
+  }
+}
+
+function readPid({ effects: [effect] }: Reply): number {
+  if (effect?.[0] !== "forked") throw new ProtocolError("the server has not forked");
+  const pid = readNumber(effect, 1);
+  // A signal for 0 or less would go to a whole group.
+  if (!Number.isInteger(pid) || pid <= 1) throw new ProtocolError(`${pid} is no id of a process`);
+  return pid;
 }

@@ -14,7 +14,7 @@ export interface PlannedPause {
 export interface ProcessInstrumentation {
   /** @param messages - the ids of the messages that the turn puts on stdin */
   beginTurn(messages: readonly number[]): PlannedPause | null;
-  /** Returns the line that has caused an effect `out` or `unsupported`, whose items from index 2 on say where it was. */
+  /** Returns the line that has caused an effect `out`, whose items from index 2 on say where it was. */
   locate(effect: Effect): SourceLocation | undefined;
   /** Returns the payload that answers an effect `ask`. */
   answer(effect: Effect): Uint8Array;

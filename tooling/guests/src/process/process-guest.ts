@@ -1,90 +1,167 @@
-/** Runs a node as a real process, which runs only while the simulator waits for it. */
+/**
+ * Runs a node as a real process that takes turns with the simulator: while one runs, the other is blocked. A runner
+ * within the process gives the program its time, chance and streams, so a run is a function of the seed.
+ *
+ * Nothing here knows the program's language. `protocol.ts` says what a runner must do.
+ */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
-import { Utf8Stream } from "../go/run/utf8-stream.ts";
+import { toUserPath } from "../files.ts";
 import type { Chunk, Guest, GuestSystem } from "../host/guest.ts";
-import type { Channel } from "./channel.ts";
+import { Utf8Stream } from "../host/utf8-stream.ts";
+import { type Channel, interruptSlowProcess, ProcessLost } from "./channel.ts";
+import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";
-import { type Effect, type Reply, readNumber, readString } from "./protocol.ts";
+import { type Effect, ProtocolError, type Reply, readNumber, readString } from "./protocol.ts";
 
-const NO_PAYLOAD = new Uint8Array();
+const BIN_ADVICE = "Run the program in real time, with --bin.";
+
+const MAX_PRINTED_FRAMES = 10;
+
+const NO_INPUT: Chunk = { text: "", messages: [] };
+
+export interface ProcessOptions {
+  /** @throws {ServerFailed} */
+  readonly fork: () => Channel;
+  readonly instrumentation: ProcessInstrumentation;
+  /** The user's working directory. Source locations are paths from there. */
+  readonly directory: string;
+}
 
 export class ProcessGuest implements Guest {
   readonly #system: GuestSystem;
-  readonly #channel: Channel;
-  readonly #instrumentation: ProcessInstrumentation;
+  readonly #options: ProcessOptions;
   readonly #stdout = new Utf8Stream();
   readonly #stderr = new Utf8Stream();
+  #channel: Channel | null = null;
   #timer: { readonly at: Nanoseconds; readonly scheduled: Scheduled } | null = null;
 
-  constructor(system: GuestSystem, channel: Channel, instrumentation: ProcessInstrumentation) {
+  constructor(system: GuestSystem, options: ProcessOptions) {
     this.#system = system;
-    this.#channel = channel;
-    this.#instrumentation = instrumentation;
+    this.#options = options;
   }
 
   start(): void {
-    this.input({ text: "", messages: [] });
+    this.input(NO_INPUT);
   }
 
   input({ text, messages }: Chunk): void {
     const system = this.#system;
-    const pause = this.#instrumentation.beginTurn(messages);
+    const pause = this.#options.instrumentation.beginTurn(messages);
     const now = system.readClock();
     const [wallMs, wallNs] = system.toWallTime(now);
     const head = `turn ${now} ${wallMs} ${Math.round(wallNs)} ${pause?.steps ?? -1} ${pause?.pauseMs ?? 0}`;
-    const { wakeAt } = this.#run(head, Buffer.from(text));
-    if (wakeAt === this.#timer?.at) return;
-    this.#timer?.scheduled.cancel();
-    const fire = (): void => {
-      this.#timer = null;
-      this.start();
-    };
-    this.#timer =
-      wakeAt === null ? null : { at: wakeAt, scheduled: system.setTimer(Math.max(1, wakeAt - now), fire) };
+    const { clock, wakeAt } = this.#request(head, text);
+    system.noteReading(clock);
+    if (wakeAt !== (this.#timer?.at ?? null)) this.#setTimer(wakeAt, Math.max(now, clock));
   }
 
   inspect(): void {
-    this.#run(`inspect ${Math.ceil(this.#system.now())}`, NO_PAYLOAD);
+    if (this.#channel?.isOpen === true) this.#request(`inspect ${Math.ceil(this.#system.now())}`, "");
   }
 
   dispose(): void {
-    this.#channel.close();
+    this.#timer?.scheduled.cancel();
+    this.#channel?.close();
   }
 
-  #run(head: string, payload: Uint8Array): Reply {
-    const reply = this.#channel.exchange(head, payload) ?? this.#system.abortRun("has lost its process");
-    for (const effect of reply.effects) {
-      if (effect[0] === "ask") return this.#run("answer", this.#instrumentation.answer(effect));
+  #setTimer(at: Nanoseconds | null, latestReading: Nanoseconds): void {
+    this.#timer?.scheduled.cancel();
+    this.#timer = null;
+    if (at === null) return;
+    const scheduled = this.#system.setTimer(Math.max(1, at - latestReading), () => {
+      this.#timer = null;
+      this.input(NO_INPUT);
+    });
+    this.#timer = { at, scheduled };
+  }
+
+  /** Applies all effects of a request, and returns its last reply. */
+  #request(head: string, text: string): Reply {
+    try {
+      this.#channel ??= this.#options.fork();
+      let reply = this.#channel.exchange(head, text);
+      for (;;) {
+        const answer = this.#applyAll(reply.effects);
+        if (answer === null) return reply;
+        reply = this.#channel.exchange("answer", answer);
+      }
+    } catch (error) {
+      return this.#abortFor(error);
+    }
+  }
+
+  /** Returns the answer for which the process waits, if it does. */
+  #applyAll(effects: readonly Effect[]): Uint8Array | string | null {
+    for (const effect of effects) {
+      if (effect[0] === "ask") return this.#options.instrumentation.answer(effect);
+      if (effect[0] === "more") return "";
       this.#apply(effect);
     }
-    return reply;
+    return null;
   }
 
   #apply(effect: Effect): void {
     const system = this.#system;
+    const { instrumentation } = this.#options;
     switch (effect[0]) {
       case "out":
-        system.writeStdout(this.#stdout.decode(readBytes(effect)), this.#instrumentation.locate(effect));
+        system.writeStdout(decode(readString(effect, 1), this.#stdout), instrumentation.locate(effect));
         break;
       case "err":
-        system.writeStderr(this.#stderr.decode(readBytes(effect)));
+        system.writeStderr(decode(readString(effect, 1), this.#stderr));
         break;
       case "exit":
-        system.exit(readNumber(effect, 1));
+        // As on Unix, only the lowest byte of the code survives.
+        system.exit(readNumber(effect, 1) & 0xff);
         break;
-      case "unsupported":
-        system.abortUnsupported(`${readString(effect, 1)}.`, "Run the program in real time, with --bin.");
+      case "lack":
+        this.#abortForLack(readString(effect, 1) + this.#describePlace(effect));
         break;
-      case "stuck":
-        system.abortRun(readString(effect, 1));
+      case "doubt":
+        system.reportUnsupported(readString(effect, 1) + this.#describePlace(effect), BIN_ADVICE);
         break;
       default:
-        this.#instrumentation.apply(effect);
+        instrumentation.apply(effect);
     }
+  }
+
+  /** A process may fail for a reason of ours, so only real time can tell whether the node is at fault. */
+  #abortFor(error: unknown): never {
+    if (error instanceof ServerFailed || error instanceof ProtocolError)
+      return this.#system.abortUnsupported(`cannot run in virtual time: ${error.message}.`, BIN_ADVICE);
+    if (!(error instanceof ProcessLost)) throw error;
+    if (error.state === "ended")
+      return this.#system.abortUnsupported("was killed, or has crashed in native code.", BIN_ADVICE);
+    for (const effect of error.lastWords) if (effect[0] === "err") this.#apply(effect);
+    const frame = error.lastWords.find(isFrame);
+    return this.#abortForLack(`waits in native code${frame === undefined ? "" : this.#describePlace(frame)}`);
+  }
+
+  #abortForLack(action: string): never {
+    return this.#system.abortUnsupported(`${action}, which cannot work in virtual time.`, BIN_ADVICE);
+  }
+
+  #describePlace(effect: Effect): string {
+    return effect[2] === undefined ? "" : ` at ${describeLine(effect, this.#options.directory)}`;
   }
 }
 
-function readBytes(effect: Effect): Uint8Array {
-  return Buffer.from(readString(effect, 1), "latin1");
+/** Formats the frames of the process that this thread is stuck waiting for, innermost first. That ends the process. */
+export function describeProcessStack(directory: string): readonly string[] {
+  const frames = interruptSlowProcess().filter(isFrame).slice(0, MAX_PRINTED_FRAMES);
+  return frames.map((frame) => `${readString(frame, 1)} (${describeLine(frame, directory)})`);
+}
+
+function isFrame(effect: Effect): boolean {
+  return effect[0] === "frame";
+}
+
+function describeLine(effect: Effect, directory: string): string {
+  return `${toUserPath(readString(effect, 2), directory)}:${readNumber(effect, 3)}`;
+}
+
+/** @param bytes - has a character for each byte */
+function decode(bytes: string, stream: Utf8Stream): string {
+  return stream.decode(Buffer.from(bytes, "latin1"));
 }

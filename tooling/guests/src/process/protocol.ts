@@ -1,15 +1,34 @@
 /**
- * The protocol between the simulator and a process that takes turns with it.
+ * The protocol between the simulator and a *runner*: the code within a process that makes it take turns.
  *
- * The process reads requests on descriptor 3, and answers each with one reply on descriptor 4. A request is a line of
- * words, of which the last is the length of the payload that follows:
+ * A process reads requests from a FIFO, and answers each with one reply on descriptor 4. A request is a line of words,
+ * of which the last is the length of the payload that follows. A reply is one line of JSON in ASCII:
+ * `[CLOCK, WAKE_AT, [EFFECT, ...]]`. Times are nanoseconds since the run began. CLOCK is the latest time that the process
+ * has read, and WAKE_AT is -1 if it waits only for input. A process exits when its requests end.
  *
- *     turn NOW WALL_MS WALL_NS STEPS PAUSE_MS LENGTH    run until all threads wait; the payload is for stdin
+ * The fork server has its requests on descriptor 3. It answers both with the effect `["forked", REAL_PID]`:
+ *
+ *     start 0                   go on in a child, and exit, so that the simulator has nothing to reap
+ *     fork SEED PID LENGTH      create the FIFO that the payload names, and fork a node, which opens and unlinks it
+ *
+ * A node gets these:
+ *
+ *     turn NOW WALL_MS WALL_NS STEPS PAUSE_MS LENGTH    run until all threads wait; the payload is for stdin.
+ *                                                       STEPS is -1 if no pause is planned
+ *     answer LENGTH                                     go on with the turn, after a last effect `ask` or `more`
  *     inspect NOW 0                                     the run is over: report what is left to say
- *     answer LENGTH                                     go on with the turn; the payload answers the effect `ask`
  *
- * A reply is one line of JSON in ASCII, `[WAKE_AT, [EFFECT, ...]]`. Times are nanoseconds since the run began. STEPS is
- * -1 if no pause is planned, and WAKE_AT is -1 if the process waits only for input.
+ * `process-guest.ts` applies these effects, and leaves all others to the language's `ProcessInstrumentation`:
+ *
+ *     out BYTES ..., err BYTES           a write, with a character for each byte
+ *     exit CODE                          the process has ended
+ *     lack ACTION [FILE LINE]            it cannot go on without what only real time has, and has ended
+ *     doubt ACTION [FILE LINE]           it goes on, but differs so much from a real one that a failure proves nothing
+ *     ask ...                            it needs the instrumentation's answer
+ *     more                               it has many effects, and sends these ahead
+ *     frame FUNCTION FILE LINE           a frame of the author's, innermost first
+ *
+ * On SIGURG, a node that is within a turn replies with its effects so far and the running thread's frames, and exits.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 
@@ -17,6 +36,7 @@ import type { Nanoseconds } from "@gossip-glomers/history";
 export type Effect = readonly [kind: string, ...details: unknown[]];
 
 export interface Reply {
+  readonly clock: Nanoseconds;
   /** Null if the process waits only for input. */
   readonly wakeAt: Nanoseconds | null;
   readonly effects: readonly Effect[];
@@ -31,9 +51,10 @@ export class ProtocolError extends Error {
 export function parseReply(line: string): Reply {
   const reply = parseJson(line);
   if (Array.isArray(reply)) {
-    const [wakeAt, effects]: unknown[] = reply;
-    if (typeof wakeAt === "number" && Array.isArray(effects) && effects.every(isEffect))
-      return { wakeAt: wakeAt < 0 ? null : wakeAt, effects };
+    const [clock, wakeAt, effects]: unknown[] = reply;
+    const hasTimes = typeof clock === "number" && typeof wakeAt === "number";
+    if (hasTimes && Array.isArray(effects) && effects.every(isEffect))
+      return { clock, wakeAt: wakeAt < 0 ? null : wakeAt, effects };
   }
   throw new ProtocolError(`${JSON.stringify(line.slice(0, 80))} is no reply`);
 }

@@ -225,7 +225,10 @@ export class GuestWorker {
       // A busy worker sends no messages, so its progress is sampled from shared memory.
       const watchdogTimer = setInterval(() => {
         const cause = watchdog.check({
-          usedMs: threadTimer.measure(Atomics.load(this.#status, SLOT.threadId)),
+          usedMs: threadTimer.measure(
+            Atomics.load(this.#status, SLOT.threadId),
+            Atomics.load(this.#status, SLOT.slowProcess),
+          ),
           step: Atomics.load(this.#status, SLOT.step),
           run: Atomics.load(this.#status, SLOT.run),
           workloadCall: Atomics.load(this.#status, SLOT.workloadCall),

@@ -37,10 +37,12 @@ export interface LoadedProgram {
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
+  /** Ends the processes that the program keeps between runs. */
+  close?(): void;
 }
 
 /**
- * A Go program or a server can replace another of its kind. A JavaScript program takes over its thread for good.
+ * A Go or Python program, or a server, can replace another of its kind. A JavaScript program takes over its thread for good.
  *
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
@@ -69,12 +71,13 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
       };
     }
     case "python": {
-      const { prepareRun } = loadPython(program);
+      const { prepareRun, describeStack, close } = loadPython(program);
       return {
         prepareRun: ({ preemptMs }) => asProcesses(prepareRun(preemptMs ?? 0)),
         prepareRecording: async ({ preemptMs }, recorder) =>
           asProcesses(prepareRun(preemptMs ?? 0, recorder)),
-        describeStack: () => [],
+        describeStack,
+        close,
       };
     }
     case "server": {

@@ -19,6 +19,7 @@ import {
 } from "@gossip-glomers/engine";
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
+import { publishSlowProcess } from "../process/channel.ts";
 import { Recorder } from "../record/recorder.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
@@ -176,6 +177,7 @@ async function whileWatched<Result>(work: () => Promise<Result>): Promise<Result
 
 /** Loading a server runs its module, which may throw, hang or print. */
 async function load(program: GuestProgram): Promise<void> {
+  loaded?.close?.();
   loaded = null;
   if (program.language !== "server") {
     loaded = await loadProgram(program);
@@ -259,6 +261,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
   const { directory, status }: WorkerData = workerData;
   Atomics.store(status, SLOT.threadId, getThreadId());
   publishRunningCall(status.subarray(SLOT.workloadCall));
+  publishSlowProcess(status.subarray(SLOT.slowProcess));
   Reflect.set(globalThis, LAST_WORDS_FUNCTION, sendLastWords);
   // The limit that V8 enforces covers only the heap.
   setInterval(() => {

@@ -34,16 +34,35 @@ export function getThreadId(): number {
 
 export class ThreadTimer {
   readonly #threadsFolder: string;
+  readonly #processesFolder: string;
   readonly #ownId = getThreadId();
   #threadCpuMs: number | null = null;
+  #awaited: { readonly pid: number; readonly cpuMs: number } | null = null;
   #processCpuMs = readProcessCpuMs();
 
-  constructor(threadsFolder = "/proc/self/task") {
+  constructor(threadsFolder = "/proc/self/task", processesFolder = "/proc") {
+    this.#processesFolder = processesFolder;
     this.#threadsFolder = threadsFolder;
   }
 
-  /** Returns the milliseconds that the thread has used since the previous call, which was one interval ago. */
-  measure(threadId: number): number {
+  /**
+   * Returns the milliseconds that the thread has used since the previous call, which was one interval ago.
+   * @param awaitedPid - the process that works for the thread, whose time counts instead; 0 if there is none
+   */
+  measure(threadId: number, awaitedPid = 0): number {
+    const usedMs = this.#measureThread(threadId);
+    return this.#measureAwaited(awaitedPid) ?? usedMs;
+  }
+
+  #measureAwaited(pid: number): number | null {
+    const before = this.#awaited;
+    const status = pid === 0 ? null : readThread(this.#processesFolder, pid);
+    this.#awaited = status === null ? null : { pid, cpuMs: status.cpuMs };
+    if (status === null) return null;
+    return before?.pid === pid ? status.cpuMs - before.cpuMs : 0;
+  }
+
+  #measureThread(threadId: number): number {
     const thread = readThread(this.#threadsFolder, threadId);
     if (thread === null) return SAMPLE_INTERVAL_MS;
     const processCpuMs = readProcessCpuMs();

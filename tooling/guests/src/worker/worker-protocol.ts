@@ -45,6 +45,8 @@ export const SLOT = {
   pendingBatches: 6,
   /** 1 while the worker waits for the main thread to change the working directory. */
   awaitsChdir: 7,
+  /** The id of a node's process for which the worker has long been waiting, or 0. */
+  slowProcess: 8,
 } as const;
 
 /** The name of a global function in the worker, which the main thread calls before it ends the worker. */

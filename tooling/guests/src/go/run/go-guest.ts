@@ -10,6 +10,7 @@ import type { SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
 import type { Chunk, CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
+import { Utf8Stream } from "../../host/utf8-stream.ts";
 import { writeCommandLine } from "./command-line.ts";
 import { GoMemory, wordAt } from "./go-memory.ts";
 import { FIRST_INSTRUMENTATION_CALL, HOST_CALLS, HOST_EVENTS } from "./host-calls.ts";
@@ -25,7 +26,6 @@ import {
 } from "./source-lines.ts";
 import { StdinQueue } from "./stdin-queue.ts";
 import { type StackFrame, SymbolTable } from "./symbol-table.ts";
-import { Utf8Stream } from "./utf8-stream.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
 
 const NS_PER_MS = 1e6;

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { Utf8Stream } from "../../host/utf8-stream.ts";
 import { StdinQueue } from "./stdin-queue.ts";
-import { Utf8Stream } from "./utf8-stream.ts";
 
 const texts = fc.array(fc.string({ unit: fc.constantFrom("a", "\n", "é", "€", "😀", "\ufeff") }));
 

@@ -1,6 +1,12 @@
-"""The runner's entry point: `start.py serve`, which forks nodes, or `start.py compile PATH IS_RECORDING`."""
+"""The runner's entry point: `start.py serve SETTINGS`, which forks nodes, or `start.py compile PATH IS_RECORDING`."""
 
 import sys
+
+MODULES_AT_START = frozenset(sys.modules)
+
+# Python has put this folder first, unless PYTHONSAFEPATH is set.
+if getattr(sys.flags, "safe_path", False):
+    sys.path.insert(0, __file__.rpartition("/")[0])
 
 if sys.argv[1] == "compile":
     import marshal
@@ -11,6 +17,11 @@ if sys.argv[1] == "compile":
     code = compile_source(sys.stdin.buffer.read(), path, is_recording == "1")
     sys.stdout.buffer.write(marshal.dumps(code))
 else:
+    from glomers_runner.interpreter import check_interpreter
+
+    check_interpreter()
+
     from glomers_runner.main import main
 
-    main()
+    del sys.path[0]
+    main(MODULES_AT_START)

@@ -10,16 +10,20 @@ REQUESTS_FD = 3
 REPLIES_FD = 4
 READ_BYTES = 1 << 16
 ONLY_FOR_INPUT = -1
+#: More are sent ahead, so that the simulator can end a loop that prints for ever.
+MAX_UNSENT_BYTES = 1 << 18
 
 # The originals, before other modules of the runner replace them.
 _read = os.read
 _write = os.write
+_dup2 = os.dup2
 exit_process = os._exit
 
 _encode = json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
 
 #: What the node has done since its last reply.
 effects: list[tuple[object, ...]] = []
+_unsent_bytes = 0
 
 
 def emit(*effect: object) -> None:
@@ -27,25 +31,44 @@ def emit(*effect: object) -> None:
     effects.append(effect)
 
 
+def emit_write(kind: str, data: bytes, *place: object) -> None:
+    global _unsent_bytes
+    effects.append((kind, data.decode("latin1"), *place))
+    _unsent_bytes += len(data)
+    if _unsent_bytes > MAX_UNSENT_BYTES:
+        emit("more")
+        reply()
+        receive()
+
+
 def ask(*question: object) -> bytes:
     """Asks the simulator for something that it has and the node lacks. No time passes, and no other thread runs."""
     emit("ask", *question)
-    reply(ONLY_FOR_INPUT)
+    reply()
     return receive()[1]
 
 
 def finish(*effect: object) -> NoReturn:
     """Ends the process with a last effect."""
     effects.append(effect)
-    reply(ONLY_FOR_INPUT)
+    reply()
     exit_process(0)
 
 
-def reply(wake_at: int) -> None:
-    data = (_encode((wake_at, effects)) + "\n").encode()
-    effects.clear()
+def reply(clock: int = 0, wake_at: int = ONLY_FOR_INPUT) -> None:
+    global _unsent_bytes
+    # Encoding may start the garbage collector, whose destructors may add effects.
+    batch = effects[:]
+    del effects[: len(batch)]
+    _unsent_bytes = 0
+    data = f"[{clock},{wake_at},{_encode(batch) if batch else '[]'}]\n".encode()
     while data:
         data = data[_write(REPLIES_FD, data) :]
+
+
+def read_requests_from(fd: int) -> None:
+    _dup2(fd, REQUESTS_FD)
+    os.close(fd)
 
 
 def receive() -> tuple[list[bytes], bytes]:

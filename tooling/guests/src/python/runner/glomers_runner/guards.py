@@ -1,70 +1,91 @@
-"""Notices what only a real process can do, so that the node is run in real time instead of being misjudged."""
+"""Notices what only a real process can do, so that the node runs in real time instead of being misjudged."""
+
+from __future__ import annotations
+
+import _thread
 import os
 import signal
 import sys
-import time
+from typing import Any, Callable
 
-from . import channel
-from . import scheduler as s
+from . import scheduler
+from .lacks import give_up, refuse
+from .patches import replace_builtins
 
-real_sleep, read_cpu = time.sleep, time.process_time
-STEP_SECONDS = 5  # Less than the worker's limit, whose message cannot tell waiting from computing.
-WRITES = os.O_WRONLY | os.O_RDWR
-ACTIONS = {
-    "subprocess.Popen": "starts a process",
-    "os.fork": "starts a process",
-    "os.posix_spawn": "starts a process",
-    "os.system": "starts a process",
-    "os.exec": "replaces its process",
-    "socket.bind": "opens a socket",
-    "socket.connect": "opens a socket",
-    "socket.sendto": "opens a socket",
-    "sqlite3.connect": "opens a database",
-    "os.mkdir": "changes a file",
-    "os.rename": "changes a file",
-    "os.remove": "changes a file",
-    "open": None,
-    "import": None,
+DATA_DIRECTORY = os.environ.get("GLOMERS_DATA_DIR", "")
+WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
+
+#: The audit events (PEP 578) of each action.
+EVENTS = {
+    "starts a process": "subprocess.Popen os.fork os.forkpty os.posix_spawn os.system os.exec",
+    "opens a socket": "socket.bind socket.connect socket.sendto socket.sendmsg",
+    "looks up a host": "socket.getaddrinfo socket.gethostbyname socket.gethostbyaddr socket.getnameinfo",
+    "opens a database": "sqlite3.connect",
+    "changes a file": "os.rename os.remove os.rmdir os.link os.symlink os.truncate os.chmod os.chown os.utime",
+    "creates a folder": "os.mkdir",
+    "locks a file": "fcntl.flock fcntl.lockf",
+    "sends a signal": "os.kill os.killpg signal.pthread_kill",
+    "calls native code through ctypes": "ctypes.dlsym",
 }
-# These wait in native code, or start processes without an audit event.
-MODULES = {"uvloop", "gevent", "eventlet", "trio", "_multiprocessing"}
+
+#: These wait in native code, or use processes and files without an audit event.
+NATIVE_MODULES = frozenset("uvloop gevent eventlet trio _multiprocessing _posixshmem _dbm _gdbm".split())
 
 
-def give_up(action):
-    channel.finish("unsupported", action)
-
-
-def audit(event, args):
-    if event not in ACTIONS:
+def _check_open(path: object, _mode: object, flags: int) -> None:
+    if path == 0:
+        give_up("reads stdin through a raw file")
+    if not isinstance(path, (str, bytes, os.PathLike)):
         return
-    if event == "open":
-        if args[0] in (0, 1, 2):
-            give_up("opens a standard stream in a way that is not simulated")
-        if args[2] & WRITES and args[0] != os.devnull:
-            give_up(f"writes the file {args[0]}")
-    elif event == "import":
-        if args[0] in MODULES:
-            give_up(f"imports {args[0]}")
-    else:
-        give_up(ACTIONS[event])
+    name = os.fsdecode(path)
+    if name == os.devnull:
+        return
+    if flags & WRITE_FLAGS:
+        give_up(f"writes the file {name}")
+    # These have the machine's chance, clocks and processes.
+    if name.startswith(("/dev/", "/proc/")):
+        give_up(f"reads {name}")
 
 
-def watch():
-    """The simulator's thread is blocked in a read during a turn, where nothing can interrupt it."""
-    turn = seconds = cpu = 0
-    while True:
-        real_sleep(1)
-        if not s.is_in_turn or turn != s.turn_count:
-            turn, seconds, cpu = s.turn_count, 0, read_cpu()
-            continue
-        seconds += 1
-        if read_cpu() - cpu >= STEP_SECONDS:
-            channel.finish("stuck", f"has computed for {STEP_SECONDS} s without waiting")
-        if seconds >= STEP_SECONDS and read_cpu() - cpu < 0.02:
-            give_up("waits in a call that is not simulated")
+def _check_folder(path: object) -> None:
+    if isinstance(path, (str, bytes, os.PathLike)) and os.path.normpath(os.fsdecode(path)) == DATA_DIRECTORY:
+        give_up("uses its data directory")
 
 
-def install():
-    signal.alarm = signal.setitimer = signal.pause = lambda *_: give_up("waits for a signal")
-    s.start_real_thread(watch, ())
+def _check_import(name: str, *_: object) -> None:
+    if name in NATIVE_MODULES:
+        give_up(f"imports {name}")
+
+
+def watch_events() -> None:
+    """Call it in the node, after the fork server has done what a node must not."""
+    checks: dict[str, Callable[..., None]] = {
+        "open": _check_open,
+        "import": _check_import,
+        "os.listdir": _check_folder,
+        "os.scandir": _check_folder,
+        "os.chdir": _check_folder,
+    }
+    for action, events in EVENTS.items():
+        checks.update(dict.fromkeys(events.split(), refuse(action)))
+
+    def audit(event: str, args: tuple[Any, ...]) -> None:
+        if event in checks:
+            checks[event](*args)
+
     sys.addaudithook(audit)
+
+
+def install() -> None:
+    """Replaces the functions that have no audit event."""
+    wait_for_signal = refuse("waits for a signal")
+    replace_builtins(
+        signal,
+        alarm=wait_for_signal,
+        setitimer=wait_for_signal,
+        raise_signal=refuse("sends a signal"),
+        # Nobody sends a node a signal that it survives.
+        pause=lambda: scheduler.wait(),
+    )
+    replace_builtins(_thread, interrupt_main=refuse("sends a signal"))
+    replace_builtins(os, times=refuse("reads the machine's clock"))

@@ -1,83 +1,92 @@
-"""`python -S start.py PROGRAM [ARGUMENT...]` loads the runner and the usual modules once, and forks the nodes."""
-import gc
+"""Runs an unchanged Python program in virtual time.
+
+The runner replaces the lowest layer of the standard library: threads and locks, the raw streams, `select`, the clocks
+and chance. All above it, such as `threading`, `queue` and asyncio, is Python's own. One process, the fork server, does
+that once and forks the nodes. A node then runs only while the simulator waits for it: see `scheduler.py`.
+"""
+
+from __future__ import annotations
+
 import os
 import site
 import sys
-import types
 
-from . import channel, guards, loader, patches, preemption, settings, streams, threads, world
-from . import scheduler as s
+from . import (
+    chance,
+    channel,
+    clocks,
+    descriptors,
+    fork_server,
+    guards,
+    hashes,
+    last_words,
+    loader,
+    patches,
+    preemption,
+    program,
+    real_pipes,
+    scheduler,
+    selection,
+    settings,
+    streams,
+    threads,
+)
 
+#: Loaded before the fork, so that no node must. asyncio alone takes as long as some runs.
 COMMON_MODULES = ("asyncio", "concurrent.futures.thread", "dataclasses", "datetime", "typing", "uuid")
 
 
-def run_program(path):
-    module = sys.modules["__main__"] = types.ModuleType("__main__")
-    module.__file__ = path
-    try:
-        if settings.MODULE is not None:
-            import runpy
-            runpy._run_module_as_main(settings.MODULE)
-        else:
-            exec(loader.load_code(path), vars(module))
-    except SystemExit as end:
-        if end.code is None or isinstance(end.code, int):
-            return end.code or 0
-        print(end.code, file=sys.stderr)
-        return 1
-    except BaseException as error:
-        traceback = error.__traceback__.tb_next
-        sys.excepthook(type(error), error.with_traceback(traceback), traceback)
-        return 1
-    return 0
+def main(modules_at_start: frozenset[str]) -> None:
+    """`modules_at_start` names the modules that the interpreter had loaded before the runner."""
+    install()
+    prepare_imports(modules_at_start)
+    identity = fork_server.serve()
+    chance.seed(identity.seed, identity.pid)
+    real_pipes.install()
+    last_words.install()
+    scheduler.begin_turn()
+    guards.watch_events()
+    channel.finish("exit", program.run())
 
 
-def serve_forks():
-    """Forks a node for each line `SEED FOLDER` of its requests, and returns only in that node."""
-    gc.collect()
-    gc.freeze()
-    while True:
-        (_, seed), payload = channel.receive()
-        folder = os.fsdecode(payload)
-        paths = [os.path.join(folder, name) for name in ("requests", "replies")]
-        for path in paths:
-            os.mkfifo(path)
-        if os.fork() == 0:
-            break
-        channel.reply(-1)
-        while os.waitpid(-1, os.WNOHANG)[0]:
-            pass
-    os.dup2(os.open(paths[0], os.O_RDONLY), channel.REQUESTS_FD)
-    os.dup2(os.open(paths[1], os.O_WRONLY), channel.REPLIES_FD)
-    # The garbage collector must start from the same counts, however many nodes came before.
-    gc.collect()
-    return int(seed)
-
-
-def main():
-    sys.argv = [settings.SCRIPT or "-m", *settings.ARGS]
+def install() -> None:
+    patches.install()
     threads.install()
+    descriptors.install()
     streams.install()
-    world.install_clock()
-    world.install_chance()
+    selection.install()
+    clocks.install()
+    chance.install()
+    hashes.install()
+    guards.install()
+    program.install()
     preemption.install()
     loader.install()
-    patches.install()
     if settings.IS_RECORDING:
         from . import record
+
         record.install()
-    os._exit = lambda code: channel.finish("exit", code)
-    # Only now, because a .pth file may import `threading`.
-    sys.path.pop(0)
+
+
+def prepare_imports(modules_at_start: frozenset[str]) -> None:
+    # Python was started with -S, because a .pth file may import `threading` before it is patched.
     site.main()
-    for name in COMMON_MODULES:
-        __import__(name)
-    sys.path.insert(0, os.getcwd() if settings.SCRIPT is None else os.path.dirname(os.path.realpath(settings.SCRIPT)))
-    world.seed_chance(serve_forks())
-    s.begin_turn()
-    guards.install()
-    code = run_program(sys.argv[0])
-    sys.modules["threading"]._shutdown()
-    sys.stdout.flush()
-    sys.stderr.flush()
-    channel.finish("exit", code)
+    folder = program.find_import_folder()
+    shadowed = list_shadowed_modules(folder) - modules_at_start
+    if not shadowed:
+        for name in COMMON_MODULES:
+            __import__(name)
+    for name in [name for name in sys.modules if name.partition(".")[0] in shadowed]:
+        del sys.modules[name]
+    if not getattr(sys.flags, "safe_path", False):
+        sys.path.insert(0, folder)
+
+
+def list_shadowed_modules(folder: str) -> set[str]:
+    """Lists the standard modules for which a real start would import the author's file, such as a `uuid.py`."""
+    standard = {name.removesuffix(".py") for name in os.listdir(os.path.dirname(os.__file__))}
+    own = set()
+    for name in os.listdir(folder):
+        if name.endswith(".py") or os.path.exists(os.path.join(folder, name, "__init__.py")):
+            own.add(name.removesuffix(".py"))
+    return own & standard

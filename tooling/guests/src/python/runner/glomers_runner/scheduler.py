@@ -19,8 +19,12 @@ start_real_thread = _thread.start_new_thread
 get_real_ident = _thread.get_ident
 
 MAIN_IDENT = 1
+#: No run lasts this long, and the simulator's numbers could not hold a much later deadline.
+FOR_EVER_SECONDS = 1e6
 #: About what a line of Python takes. With less, two results of `time.time()` would be the same float.
 READING_NS = 1_000
+#: A node that has read its clock this far ahead lets the simulator catch up, as in `while time.time() < deadline`.
+MAX_LEAD_NS = 1_000_000
 
 
 class Thread:
@@ -53,12 +57,13 @@ thread_count = 1
 now = 0
 #: The wall clock shows `now + wall_offset`.
 wall_offset = 0
-turn_count = 0
-is_in_turn = True
+is_in_turn = False
 chance = random.Random(0)
 
 #: Called as a turn begins, with the new bytes of stdin, and the planned pause: its steps, or -1, and its milliseconds.
 on_turn: list[Callable[[bytes, int, int], None]] = []
+#: Called as a turn ends. It may emit effects.
+on_turn_end: list[Callable[[], None]] = []
 #: Called at the end of the run, while all threads wait. It may emit effects, but must not wait.
 on_inspect: list[Callable[[], None]] = []
 
@@ -66,10 +71,14 @@ _ready: list[Thread] = []
 #: A heap of (deadline, wait_id, thread). An entry is stale once the thread has another `wait_id`.
 _timers: list[tuple[int, int, Thread]] = []
 _wait_count = 0
+_turn_began_at = 0
 
 
 def read_clock() -> int:
     global now
+    # A destructor may read the clock while its thread is about to wait.
+    if now - _turn_began_at > MAX_LEAD_NS and is_in_turn and not current.wait_id:
+        wait(0)
     now += READING_NS
     return now
 
@@ -79,12 +88,12 @@ def wait(seconds: float | None = None, subject: object = None) -> bool:
     global _wait_count
     me = current
     _wait_count += 1
-    if seconds is not None:
+    if seconds is not None and seconds < FOR_EVER_SECONDS:
         heapq.heappush(_timers, (now + int(seconds * 1e9) + 1, _wait_count, me))
     me.wait_id = _wait_count
     me.waits_for = subject
     me.waits_since = now
-    me.has_deadline = seconds is not None
+    me.has_deadline = seconds is not None and seconds < FOR_EVER_SECONDS
     me.has_timed_out = False
     me.polls = me.rounds = 0
     if _pass_baton() is not me:
@@ -129,10 +138,13 @@ def spawn(function: Callable[[], None]) -> Thread:
     thread = Thread(thread_count)
 
     def run() -> None:
+        nonlocal function
         thread.baton.acquire()
         try:
             function()
         finally:
+            # Destructors run now, while it is still this thread's turn.
+            del function
             for callback in thread.on_end:
                 callback()
             del threads[thread.ident]
@@ -161,20 +173,22 @@ def _end_turn() -> None:
     while _timers and _timers[0][2].wait_id != _timers[0][1]:
         heapq.heappop(_timers)
     is_in_turn = False
-    channel.reply(_timers[0][0] if _timers else channel.ONLY_FOR_INPUT)
+    for callback in on_turn_end:
+        callback()
+    channel.reply(now, _timers[0][0] if _timers else channel.ONLY_FOR_INPUT)
 
 
 def begin_turn() -> None:
-    global now, wall_offset, turn_count, is_in_turn
+    global now, wall_offset, is_in_turn, _turn_began_at
     words, text = channel.receive()
-    turn_count += 1
-    is_in_turn = True
     at = int(words[1])
     now = max(now, at)
     if words[0] == b"inspect":
         for inspect in on_inspect:
             inspect()
         return
+    is_in_turn = True
+    _turn_began_at = now
     wall_ms, wall_ns, steps, pause_ms = map(int, words[2:])
     wall_offset = wall_ms * 1_000_000 + wall_ns - at
     while _timers and _timers[0][0] <= now:

@@ -1,200 +1,117 @@
-"""Stdin, stdout, pipes and `select`. The buffers above them are Python's own, so a forgotten flush stays a bug."""
-import _socket
+"""`sys.stdin`, `sys.stdout` and `sys.stderr`. Their buffers are Python's own, so a forgotten flush stays a bug."""
+
+from __future__ import annotations
+
 import builtins
 import io
 import os
-import select
 import sys
+from typing import Any, Callable
 
-from . import channel
-from . import scheduler as s
-from .guards import give_up
-from .sources import find_sender
-from .threads import RLock
+from . import descriptors
+from .descriptors import STDERR_FD, STDIN_FD, STDOUT_FD
+from .locks import RLock
+from .patches import replace, replace_builtins
 
-FREE_POLLS = 100
-MAX_POLL_SECONDS = 0.008
-PATHS = {"/dev/stdin": 0, "/dev/stdout": 1, "/dev/stderr": 2}
+#: Python's choice for a pipe on Linux.
+BUFFER_BYTES = io.DEFAULT_BUFFER_SIZE if sys.version_info >= (3, 14) else 4096
+NAMES = {STDIN_FD: "stdin", STDOUT_FD: "stdout", STDERR_FD: "stderr"}
+FDS_BY_PATH = {
+    path: fd
+    for fd, name in NAMES.items()
+    for path in (f"/dev/{name}", f"/dev/fd/{fd}", f"/proc/self/fd/{fd}")
+}
 
-
-class Pipe:
-    def __init__(self):
-        self.data = b""
-        self.waiters = []
-
-    def put(self, data):
-        self.data += data
-        s.wake_all(self.waiters)
-        return len(data)
-
-    def take(self, count, blocking):
-        while not self.data:
-            if not blocking:
-                raise BlockingIOError(11, "Resource temporarily unavailable")
-            s.wait_in(self.waiters)
-        data, self.data = self.data[:count], self.data[count:]
-        s.current.polls = 0
-        return data
-
-
-stdin = Pipe()
-readers = {0: stdin}
-writers = {}
-
-
-def write_stdout(data):
-    channel.effects.append(("out", str(data, "latin1"), *find_sender()))
-    s.current.polls = 0
-    return len(data)
-
-
-def write_stderr(data):
-    channel.effects.append(("err", str(data, "latin1")))
-    return len(data)
-
-
-def read_fd(fd, count):
-    pipe = readers.get(fd)
-    if pipe is None:
-        return channel._read(fd, count)
-    return pipe.take(count, pipe.data or os.get_blocking(fd))
-
-
-def write_fd(fd, data):
-    return writers[fd](data) if fd in writers else channel._write(fd, data)
+_real_open: Callable[..., Any] = io.open
+_stdin_lock = RLock()
 
 
 class Raw(io.RawIOBase):
-    def __init__(self, fd):
+    def __init__(self, fd: int) -> None:
         self._fd = fd
-        self.name = ("<stdin>", "<stdout>", "<stderr>")[fd]
+        self.name = f"<{NAMES[fd]}>"
+        self.mode = "rb" if fd == STDIN_FD else "wb"
 
-    def fileno(self):
+    def fileno(self) -> int:
         return self._fd
 
-    def readable(self):
-        return self._fd == 0
+    def readable(self) -> bool:
+        return self._fd == STDIN_FD
 
-    def writable(self):
-        return self._fd != 0
+    def writable(self) -> bool:
+        return self._fd != STDIN_FD
 
-    def readinto(self, buffer):
-        data = read_fd(0, len(buffer))
+    def readinto(self, buffer: Any) -> int | None:
+        try:
+            data = descriptors.read(self._fd, len(buffer))
+        except BlockingIOError:
+            return None
         buffer[: len(data)] = data
         return len(data)
 
-    def write(self, data):
-        return writers[self._fd](data)
+    def write(self, buffer: Any) -> int:
+        return descriptors.write(self._fd, buffer)
 
 
-def serialize_reads(base):
+def _serialize_reads(base: type) -> Any:
     """A buffer holds a real lock while it waits. A second reader must wait for a simulated one instead."""
-    def guard(method):
-        def read(self, *args):
-            with stdin_lock:
+
+    def guard(method: Callable[..., object]) -> Callable[..., object]:
+        def read(self: object, *args: object) -> object:
+            with _stdin_lock:
                 return method(self, *args)
+
         return read
 
-    names = ("read", "read1", "readline", "readlines", "peek", "__next__")
-    return type(base.__name__, (base,), {name: guard(getattr(base, name)) for name in names if hasattr(base, name)})
+    names = ("read", "read1", "readinto", "readinto1", "readline", "peek", "__next__")
+    methods = {name: guard(getattr(base, name)) for name in names if hasattr(base, name)}
+    return type(base.__name__, (base,), methods)
 
 
-stdin_lock = RLock()
-BinaryReader, TextReader = serialize_reads(io.BufferedReader), serialize_reads(io.TextIOWrapper)
+BinaryReader = _serialize_reads(io.BufferedReader)
+TextReader = _serialize_reads(io.TextIOWrapper)
 
 
-def open_stream(fd, mode="r", buffering=-1, encoding=None, errors=None, newline=None, *_, **__):
-    stream = Raw(fd)
+def _open_stream(
+    fd: int,
+    mode: str = "r",
+    buffering: int = -1,
+    encoding: str | None = None,
+    errors: str | None = None,
+    newline: str | None = None,
+    closefd: bool = True,
+    opener: object = None,
+) -> Any:
+    """Has the parameters of `open`, but allows unbuffered text, as `python -u` makes it."""
+    stream: Any = Raw(fd)
     if buffering != 0:
-        stream = (io.BufferedWriter if fd else BinaryReader)(stream)
+        buffer = BinaryReader if fd == STDIN_FD else io.BufferedWriter
+        stream = buffer(stream, buffering if buffering > 1 else BUFFER_BYTES)
     if "b" in mode:
         return stream
-    wrapper = io.TextIOWrapper if fd else TextReader
-    return wrapper(stream, encoding or "utf-8", errors, newline, buffering == 1, buffering == 0)
+    wrapper = TextReader if fd == STDIN_FD else io.TextIOWrapper
+    text = wrapper(
+        stream, encoding, errors, newline, line_buffering=buffering == 1, write_through=buffering == 0
+    )
+    replace(text, mode=mode)
+    return text
 
 
-def note_poll():
-    """Returns how long a call that would not wait must wait all the same, so that a polling loop lets time pass."""
-    surplus = s.current.polls - FREE_POLLS
-    s.current.polls += 1
-    return 0 if surplus < 0 else min(MAX_POLL_SECONDS, 0.001 * (1 + surplus // 20))
+def _open(file: Any, *args: Any, **kwargs: Any) -> Any:
+    fd = FDS_BY_PATH.get(os.fsdecode(file)) if isinstance(file, (str, bytes, os.PathLike)) else file
+    if isinstance(fd, int) and fd in NAMES:
+        return _open_stream(fd, *args, **kwargs)
+    return _real_open(file, *args, **kwargs)
 
 
-def to_fd(file):
-    return file if isinstance(file, int) else file.fileno()
-
-
-def select_fds(to_read, to_write, _errors, timeout=None):
-    try:
-        pipes = [(file, readers[to_fd(file)]) for file in to_read if to_fd(file) not in (1, 2)]
-    except KeyError:
-        give_up("waits for a socket or a file")
-    readable = [file for file, pipe in pipes if pipe.data]
-    if readable or to_write:
-        return readable, list(to_write), []
-    me, polls = s.current, 0
-    if timeout == 0:
-        timeout, polls = note_poll(), me.polls
-        if timeout == 0:
-            return [], [], []
-    for _, pipe in pipes:
-        pipe.waiters.append(me)
-    s.wait(timeout)
-    me.polls = polls
-    for _, pipe in pipes:
-        if me in pipe.waiters:
-            pipe.waiters.remove(me)
-    return [file for file, pipe in pipes if pipe.data], [], []
-
-
-def connect(read_end, write_end):
-    pipe = readers[read_end] = Pipe()
-    writers[write_end] = pipe.put
-
-
-def patch_socket(socket):
-    """An event loop is woken through a pair of sockets. Their descriptors are real, but carry nothing."""
-    class End(socket.socket):
-        def send(self, data, flags=0):
-            return write_fd(self.fileno(), data)
-
-        def recv(self, count, flags=0):
-            return readers[self.fileno()].take(count, self.getblocking())
-
-        def close(self):
-            readers.pop(self.fileno(), None)
-            writers.pop(self.fileno(), None)
-            super().close()
-
-    def socketpair(*args):
-        a, b = (End(fileno=end.detach()) for end in _socket.socketpair(*args))
-        connect(a.fileno(), b.fileno())
-        connect(b.fileno(), a.fileno())
-        return a, b
-
-    socket.socketpair = socketpair
-
-
-def install():
-    s.on_turn.append(lambda text, _steps, _pause_ms: text and stdin.put(text))
-    writers.update({1: write_stdout, 2: write_stderr})
-    # Whatever reads the real stdin must block, for the watchdog to find. The end of a file would look like an exit.
-    os.dup2(os.pipe()[0], 0)
-    # `connect_write_pipe` refuses a file, which our own stderr may be.
-    os.dup2(1, 2)
-    real_open = io.open
-
-    def open_file(file, *args, **kwargs):
-        fd = PATHS.get(file, file) if isinstance(file, (str, int)) else None
-        return open_stream(fd, *args, **kwargs) if fd in (0, 1, 2) else real_open(file, *args, **kwargs)
-
-    builtins.open = io.open = open_file
-    os.read, os.write = read_fd, write_fd
-    select.select = select_fds.__call__  # `SelectSelector` stores it, and it must not become a method.
-    # `selectors` then falls back to `select`, on Linux and macOS alike.
-    for name in ("poll", "epoll", "kqueue", "devpoll"):
-        select.__dict__.pop(name, None)
-    is_unbuffered = bool(os.environ.get("PYTHONUNBUFFERED"))
-    sys.stdin = sys.__stdin__ = open_stream(0)
-    sys.stdout = sys.__stdout__ = open_stream(1, "w", 0 if is_unbuffered else -1)
-    sys.stderr = sys.__stderr__ = open_stream(2, "w", 1, errors="backslashreplace")
+def install() -> None:
+    for fd, name in NAMES.items():
+        real: io.TextIOWrapper = getattr(sys, name)
+        if fd != STDIN_FD and real.write_through:
+            buffering = 0
+        else:
+            buffering = 1 if fd == STDERR_FD else -1
+        stream = _open_stream(fd, real.mode, buffering, real.encoding, real.errors, "\n")
+        replace(sys, **{name: stream, f"__{name}__": stream})
+    replace_builtins(builtins, open=_open)
+    replace_builtins(io, open=_open)

@@ -1,202 +1,116 @@
 """Replaces `_thread` and `_queue`. The unchanged `threading`, `queue` and `concurrent.futures` build on them."""
+
+from __future__ import annotations
+
 import _thread
-import collections
 import sys
-import types
+from types import ModuleType
+from typing import Callable
 
-from . import scheduler as s
+from . import scheduler
+from .locks import Empty, Lock, RLock, SimpleQueue
+from .patches import after_import, replace, replace_builtins
 
+__all__ = ["Lock", "RLock", "SimpleQueue", "ThreadHandle", "install"]
 
-class Lock:
-    def __init__(self):
-        self._is_locked = False
-        self._holder = None
-        self._waiters = []
-
-    def acquire(self, blocking=True, timeout=-1):
-        if self._is_locked:
-            if not blocking or timeout == 0:
-                return False
-            deadline = None if timeout < 0 else s.now + timeout * 1e9
-            while self._is_locked:
-                if not s.wait_in(self._waiters, deadline and max(0, deadline - s.now) / 1e9, self):
-                    return False
-        self._is_locked = True
-        self._holder = s.current
-        return True
-
-    def release(self):
-        if not self._is_locked:
-            raise RuntimeError("release unlocked lock")
-        self._is_locked = False
-        if self._waiters:
-            s.wake_one(self._waiters)
-
-    def locked(self):
-        return self._is_locked
-
-    __enter__ = acquire
-
-    def __exit__(self, *_):
-        self.release()
-
-    _at_fork_reinit = __init__
+#: A thread that has passed the baton keeps the interpreter's lock until it blocks or ends, so that nothing runs beside
+#: its last destructors. Only the handler of a signal has to wait for this interval.
+SWITCH_INTERVAL_SECONDS = 1.0
 
 
-class RLock:
-    def __init__(self):
-        self._lock = Lock()
-        self._owner = None
-        self._count = 0
-
-    def acquire(self, blocking=True, timeout=-1):
-        if self._owner is not s.current:
-            if not self._lock.acquire(blocking, timeout):
-                return False
-            self._owner = s.current
-        self._count += 1
-        return True
-
-    def release(self):
-        if self._owner is not s.current:
-            raise RuntimeError("cannot release un-acquired lock")
-        self._count -= 1
-        if self._count == 0:
-            self._owner = None
-            self._lock.release()
-
-    def locked(self):
-        return self._owner is not None
-
-    __enter__ = acquire
-
-    def __exit__(self, *_):
-        self.release()
-
-    def _is_owned(self):
-        return self._owner is s.current
-
-    def _recursion_count(self):
-        return self._count if self._is_owned() else 0
-
-    def _release_save(self):
-        count, self._count = self._count, 1
-        self.release()
-        return count
-
-    def _acquire_restore(self, count):
-        self.acquire()
-        self._count = count
-
-    _at_fork_reinit = __init__
-
-
-class Empty(Exception):
-    pass
-
-
-class SimpleQueue:
-    __class_getitem__ = classmethod(types.GenericAlias)
-
-    def __init__(self):
-        self._items = collections.deque()
-        self._waiters = []
-
-    def put(self, item, block=True, timeout=None):
-        self._items.append(item)
-        s.wake_one(self._waiters)
-
-    def get(self, block=True, timeout=None):
-        while not self._items:
-            if not block or not s.wait_in(self._waiters, timeout, self):
-                raise Empty
-        return self._items.popleft()
-
-    put_nowait = put
-
-    def get_nowait(self):
-        return self.get(False)
-
-    def empty(self):
-        return not self._items
-
-    def qsize(self):
-        return len(self._items)
-
-
-def start_new_thread(function, args, kwargs=None):
-    def run():
+def start_new_thread(
+    function: Callable[..., object], args: tuple[object, ...], kwargs: dict[str, object] | None = None
+) -> int:
+    def run() -> None:
         try:
             function(*args, **(kwargs or {}))
         except SystemExit:
             pass
-        except BaseException:
-            sys.excepthook(*sys.exc_info())
+        except BaseException as error:
+            sys.excepthook(type(error), error, error.__traceback__)
 
-    return s.spawn(run).ident
+    return scheduler.spawn(run).ident
 
 
-def set_sentinel():
+def get_ident() -> int:
+    return scheduler.current.ident
+
+
+def set_sentinel() -> Lock:
     """Up to Python 3.12, `join` waits for a lock that is released when the thread ends."""
     sentinel = Lock()
-    s.current.on_end.append(lambda: sentinel.locked() and sentinel.release())
+
+    def release() -> None:
+        if sentinel.locked():
+            sentinel.release()
+
+    scheduler.current.on_end.append(release)
     return sentinel
 
 
 class ThreadHandle:
     """From Python 3.13 on, `join` waits for a handle."""
 
-    def __init__(self, ident=0):
+    def __init__(self, ident: int = 0) -> None:
         self.ident = ident
         self._is_done = False
-        self._waiters = []
+        self._waiters: list[scheduler.Thread] = []
 
-    def is_done(self):
+    def is_done(self) -> bool:
         return self._is_done
 
-    def join(self, timeout=None):
+    def join(self, timeout: float | None = None) -> None:
         if not self._is_done:
-            s.wait_in(self._waiters, None if timeout is None or timeout < 0 else timeout, self)
+            scheduler.wait_in(self._waiters, None if timeout is None or timeout < 0 else timeout, self)
 
-    def _set_done(self):
+    def _set_done(self) -> None:
         self._is_done = True
-        awaited_at_exit.pop(self, None)
-        s.wake_all(self._waiters)
+        _awaited_at_exit.pop(self, None)
+        scheduler.wake_all(self._waiters)
 
 
-awaited_at_exit = {}
+#: An ordered set.
+_awaited_at_exit: dict[ThreadHandle, None] = {}
 
 
-def start_joinable_thread(function, handle=None, daemon=True):
+def start_joinable_thread(
+    function: Callable[[], object], handle: ThreadHandle | None = None, daemon: bool = True
+) -> ThreadHandle:
     handle = handle or ThreadHandle()
-
-    def run():
-        try:
-            function()
-        finally:
-            handle._set_done()
-
+    handle.ident = start_new_thread(function, ())
+    scheduler.threads[handle.ident].on_end.append(handle._set_done)
     if not daemon:
-        awaited_at_exit[handle] = True
-    handle.ident = start_new_thread(run, ())
+        _awaited_at_exit[handle] = None
     return handle
 
 
-def join_all():
-    while awaited_at_exit:
-        next(iter(awaited_at_exit)).join()
+def join_all() -> None:
+    while _awaited_at_exit:
+        next(iter(_awaited_at_exit)).join()
 
 
-def install():
-    assert "threading" not in sys.modules
-    _thread.allocate_lock = _thread.LockType = _thread.lock = Lock
-    _thread.RLock = RLock
-    _thread.start_new_thread = start_new_thread
-    _thread.get_ident = _thread.get_native_id = lambda: s.current.ident
-    _thread._set_sentinel = set_sentinel
-    _thread.start_joinable_thread = start_joinable_thread
-    _thread._ThreadHandle = _thread._make_thread_handle = ThreadHandle
-    _thread._get_main_thread_ident = lambda: 1
-    _thread._shutdown = join_all
-    queue = sys.modules["_queue"] = types.ModuleType("_queue")
-    queue.Empty, queue.SimpleQueue = Empty, SimpleQueue
+def install() -> None:
+    if "threading" in sys.modules:
+        raise RuntimeError("threading was imported before the runner")
+    replace_builtins(
+        _thread,
+        allocate_lock=Lock,
+        LockType=Lock,
+        lock=Lock,
+        RLock=RLock,
+        start_new_thread=start_new_thread,
+        get_ident=get_ident,
+        get_native_id=get_ident,
+        _set_sentinel=set_sentinel,
+        start_joinable_thread=start_joinable_thread,
+        _ThreadHandle=ThreadHandle,
+        _make_thread_handle=ThreadHandle,
+        _get_main_thread_ident=lambda: scheduler.MAIN_IDENT,
+        _shutdown=join_all,
+    )
+    # The runner has already imported it, and `cached_property` runs the author's code under its lock.
+    after_import("functools", lambda functools: replace(functools, RLock=RLock))
+    queue = sys.modules["_queue"] = ModuleType("_queue")
+    replace(queue, Empty=Empty, SimpleQueue=SimpleQueue)
+    sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
+    replace_builtins(sys, setswitchinterval=lambda _seconds: None)

@@ -1,0 +1,18 @@
+import type { GuestSystem } from "../host/guest.ts";
+import type { Identity } from "./fork-server.ts";
+
+const MIN_PID = 1_000;
+/** With the processes of a run, this stays below Linux's limit of 2²². */
+const FIRST_PIDS = 3_000_000;
+
+/** Returns the identities for the processes of one run. As on a real machine, no two have the same id. */
+export function createIdentities(): (system: GuestSystem) => Identity {
+  let processCount = 0;
+  return ({ random, sharedRandom }) => {
+    processCount += 1;
+    return {
+      seed: Math.floor(random.split("process").float() * 2 ** 53),
+      pid: MIN_PID + sharedRandom.split("first pid").integer(FIRST_PIDS) + processCount,
+    };
+  };
+}

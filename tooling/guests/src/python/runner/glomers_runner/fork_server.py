@@ -1,0 +1,48 @@
+"""The fork server's side of the protocol in `process/protocol.ts`."""
+
+from __future__ import annotations
+
+import gc
+import os
+import signal
+from typing import NamedTuple
+
+from . import channel
+
+
+class Identity(NamedTuple):
+    seed: int
+    pid: int
+
+
+def serve() -> Identity:
+    """Forks a node for each request, and returns only in those nodes."""
+    channel.receive()
+    if not _fork():
+        channel.exit_process(0)
+    # The kernel then reaps the nodes.
+    signal.signal(signal.SIGCHLD, signal.SIG_IGN)
+    # A collection in a node would otherwise write to, and so copy, every page that the server has filled.
+    gc.collect()
+    gc.freeze()
+    while True:
+        (_, seed, pid), requests = channel.receive()
+        os.mkfifo(requests)
+        if _fork():
+            break
+    signal.signal(signal.SIGCHLD, signal.SIG_DFL)
+    fd = os.open(requests, os.O_RDONLY)
+    channel.read_requests_from(fd)
+    os.unlink(requests)
+    # The garbage collector must start from the same counts, however many nodes came before.
+    gc.collect()
+    return Identity(int(seed), int(pid))
+
+
+def _fork() -> bool:
+    """Returns True in the child."""
+    pid = os.fork()
+    if pid != 0:
+        channel.emit("forked", pid)
+        channel.reply()
+    return pid == 0

@@ -1,0 +1,39 @@
+"""Tells the simulator of what virtual time lacks. An action continues a sentence that begins with the node's name."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import Iterator
+from types import FrameType
+from typing import Callable, NoReturn
+
+from . import channel
+from .sources import is_own
+
+
+def give_up(action: str) -> NoReturn:
+    """Ends the run before the action has any effect. An exception would not do, as the program may catch it."""
+    channel.finish("lack", action, *_find_place())
+
+
+def refuse(action: str) -> Callable[..., NoReturn]:
+    """Returns a stand-in for a function."""
+    return lambda *_args, **_kwargs: give_up(action)
+
+
+def doubt(action: str) -> None:
+    """Lets the run go on. If it fails, the node is not judged."""
+    channel.emit("doubt", action, *_find_place())
+
+
+def walk_own_frames(frame: FrameType | None) -> Iterator[FrameType]:
+    """Yields the frames in the author's files, from this one outwards."""
+    while frame is not None:
+        if is_own(frame.f_code.co_filename):
+            yield frame
+        frame = frame.f_back
+
+
+def _find_place() -> tuple[object, ...]:
+    frame = next(walk_own_frames(sys._getframe()), None)
+    return () if frame is None else (frame.f_code.co_filename, frame.f_lineno)

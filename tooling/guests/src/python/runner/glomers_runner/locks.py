@@ -1,0 +1,148 @@
+"""The locks of `_thread` and the queue of `_queue`, which wait in the scheduler."""
+
+from __future__ import annotations
+
+import collections
+from typing import Generic, TypeVar
+
+from . import scheduler
+from .scheduler import Thread
+
+T = TypeVar("T")
+
+
+def _to_deadline(seconds: float | None) -> float | None:
+    return None if seconds is None else scheduler.now + seconds * 1e9
+
+
+def _get_seconds_until(deadline: float | None) -> float | None:
+    return None if deadline is None else max(0, deadline - scheduler.now) / 1e9
+
+
+class Lock:
+    def __init__(self) -> None:
+        self._is_locked = False
+        #: The thread that acquired it last. Any thread may release it.
+        self._holder: Thread | None = None
+        self._waiters: list[Thread] = []
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if timeout != -1:
+            if not blocking:
+                raise ValueError("can't specify a timeout for a non-blocking call")
+            if timeout < 0:
+                raise ValueError("timeout value must be a non-negative number")
+        if self._is_locked:
+            if not blocking or timeout == 0:
+                return False
+            deadline = _to_deadline(None if timeout < 0 else timeout)
+            # As with a real lock, a running thread may take it before the one that was woken.
+            while self._is_locked:
+                if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
+                    return False
+        self._is_locked = True
+        self._holder = scheduler.current
+        return True
+
+    def release(self) -> None:
+        if not self._is_locked:
+            raise RuntimeError("release unlocked lock")
+        self._is_locked = False
+        if self._waiters:
+            scheduler.wake_one(self._waiters)
+
+    def locked(self) -> bool:
+        return self._is_locked
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
+    __enter__ = acquire
+    _at_fork_reinit = __init__
+
+
+class RLock:
+    def __init__(self) -> None:
+        self._lock = Lock()
+        self._owner: Thread | None = None
+        self._count = 0
+
+    def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
+        if self._owner is not scheduler.current:
+            if not self._lock.acquire(blocking, timeout):
+                return False
+            self._owner = scheduler.current
+        self._count += 1
+        return True
+
+    def release(self) -> None:
+        if self._owner is not scheduler.current:
+            raise RuntimeError("cannot release un-acquired lock")
+        self._count -= 1
+        if self._count == 0:
+            self._owner = None
+            self._lock.release()
+
+    def locked(self) -> bool:
+        return self._owner is not None
+
+    def __exit__(self, *_: object) -> None:
+        self.release()
+
+    __enter__ = acquire
+    _at_fork_reinit = __init__
+
+    # `threading.Condition` uses these.
+
+    def _is_owned(self) -> bool:
+        return self._owner is scheduler.current
+
+    def _recursion_count(self) -> int:
+        return self._count if self._is_owned() else 0
+
+    def _release_save(self) -> int:
+        count = self._count
+        self._count = 1
+        self.release()
+        return count
+
+    def _acquire_restore(self, count: int) -> None:
+        self.acquire()
+        self._count = count
+
+
+class Empty(Exception):
+    __module__ = "_queue"
+
+
+class SimpleQueue(Generic[T]):
+    def __init__(self) -> None:
+        self._items: collections.deque[T] = collections.deque()
+        self._waiters: list[Thread] = []
+
+    def put(self, item: T, block: bool = True, timeout: float | None = None) -> None:
+        self._items.append(item)
+        scheduler.wake_one(self._waiters)
+
+    def get(self, block: bool = True, timeout: float | None = None) -> T:
+        if block and timeout is not None and timeout < 0:
+            raise ValueError("'timeout' must be a non-negative number")
+        deadline = _to_deadline(timeout)
+        while not self._items:
+            if not block or timeout == 0:
+                raise Empty
+            if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
+                raise Empty
+        return self._items.popleft()
+
+    def put_nowait(self, item: T) -> None:
+        self.put(item)
+
+    def get_nowait(self) -> T:
+        return self.get(False)
+
+    def empty(self) -> bool:
+        return not self._items
+
+    def qsize(self) -> int:
+        return len(self._items)
