@@ -98,6 +98,24 @@ describe("in a folder with code, challenges", () => {
     );
   });
 
+  it.each([
+    ["echo.mjs", 1],
+    ["./echo.mjs", 1],
+    ["~/bin/echo", 254],
+  ])(
+    "calls a program that does not start a guess, unless the owner's command has its path: %s",
+    async (bin, expected) => {
+      const path = createProject({
+        "echo.mjs": LIBRARY,
+        "test.sh": `maelstrom test -w echo --bin ${bin} --node-count 1`,
+      });
+      const { code, out } = await glomers(path, "challenges", "1");
+      expect(out).toContain("(as in test.sh:1)");
+      expect(out.includes("only a guess")).toBe(expected === 254);
+      expect(code).toBe(expected);
+    },
+  );
+
   it("fails no challenge if its guess does not start as a node, and offers the others", async () => {
     const path = createProject({ "echo.mjs": LIBRARY, "run.py": 'print("init_ok")' });
     const { code, out } = await glomers(path, "challenges", "1");

@@ -5,7 +5,7 @@ import type { RowResult } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";
 import { prepareStore } from "../../files.ts";
 import { formatSubject, printChoice } from "../../program/describe-program.ts";
-import { type FalseStart, findFallback } from "../../program/find/wrong-guess.ts";
+import { type FalseStart, findFallback, isKnownNode } from "../../program/find/wrong-guess.ts";
 import { isUnedited } from "../../program/inputs/snapshot.ts";
 import type { Program } from "../../program/program.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
@@ -138,9 +138,9 @@ function tabulateProgram(
   return { ...assignment, results, attempts, falseStart };
 }
 
-/** Returns null if the program is known to be a node: it is a template's, or has started in some row. */
+/** Returns null if the program is known to be a node: from the folder, or because it has started in some row. */
 function findFalseStart(
-  { guess }: Program,
+  program: Program,
   results: readonly RowResult[],
   attempts: ChallengeResults,
 ): FalseStart | null {
@@ -149,7 +149,13 @@ function findFalseStart(
     return outcome !== "passed" && attempt?.kind === "decided" ? attempt.falseStart : null;
   });
   if (falseStarts.includes("needs real time")) return "needs real time";
-  return guess?.isTemplate || falseStarts.includes(null) ? null : (falseStarts[0] ?? null);
+  const { guess } = program;
+  if (guess?.isTemplate || falseStarts.includes(null)) return null;
+  const [falseStart = null] = falseStarts;
+  // Even the right program may have got the wrong runtime from us.
+  const hasOtherRuntime =
+    falseStart === "exited before init" && program.subject.kind === "bin" && findFallback(program) !== null;
+  return guess !== null && isKnownNode(guess) && !hasOtherRuntime ? null : falseStart;
 }
 
 /**

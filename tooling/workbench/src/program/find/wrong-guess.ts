@@ -1,8 +1,9 @@
 /** Handles a guessed program that does not start as a node. The mistake may be ours. */
+import { dirname, join, normalize } from "node:path";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { type Command, formatCommand, listProgramCommands } from "./ask-for-program.ts";
-import { applyFlags, type ChosenProgram, NO_FLAGS } from "./choose-program.ts";
+import { applyFlags, type ChosenProgram, type Guess, NO_FLAGS } from "./choose-program.ts";
 import { CONFIG_FILE } from "./config/config.ts";
 import { withEnv } from "./discovery/candidate.ts";
 import type { Goal } from "./discovery/name-fit.ts";
@@ -22,6 +23,17 @@ export function detectFalseStart(outcome: RunOutcome): FalseStart | null {
   if (outcome.hasSetupFailed !== true || isNode) return null;
   const hasExited = outcome.events.some((event) => "fault" in event && event.fault.fault === "exited");
   return hasExited ? "exited before init" : "did not answer init";
+}
+
+/**
+ * Whether the program cannot be the wrong one: it is a template's node, or the owner's Maelstrom command has its path.
+ * From a command that names another file, such as `~/go/bin/echo`, we have only inferred the source.
+ */
+export function isKnownNode({ isTemplate, evidence, candidate }: Guess): boolean {
+  if (isTemplate) return true;
+  if (evidence?.kind !== "command" || evidence.command.isComment) return false;
+  const { file, bin } = evidence.command;
+  return [join(dirname(file), bin), normalize(bin)].includes(candidate.entry);
 }
 
 /** Returns a guessed program on the other clock: a process in place of a module, or the reverse. Null if it has only one. */
@@ -65,7 +77,7 @@ export function adviseOnFalseStart(
     const argv = command.argv.filter((word) => word !== "--virtual");
     return ["This runs it as a process:", `  ${formatCommand(fallback.entry, { ...command, argv })}`];
   }
-  if (guess.isTemplate) return [];
+  if (isKnownNode(guess)) return [];
 
   const ranked = rankPrograms(new Folder(context).contents, goal).filter(
     ({ candidate, fit }) =>
