@@ -1,8 +1,8 @@
 /**
  * Measures how long a learner waits for `glomers challenges`, beside an older build, on the nodes in `nodes/`.
- * Those in Go run in virtual time, and those in Python in real time.
+ * Each runs in virtual time with `--module`, or in real time with `--bin`. `--rows` selects rows by their ids.
  *
- *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,3d,5b,6c,3c.py,4.py,6c.py] [--rounds 3]
+ *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3]
  *
  * Without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must be idle.
  * Every program has been built before it is measured, so only the edit's time includes Go's compiler.
@@ -22,55 +22,137 @@ const BASELINE = "97e378c";
 
 const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 
-const COLUMN_WIDTH = 30;
+const COLUMN_WIDTH = 36;
 
 interface Row {
+  readonly id: string;
   readonly challenge: string;
   readonly name: string;
   /** A file in `nodes/`. */
   readonly node: string;
+  readonly way: "--module" | "--bin";
   /** Returns seconds. */
   measure(bin: string, row: Row, project: string): number | Promise<number>;
 }
 
 const ROWS: readonly Row[] = [
-  { challenge: "3c", name: "a failure in 3c, on saving", node: "send-once.go", measure: measureSave },
-  { challenge: "3d", name: "a pass of 3d", node: "star.go", measure: measurePass },
-  { challenge: "5b", name: "a pass of 5b", node: "shared-log.go", measure: measurePass },
-  { challenge: "6c", name: "a pass of 6c", node: "last-write-wins.go", measure: measurePass },
-  { challenge: "3c", name: "a pass of 3c, in real time", node: "resend.py", measure: measurePass },
-  { challenge: "4", name: "a pass of 4, in real time", node: "cas_counter.py", measure: measurePass },
-  { challenge: "6c", name: "a pass of 6c, in real time", node: "last_write_wins.py", measure: measurePass },
+  {
+    id: "3c",
+    challenge: "3c",
+    name: "a failure in 3c, on saving",
+    node: "send-once.go",
+    way: "--module",
+    measure: measureSave,
+  },
+  { id: "3d", challenge: "3d", name: "a pass of 3d", node: "star.go", way: "--module", measure: measurePass },
+  {
+    id: "5b",
+    challenge: "5b",
+    name: "a pass of 5b",
+    node: "shared-log.go",
+    way: "--module",
+    measure: measurePass,
+  },
+  {
+    id: "6c",
+    challenge: "6c",
+    name: "a pass of 6c",
+    node: "last-write-wins.go",
+    way: "--module",
+    measure: measurePass,
+  },
+  {
+    id: "empty.py",
+    challenge: "1",
+    name: "an empty template, in real time",
+    node: "unwritten.py",
+    way: "--bin",
+    measure: measureFailure,
+  },
+  {
+    id: "crash.py",
+    challenge: "1",
+    name: "a crash, in real time",
+    node: "crash.py",
+    way: "--bin",
+    measure: measureFailure,
+  },
+  {
+    id: "storm.py",
+    challenge: "3b",
+    name: "a storm, in real time",
+    node: "forward_again.py",
+    way: "--bin",
+    measure: measureFailure,
+  },
+  {
+    id: "1.py",
+    challenge: "1",
+    name: "a pass of 1, in real time",
+    node: "echo.py",
+    way: "--bin",
+    measure: measurePass,
+  },
+  {
+    id: "3c.py",
+    challenge: "3c",
+    name: "a pass of 3c, in real time",
+    node: "resend.py",
+    way: "--bin",
+    measure: measurePass,
+  },
+  {
+    id: "4.py",
+    challenge: "4",
+    name: "a pass of 4, in real time",
+    node: "cas_counter.py",
+    way: "--bin",
+    measure: measurePass,
+  },
+  {
+    id: "6c.py",
+    challenge: "6c",
+    name: "a pass of 6c, in real time",
+    node: "last_write_wins.py",
+    way: "--bin",
+    measure: measurePass,
+  },
 ];
-
-function isPython({ node }: Row): boolean {
-  return node.endsWith(".py");
-}
-
-/** Returns the name by which `--rows` selects a row. */
-function getId(row: Row): string {
-  return isPython(row) ? `${row.challenge}.py` : row.challenge;
-}
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 function listArguments(bin: string, row: Row): string[] {
-  const program = isPython(row) ? ["--bin", row.node] : ["--module", "."];
-  return [bin, "challenges", row.challenge, ...program, "--seed", "1"];
+  const program = isGo(row) ? "." : row.node;
+  return [bin, "challenges", row.challenge, row.way, program, "--seed", "1"];
+}
+
+function isGo({ node }: Row): boolean {
+  return node.endsWith(".go");
 }
 
 function measurePass(bin: string, row: Row, project: string): number {
+  return measureCommand(bin, row, project, [0]);
+}
+
+/** An older build may let a storm pass, or not judge it. */
+function measureFailure(bin: string, row: Row, project: string): number {
+  return measureCommand(bin, row, project, bin === OWN_BIN ? [1] : [0, 1, 2]);
+}
+
+function measureCommand(bin: string, row: Row, project: string, exitCodes: readonly number[]): number {
   // Any short run fills the build cache, whatever its verdict.
   const shortRun = [bin, "test", "-w", "echo", "--module", ".", "--time-limit", "0.1"];
-  if (!isPython(row)) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
+  if (isGo(row)) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
 
   const start = performance.now();
   const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, row), {
     cwd: project,
     encoding: "utf8",
   });
-  if (status !== 0) throw new Error(`${bin} did not pass ${getId(row)}:\n${stdout}${stderr}`);
+  if (status === null || !exitCodes.includes(status)) {
+    throw new Error(`${bin} exited with ${status} in the row ${row.id}:\n${stdout}${stderr}`);
+  }
   return (performance.now() - start) / 1_000;
 }
 
@@ -119,7 +201,7 @@ function printRow(cells: readonly string[]): void {
 const { values } = parseArgs({
   options: {
     against: { type: "string" },
-    rows: { type: "string", default: ROWS.map(getId).join(",") },
+    rows: { type: "string", default: ROWS.map(({ id }) => id).join(",") },
     rounds: { type: "string", default: "3" },
   },
 });
@@ -127,7 +209,7 @@ const rounds = Number(values.rounds);
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
 const rows = values.rows.split(",").map((id) => {
-  const row = ROWS.find((candidate) => getId(candidate) === id);
+  const row = ROWS.find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`--rows: the benchmark has no row ${id}`);
   return row;
 });
