@@ -31,6 +31,7 @@ export type {
   SimulationConfig,
   SimulationResult,
 } from "./run/config.ts";
+export type { FatalMistake } from "./run/early-end.ts";
 export { runSimulation } from "./run/run-simulation.ts";
 export type { Script, ScriptedFault, ScriptedOperation } from "./run/script.ts";
 export { expandToLinks } from "./run/script.ts";

@@ -23,8 +23,6 @@ const GO_RACES = join(import.meta.dirname, "../../guests/test/fixtures/go-races"
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   "misbehave.mjs flood": "a process is slowed down by its pipe, while a guest's flood ends the run",
   "misbehave.mjs late": "it blocks in Atomics.wait, which virtual time lacks",
-  "subtle-nodes.mjs ping-pong": "a storm ends a run in real time only after half a million messages",
-  "subtle-nodes.mjs flood": "the same",
   "subtle-nodes.mjs warms-up": "its answers depend on how long the process has taken to start",
   "subtle-nodes.mjs hangs-on-timeout": "it waits 80 ms for lin-kv, which a busy machine can exceed",
   "subtle-nodes.mjs exits-on-timeout": "the same",
@@ -65,6 +63,7 @@ interface Scenario {
   readonly workload: string;
   readonly script: readonly string[];
   readonly nodeCount?: number;
+  readonly recoverySeconds?: number;
 }
 
 const directory = createTempDirectory();
@@ -88,8 +87,11 @@ async function expectVerdict(
   scenario: Scenario,
   expected: number = exitCode.valid,
 ): Promise<void> {
-  const { workload, script, nodeCount = 1 } = scenario;
-  const flags = `-w ${workload} --node-count ${nodeCount} --time-limit 2 --recovery 0 --seed 1`.split(" ");
+  const { workload, script, nodeCount = 1, recoverySeconds = 0 } = scenario;
+  const flags =
+    `-w ${workload} --node-count ${nodeCount} --time-limit 2 --recovery ${recoverySeconds} --seed 1`.split(
+      " ",
+    );
   const scriptFlags = script.flatMap((line) => ["--at", line]);
   for (const way of ["module", "bin"] as const) {
     const command = ["test", ...flags, ...scriptFlags, `--${way}`, node[way], "--store", createFolderName()];
@@ -171,6 +173,14 @@ function listCases(file: string, modes: string, scenario: Scenario, expected?: n
 const overlappingIds: Scenario = { workload: "unique-ids", script: OVERLAPPING_IDS };
 const restart: Scenario = { workload: "lin-kv", script: RESTART };
 
+/** The storm ends the run long before its recovery is over. */
+const storm: Scenario = {
+  workload: "broadcast",
+  nodeCount: 3,
+  recoverySeconds: 600,
+  script: ["0s n0 broadcast 1"],
+};
+
 const lockTwice: Scenario = {
   workload: "lock.ts",
   nodeCount: 2,
@@ -201,6 +211,7 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
     "slow-gossip hangs-late repeats-values paced values-in-service",
     inSequence("broadcast"),
   ),
+  ...listCases("subtle-nodes.mjs", "ping-pong flood", storm, exitCode.unknown),
   ...listCases("subtle-nodes.mjs", "unwritten", inSequence("broadcast"), exitCode.invalid),
   ...listCases("subtle-nodes.mjs", "waits-for-service saves-in-background", inSequence("txn-rw-register")),
   ...listCases("subtle-nodes.mjs", "streams-log steps-over-gap", inSequence("kafka")),
@@ -237,7 +248,10 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
 
 /** Whether the verdict needs a fault, a node's own timer or dozens of replies to come in time. */
 function isTimed([command, { script }]: FixtureCase): boolean {
-  return script.some((line) => !line.startsWith("0s ")) || /(waits-in-init|pads-history)$/.test(command);
+  return (
+    script.some((line) => !line.startsWith("0s ")) ||
+    /(waits-in-init|pads-history|ping-pong|flood)$/.test(command)
+  );
 }
 
 describe("the test node", () => {

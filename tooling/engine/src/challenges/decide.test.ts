@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { CHALLENGES, type Challenge, withoutTargets } from "./challenges.ts";
 import { decide, findNextRun } from "./decide.ts";
 import type { Evidence } from "./evidence.ts";
-import { planRuns, type RunName } from "./plan.ts";
+import { type PlannedRun, planRuns, type RunName } from "./plan.ts";
 
 type Facts = Partial<Evidence>;
 type FactsByRun = { readonly [run in RunName]?: Facts };
@@ -138,6 +138,22 @@ it.each(CHALLENGES)(
     const [maelstromRun, ...others] = planRuns(challenge, { isOfficialOnly: true });
     expect([maelstromRun?.budget, others]).toEqual([undefined, []]);
     const official = planRuns(challenge, { isRealTime: true }).find(({ kind }) => kind === "official");
-    expect(official?.args).toEqual([...(maelstromRun?.args ?? []), "--final-phase", "--official-figures"]);
+    // Maelstrom has no recovery in these challenges, so ours may end early.
+    const probe = /^[126]/.test(challenge.id) ? ["--probe-recovery"] : [];
+    expect(official?.args).toEqual([
+      ...(maelstromRun?.args ?? []),
+      "--final-phase",
+      "--official-figures",
+      ...probe,
+    ]);
   },
 );
+
+it.each(CHALLENGES)("only a default run of $id in real time ends early", (challenge) => {
+  const endsEarly = ({ endsAtFatalMistake = false, args }: PlannedRun): boolean =>
+    endsAtFatalMistake || args.includes("--probe-recovery");
+  expect(planRuns(challenge).filter(endsEarly)).toEqual([]);
+  expect(planRuns(challenge, { isRealTime: true, isOfficialOnly: true }).filter(endsEarly)).toEqual([]);
+  const whole = planRuns(challenge, { isRealTime: true }).filter((run) => !endsEarly(run));
+  expect(whole.filter(({ name }) => name !== "slow node")).toEqual([]);
+});

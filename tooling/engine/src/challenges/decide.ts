@@ -90,7 +90,7 @@ function describeProblem({ problem, run }: Evidence): string {
 /** Returns null if the figures mean nothing, because a node has crashed or has not kept to the rules. */
 function gradeFigures(challenge: Challenge, official: Evidence): Grade | null {
   const { status, problem, metrics, isOverBudget } = official;
-  if (status === "crashed" || (status === "valid" && problem !== null)) return null;
+  if (status === "crashed" || official.hasEndedEarly || (status === "valid" && problem !== null)) return null;
   if (!isOverBudget) return gradeRun(challenge, true, new Map(metrics));
   const limit = listRequirements(challenge).filter(({ measure }) => measure === "msgs/op");
   const grade = gradeRun({ ...challenge, limit, targets: [] }, true, new Map(metrics));

@@ -1,6 +1,7 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { MachineLoad } from "@gossip-glomers/history";
+import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/read-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
@@ -31,6 +32,8 @@ export interface Evidence extends Circumstances, LoadEvidence {
   readonly metrics: MetricEntries;
   /** Whether the run was stopped for its messages. Its only metric is then a lower bound on those. */
   readonly isOverBudget?: boolean;
+  /** Whether a node's mistake has ended the run early, so that its figures mean nothing. */
+  readonly hasEndedEarly?: boolean;
   /** The problem in full, if the run is valid. */
   readonly breach?: Breach;
   /** Whether the problem is a data race, and no result was wrong. */
@@ -63,6 +66,12 @@ export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } 
   crashed: "crash",
 };
 
+const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
+  exit: "crash",
+  "malformed reply": "malformed reply",
+  "not supported": "invalid",
+};
+
 /** Adds what the load during a run in real time means for its problem. */
 export function withLoad(evidence: Evidence, outcome: RunOutcome, machineLoad: MachineLoad | null): Evidence {
   if (evidence.problem === null || machineLoad === null) return { ...evidence, machineLoad };
@@ -92,7 +101,7 @@ export function examineRun(
     status,
     metrics: [...readReportedMetrics(outcome.results)],
     isProven: isNodesFault(outcome),
-    ...(kind === "hard" ? examineHardRun(outcome, options) : { problem: PROBLEMS_BY_STATUS[status] }),
+    ...(kind === "hard" ? examineHardRun(outcome, options) : { problem: nameProblem(outcome) }),
   };
   if (outcome.kind === "crashed") return evidence;
 
@@ -103,6 +112,9 @@ export function examineRun(
     isOnlyRace: findLeadingRace(outcome) !== null,
     hasExcusedDelay: judged.findings.some((finding) => finding.kind === "busy-machine"),
   };
+  if (judged.fatalMistake !== undefined) {
+    return { ...measured, problem: PROBLEMS_BY_MISTAKE[judged.fatalMistake], hasEndedEarly: true };
+  }
   if (!hasFailed(status) && hasMalformedReply(judged.findings))
     return { ...measured, problem: "malformed reply" };
   if (measured.problem !== null) return measured;
@@ -119,6 +131,16 @@ function examineHardRun(outcome: RunOutcome, options: TestOptions): Pick<Evidenc
   if (verdict !== "failed") return { problem: null, excuse: verdict };
   const status = getStatus(outcome);
   return { problem: hasFailed(status) ? PROBLEMS_BY_STATUS[status] : "storm" };
+}
+
+function nameProblem(outcome: RunOutcome): string | null {
+  const status = getStatus(outcome);
+  return status === "unknown" && hasEndedInStorm(outcome) ? "storm" : PROBLEMS_BY_STATUS[status];
+}
+
+function hasEndedInStorm(outcome: RunOutcome): boolean {
+  if (outcome.kind === "crashed") return false;
+  return outcome.judged.interrupted !== null && outcome.judged.findings.some(isStormFinding);
 }
 
 /** Returns the metrics of any run, and those derived from the trace that the challenge requires. */
@@ -139,7 +161,8 @@ function isDerivedMetric(name: MetricName): name is DerivedMetricName {
 
 function isNodesFault(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
-  const { status, findings } = outcome.judged;
+  const { status, findings, fatalMistake } = outcome.judged;
+  if (fatalMistake !== undefined || hasMalformedReply(findings) || hasEndedInStorm(outcome)) return true;
   return status === "crashed" || (status === "invalid" && findings.some(provesBug));
 }
 

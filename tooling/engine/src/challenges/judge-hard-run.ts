@@ -31,7 +31,7 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
     return isStale && pollsSeqKvInSetup(outcome.events) ? "waits for seq-kv" : "failed";
   }
   const { judged } = outcome;
-  if (hasMalformedReply(judged.findings)) return "failed";
+  if (judged.fatalMistake !== undefined || hasMalformedReply(judged.findings)) return "failed";
   if (options.slowMs.size > 0 && mayFailFromTimeouts(judged)) return "too slow";
   if (judged.status === "crashed") return "failed";
   // A run that the user has not interrupted ends early only if it has a storm.

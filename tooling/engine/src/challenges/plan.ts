@@ -8,6 +8,7 @@
  */
 import { withoutOptions } from "../options/command-line.ts";
 import { runOptions } from "../options/test-options.ts";
+import { selectWorkload } from "../workloads/registry.ts";
 import type { Challenge } from "./challenges.ts";
 import { type HardRun, type HardRunName, listHardRuns } from "./hard-runs.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
@@ -22,6 +23,8 @@ export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
   /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
   readonly demandsAnswers?: boolean;
   readonly budget?: MessageBudget | undefined;
+  /** Whether an exit, a malformed reply or a missing handler ends the run, because it fails the row. */
+  readonly endsAtFatalMistake?: boolean;
 }
 
 interface PlanOptions {
@@ -55,8 +58,6 @@ export function planRuns(
     demandsAnswers: isHealthy,
     budget: planMessageBudget(challenge, isRealTime),
   };
-  if (isHealthy) return [...hardRuns, official];
-
   const followUp: PlannedRun = {
     name: "healthy cluster",
     kind: "follow-up",
@@ -65,5 +66,22 @@ export function planRuns(
     args: withoutOptions(official.args, [runOptions.nemesis]),
     demandsAnswers: true,
   };
-  return [...hardRuns, official, followUp];
+  const runs = isHealthy ? [...hardRuns, official] : [...hardRuns, official, followUp];
+  return isRealTime ? runs.map((run) => withoutNeedlessWaits(run, challenge)) : runs;
+}
+
+/** In virtual time a wait costs nothing, and a whole run can be repeated and shrunk. */
+function withoutNeedlessWaits(run: PlannedRun, challenge: Challenge): PlannedRun {
+  return {
+    ...run,
+    // Maelstrom would see a crash during its recovery, so only a recovery that we have added may end early.
+    args: hasOfficialRecovery(challenge) ? run.args : [...run.args, "--probe-recovery"],
+    // The slow node's delay may excuse an exit, and the rest of the run decides whether it does.
+    endsAtFatalMistake: run.name !== "slow node",
+  };
+}
+
+function hasOfficialRecovery(challenge: Challenge): boolean {
+  const options = getOfficialOptions(challenge);
+  return selectWorkload(options.workload).createClients(options).finalGenerator !== undefined;
 }

@@ -9,6 +9,7 @@ import type {
   TraceEvent,
   TraceHeader,
 } from "@gossip-glomers/history";
+import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { RealTimeNeed } from "../options/parsers.ts";
 import type { Status } from "./status.ts";
 
@@ -63,6 +64,8 @@ export interface RunResult {
   readonly duration: Nanoseconds;
   /** The reason for which the run was aborted, or null if it completed. */
   readonly interrupted: string | null;
+  /** Set if a node's mistake has ended the run early. The verdict is about the run up to then. */
+  readonly fatalMistake?: FatalMistake | undefined;
   /** The command line that repeats the run. */
   readonly again: string;
   /** The file that defines the workload, as the user typed it, if it is not built in. */

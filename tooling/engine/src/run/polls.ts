@@ -6,9 +6,11 @@
 import {
   bodyField,
   classifyNemesisOperation,
+  isExactRecord,
   NEMESIS_OPERATIONS,
   type Operation,
   type OperationEvent,
+  printExactJson,
   type SendEvent,
 } from "@gossip-glomers/history";
 
@@ -30,6 +32,10 @@ export class Polls {
     return this.#areFutile;
   }
 
+  get isFaultInForce(): boolean {
+    return this.#awaitedStops.size > 0;
+  }
+
   beginBurst(): void {
     this.#areFutile = false;
     if (this.#received.size === 0) return;
@@ -41,7 +47,7 @@ export class Polls {
     if (op.process === "nemesis") {
       this.#noteFault(op.f);
     } else if (op.type === "invoke") {
-      if (this.#awaitedStops.size === 0) this.#undisturbed.add(op.process);
+      if (!this.isFaultInForce) this.#undisturbed.add(op.process);
     } else if (this.#undisturbed.delete(op.process) && request !== undefined && reply === undefined) {
       this.#areFutile = true;
     }
@@ -72,4 +78,9 @@ export class Polls {
     this.#awaitedStops.add(NEMESIS_OPERATIONS[known.kind].stop);
     this.#undisturbed.clear();
   }
+}
+
+/** Returns the content of a message, which is the same in each of its repeats. */
+export function printWithoutIds({ body }: Pick<SendEvent, "body">): string {
+  return printExactJson(isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body);
 }

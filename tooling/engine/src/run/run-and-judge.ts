@@ -9,7 +9,7 @@
 
 import type { SearchMonitor } from "@gossip-glomers/checkers";
 import { type DatumRecord, keyword, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
-import { runSimulation, SetupError } from "@gossip-glomers/simulator";
+import { type FatalMistake, runSimulation, SetupError } from "@gossip-glomers/simulator";
 import { MessageCounter } from "../challenges/message-budget.ts";
 import { checkInvariants } from "../invariants/check-invariants.ts";
 import { buildTestCommand } from "../options/command-line.ts";
@@ -45,6 +45,7 @@ export interface Recording {
   readonly crash: Crash | null;
   /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
   readonly stopReason: string | null;
+  readonly fatalMistake?: FatalMistake | undefined;
 }
 
 type JudgeConfig = Omit<RunConfig, "environment">;
@@ -102,9 +103,11 @@ export async function streamRun(
     config.trace?.write(event);
   };
   const simulation = buildSimulationConfig(limited, { write });
+  if (limitsStorms) stormLimit.attach(simulation);
   try {
-    // Its result is not needed: the events contain the history, and the checkers rebuild it from them.
-    await runSimulation(simulation);
+    // The history is not needed: the checkers rebuild it from the events.
+    const { fatalMistake } = await runSimulation(simulation);
+    if (fatalMistake !== undefined) return { crash: null, stopReason: null, fatalMistake };
   } catch (error) {
     if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
@@ -126,6 +129,8 @@ export async function streamRun(
         stopReason: null,
       };
     }
+  } finally {
+    stormLimit.close();
   }
   if (overBudget !== null) return { crash: overBudget, stopReason: null };
   return { crash: null, stopReason: stormLimit.stopReason };
@@ -137,7 +142,7 @@ function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {
 
 export async function judgeRecording(
   given: JudgeConfig,
-  { events: recorded, crash, stopReason }: Recording,
+  { events: recorded, crash, stopReason, fatalMistake }: Recording,
 ): Promise<RunOutcome> {
   // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
   const shared = given.mayShareState === true ? detectSharedState(recorded, given.options.nodes) : null;
@@ -159,7 +164,7 @@ export async function judgeRecording(
   const events = closingEvents.length === 0 ? recorded : [...recorded, ...closingEvents];
   // An interrupted run gets no verdict, so a long search would be wasted.
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
-  const judged = judgeEvents(config, events, monitor);
+  const judged = judgeEvents(config, events, monitor, fatalMistake);
   const isFailure = hasFailed(judged.status) || stopReason !== null;
   const lack = isFailure ? findUnsupportedCall(judged.run, "run") : null;
   if (lack !== null) return createCrashedOutcome(events, lack.explanation, blameVirtualTime(lack.need));
@@ -180,19 +185,28 @@ function listClosingEvents(config: JudgeConfig, recorded: readonly TraceEvent[])
   return events;
 }
 
-function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor: SearchMonitor): RunResult {
+function judgeEvents(
+  config: JudgeConfig,
+  events: readonly TraceEvent[],
+  monitor: SearchMonitor,
+  fatalMistake: FatalMistake | undefined,
+): RunResult {
   const { options, seed, signal } = config;
   const header = buildTraceHeader(options, seed);
   const run = runOfEvents(events);
-  const isCutShort = signal?.aborted === true;
+  const isCutShort = signal?.aborted === true || fatalMistake !== undefined;
   const verdict = judgeRun(run, getWorkload(config), { ...readRecordedChecks(header), monitor, isCutShort });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
-  const valid = interrupted === null ? verdict.valid : "unknown";
+  // A malformed reply leaves a history valid, and what the checkers miss in this one may have been on its way.
+  const noVerdictReason =
+    interrupted ?? (fatalMistake === "malformed reply" ? "stopped at a malformed reply" : null);
+  const valid = noVerdictReason === null ? verdict.valid : "unknown";
+  const results = fatalMistake === undefined ? verdict.datum : markEndedEarly(verdict.datum, fatalMistake);
   return {
     header,
     status: decideStatus(valid, run),
     valid,
-    results: interrupted === null ? verdict.datum : markInterrupted(verdict.datum, interrupted),
+    results: noVerdictReason === null ? results : markInterrupted(results, noVerdictReason),
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
       return verdict.findings;
@@ -202,6 +216,7 @@ function judgeEvents(config: JudgeConfig, events: readonly TraceEvent[], monitor
     machineLoad: run.machineLoad,
     duration: events.at(-1)?.at ?? 0,
     interrupted,
+    ...(fatalMistake !== undefined && { fatalMistake }),
     workloadFile: options.workloadFile,
     again: config.again ?? buildTestCommand(options, seed),
   };
@@ -225,6 +240,12 @@ export function createCrashedOutcome(
 function markInterrupted(datum: DatumRecord, interrupted: string): DatumRecord {
   const { "valid?": _, ...parts } = datum;
   return { ...parts, interrupted, "valid?": keyword("unknown") };
+}
+
+/** Tells `check` that the run is incomplete, so that it reports no value as lost which was still on its way. */
+function markEndedEarly(datum: DatumRecord, fatalMistake: FatalMistake): DatumRecord {
+  const { "valid?": valid, ...parts } = datum;
+  return { ...parts, "ended-early": fatalMistake, "valid?": valid };
 }
 
 function describeAbortReason({ reason }: AbortSignal): string {

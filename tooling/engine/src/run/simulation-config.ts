@@ -44,6 +44,8 @@ export interface RunConfig {
   readonly beforeJudging?: () => Promise<SearchMonitor>;
   /** Skips the recovery and the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
+  /** Ends the run at an exit, a malformed reply or a missing handler, for a caller to whom any of them is a failure. */
+  readonly endsAtFatalMistake?: boolean;
   /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
   readonly mayShareState?: boolean;
   /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
@@ -118,6 +120,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
     trace,
     writeLogFile: config.writeLogFile,
     signal,
+    endsAtFatalMistake: config.endsAtFatalMistake === true,
     observer,
     async ready() {
       await config.ready?.();

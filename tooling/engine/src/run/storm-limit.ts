@@ -2,10 +2,10 @@
  * Ends a run whose nodes send messages without end. The run is judged as far as it got, like one that the user
  * interrupted, so that the report shows the message that circulates.
  *
- * In real time, a storm fills the memory with its trace, so its size is limited. In virtual time, it stops the
- * clock, or slows it to a crawl, long before that: two nodes that reply to each other's replies take no time.
- * There, the limit is on the repeats within a *burst*, a series of messages without a pause: at one instant if
- * there is no latency, and else at most one hop apart.
+ * Both clocks have one bound, on repeats that cause each other. They differ in how they know the cause. In virtual
+ * time, such repeats form a *burst*, a series of messages without a pause: at one instant if there is no latency,
+ * and else at most one hop apart. Real time has pauses of its own, so it makes the experiment of circulation-experiment.ts.
+ * There, any traffic also fills the memory with its trace, so its size is limited too.
  *
  * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart.
  */
@@ -14,15 +14,15 @@ import {
   isExactRecord,
   isService,
   type Nanoseconds,
-  printExactJson,
   type SendEvent,
   type TraceEvent,
   type TraceSink,
 } from "@gossip-glomers/history";
-
+import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
 import { DEFAULT_HOP_MS } from "../options/test-options.ts";
-import { Polls } from "./polls.ts";
+import { Polls, printWithoutIds } from "./polls.ts";
+import { RepeatGate } from "./repeat-gate.ts";
 
 /** With their deliveries and logs, this many messages take several hundred megabytes. */
 const MAX_MESSAGES = 500_000;
@@ -65,6 +65,8 @@ export class StormLimit implements TraceSink {
   readonly #controller = new AbortController();
   readonly #nodeCount: number;
   readonly #isRealTime: boolean;
+  readonly #latencyMs: number;
+  #gate: RepeatGate | null = null;
   /** The longest gap within a burst. */
   readonly #maxGap: Nanoseconds;
   #operations = 0;
@@ -90,6 +92,7 @@ export class StormLimit implements TraceSink {
   constructor({ nodeCount, latencyMs, isRealTime }: Network) {
     this.#isRealTime = isRealTime;
     this.#nodeCount = nodeCount;
+    this.#latencyMs = latencyMs;
     // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
@@ -113,11 +116,31 @@ export class StormLimit implements TraceSink {
     this.#controller.abort(reason);
   }
 
+  /** In real time, lets the limit hold messages back. Call `close` when the run has ended. */
+  attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
+    // On a slow network, every hop is a pause, as in virtual time.
+    if (!this.#isRealTime || this.#latencyMs > HARD_LATENCY_MS) return;
+    const gate = new RepeatGate(clock, {
+      isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
+      getMaxRepeats: () => this.#getMaxRepeats(),
+      isFaultInForce: () => this.#polls.isFaultInForce,
+      onStorm: () => this.stop(`stopped by a storm of ${this.#messages} messages`),
+    });
+    this.#gate = gate;
+    network.gateDeliveries((message, deliver) => gate.pass(message, deliver));
+  }
+
+  close(): void {
+    this.#gate?.close();
+  }
+
   write(event: TraceEvent): void {
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
+    if (event.kind === "op" && this.#polls.isFaultInForce) this.#gate?.noteFault();
     if (event.kind !== "send" || involvesClient(event)) return;
     this.#messages += 1;
+    if (!isReply(event)) this.#requests += 1;
     if (this.#isRealTime) this.#limitSize(event);
     else this.#limitRepeats(event);
   }
@@ -132,13 +155,12 @@ export class StormLimit implements TraceSink {
   }
 
   #limitRepeats(event: SendEvent): void {
-    if (!isReply(event)) this.#requests += 1;
     if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
     if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
 
-    const maxRepeats = Math.max(MIN_REPEATS, this.#countBacklogMessages());
+    const maxRepeats = this.#getMaxRepeats();
     const mayReachLimit = this.#messagesInBurst > maxRepeats || this.#messages > MAX_MESSAGES;
     if (!mayReachLimit && involvesService(event)) {
       this.#postponed.push(event);
@@ -179,6 +201,10 @@ export class StormLimit implements TraceSink {
     return this.#polls.areFutile ? all : all - ofPolls;
   }
 
+  #getMaxRepeats(): number {
+    return Math.max(MIN_REPEATS, this.#countBacklogMessages());
+  }
+
   /**
    * Equal messages can be progress: after a partition, a node may forward each "add 1" that its peers have
    * missed. Returns the most messages that such a backlog can explain, with a reply to each request.
@@ -207,8 +233,4 @@ function involvesService({ src, dest }: SendEvent): boolean {
 
 function isReply({ body }: SendEvent): boolean {
   return isExactRecord(body) && typeof body.in_reply_to === "number";
-}
-
-function printWithoutIds({ body }: SendEvent): string {
-  return printExactJson(isExactRecord(body) ? { ...body, msg_id: null, in_reply_to: null } : body);
 }

@@ -152,7 +152,7 @@ export function checkRun(
   const crash = log?.crash ?? null;
   const run = withReplies(buildRun(stored, log), workload);
   const unfinished = detectUnfinished(stored, crash);
-  const isCutShort = unfinished?.crashed === false;
+  const isCutShort = unfinished?.crashed === false || stored.results?.["ended-early"] !== undefined;
   const options = { ...config, isBareHistory, isCutShort, monitor };
   const judged = judgeRun(run, workload, options);
   const { verdict } = judged;

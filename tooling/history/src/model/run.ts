@@ -165,7 +165,7 @@ export function exchangeOf({ operationEvents, messages }: Run, index: number): E
 }
 
 /** Returns a field of a message's body, or undefined if the body is not an object or lacks the field. */
-export function bodyField(message: SendEvent, name: string): ExactJson | undefined {
+export function bodyField(message: Pick<SendEvent, "body">, name: string): ExactJson | undefined {
   const { body } = message;
   return isExactRecord(body) && Object.hasOwn(body, name) ? body[name] : undefined;
 }

@@ -49,6 +49,9 @@ const BLOCK_CAUSES: readonly BlockCause[] = ["partition", "one-way"];
 /** Sees each message before and after it is sent. Returns false if the sender has been halted. */
 type SendWatcher = (when: CrashPoint["when"], message: Envelope) => boolean;
 
+/** Gets each message that is due, and calls `deliver` once, at once or later. */
+type DeliveryGate = (message: Envelope, deliver: () => void) => void;
+
 /** The source or destination of a message is not attached to the network. */
 export class UnknownAddressError extends Error {
   override readonly name: string = "UnknownAddressError";
@@ -107,6 +110,7 @@ export class SimulatedNetwork {
   readonly #linkFaultsByCause = new Map<"links" | "straggle", readonly LinkFault[]>();
   #linkFaults: readonly LinkFault[] = [];
   #sendWatcher: SendWatcher | null = null;
+  #gate: DeliveryGate | null = null;
   /** The timers of messages that a fault delays, and that have not entered a mailbox yet. */
   readonly #delayTimers = new Set<Scheduled>();
   readonly #meanLatencyMs: number;
@@ -134,11 +138,19 @@ export class SimulatedNetwork {
   attach(address: string, receive: (message: Envelope) => void): void {
     this.#detached.delete(address);
     this.#down.delete(address);
+    const deliver = (message: Envelope): void => {
+      this.#trace.write({ kind: "recv", at: this.#clock.now(), id: message.id });
+      receive(message);
+    };
+    const deliverIfAttached = (message: Envelope): void => {
+      if (this.#mailboxes.get(address) === mailbox) deliver(message);
+      else this.#enqueue(message, 0);
+    };
     const mailbox = new Mailbox(this.#clock, {
       shouldDrop: (message) => this.#dropIfBlocked(message),
       deliver: (message) => {
-        this.#trace.write({ kind: "recv", at: this.#clock.now(), id: message.id });
-        receive(message);
+        if (this.#gate === null) deliver(message);
+        else this.#gate(message, () => deliverIfAttached(message));
       },
     });
     this.#mailboxes.set(address, mailbox);
@@ -219,6 +231,10 @@ export class SimulatedNetwork {
 
   watchSends(watcher: SendWatcher | null): void {
     this.#sendWatcher = watcher;
+  }
+
+  gateDeliveries(gate: DeliveryGate): void {
+    this.#gate = gate;
   }
 
   /** Makes `dest` drop messages from `sources`, in addition to the links that are already blocked. */

@@ -56,7 +56,7 @@ export class ClientThreads {
       return { outcome, rpc: takeRpc(client) };
     } catch (error) {
       const outcome = classifyError(error, invocation.f, this.#context.workload.errors);
-      return { outcome, rpc: takeRpc(client) };
+      return { outcome, rpc: takeRpc(client), error };
     }
   }
 

@@ -7,6 +7,7 @@ import type { Impairment } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 import type { Random } from "../random/random.ts";
 import type { FaultKind } from "../vocabulary.ts";
+import type { FatalMistake } from "./early-end.ts";
 import type { WriteLogFile } from "./log-files.ts";
 import type { Script } from "./script.ts";
 import type { FinalStage, RecoveryProbe, Workload } from "./workload.ts";
@@ -67,6 +68,8 @@ export interface SimulationConfig {
   readonly writeLogFile?: WriteLogFile | undefined;
   /** Interrupts the run: operations in flight complete as `info`, and the nodes are killed. */
   readonly signal?: AbortSignal;
+  /** Whether a node's fatal mistake ends the run in the same way. See early-end.ts. */
+  readonly endsAtFatalMistake?: boolean;
   readonly observer?: Observer;
   /**
    * A barrier before the first operation, so that parallel runs are not timed while others still start their
@@ -103,4 +106,6 @@ export interface SimulationResult {
   readonly faults: readonly NodeFaultEvent[];
   /** Whether the abort signal ended the run. */
   readonly interrupted: boolean;
+  /** Set if a node's mistake has ended the run instead. */
+  readonly fatalMistake?: FatalMistake;
 }

@@ -9,6 +9,8 @@ import type { Invocation } from "../generator/generator.ts";
 export interface OperationResult {
   readonly outcome: Outcome;
   readonly rpc: OperationRpc | null;
+  /** What the client threw, if that has decided the outcome. */
+  readonly error?: unknown;
 }
 
 /** Links an operation to the network: its client, its node and the message ids of its first RPC. */

@@ -31,6 +31,8 @@ export interface InterpreterOptions {
    */
   readonly perform: (invocation: Invocation) => Promise<OperationResult>;
   readonly log: (line: string) => void;
+  /** Is called once the completion is in the history. */
+  readonly onCompleted?: (invocation: Invocation, result: OperationResult) => void;
 }
 
 /** Settles the promise that `run` returned. */
@@ -163,6 +165,7 @@ export class Interpreter {
     if (result.outcome.type === "info") this.#pool.retireProcess(invocation.thread);
     this.#pool.markFree(invocation.thread);
     this.#updateGenerator(invocation, this.#options.recorder.recordCompletion(invocation, result));
+    this.#options.onCompleted?.(invocation, result);
     if (!this.#isStable || this.#interjections.length > 0) this.#advance();
   }
 

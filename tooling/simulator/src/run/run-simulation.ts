@@ -11,6 +11,7 @@ import { seconds } from "../vocabulary.ts";
 import { ClientThreads } from "./client-threads.ts";
 import { Cluster } from "./cluster.ts";
 import type { SimulationConfig, SimulationResult } from "./config.ts";
+import { EarlyEnd, type FatalMistake } from "./early-end.ts";
 import { HistoryRecorder } from "./history-recorder.ts";
 import { Interpreter } from "./interpreter.ts";
 import { Nemesis } from "./nemesis.ts";
@@ -25,9 +26,11 @@ import { startTriggeredFaults } from "./triggered-faults.ts";
  * @throws {SetupError} if a node could not be initialised or set up; all nodes are killed first
  */
 export async function runSimulation(config: SimulationConfig): Promise<SimulationResult> {
-  const { clock, network, signal } = config;
+  const { clock, network } = config;
+  const earlyEnd = config.endsAtFatalMistake === true ? new EarlyEnd() : null;
+  const signal = joinSignals(config.signal, earlyEnd?.signal);
   const { cluster, interpreter, prober, recorder, nodeRecorder, startProgressReports, shutDown } =
-    createComponents(config);
+    createComponents(config, earlyEnd);
   let stopTriggeredFaults = (): void => {};
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
@@ -51,6 +54,10 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     // Start this timer only after the setup, or it would keep a virtual clock from detecting a deadlock
     // there.
     startProgressReports();
+    // An earlier exit is a failed setup, which the cluster reports.
+    if (earlyEnd !== null) {
+      for (const node of config.nodes) void nodeRecorder.waitForExit(node).then(() => earlyEnd.noteExit());
+    }
     stopTriggeredFaults = startTriggeredFaults(config, cluster, nodeRecorder, (op) =>
       interpreter.interject(op),
     );
@@ -58,6 +65,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     stopTriggeredFaults();
     const finalStages = listFinalStages(config);
     if (finalStages.length === 0) return;
+    earlyEnd?.noteEndOfMainPhase(recorder.history);
     if (config.finalPhase !== undefined && config.keepsLatency !== true) network.calm();
     await recover();
     for (const stage of finalStages) {
@@ -65,20 +73,27 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     }
   };
   let interrupted = false;
+  let fatalMistake: FatalMistake | null = null;
   try {
     await clock.run(runPhases());
     await cluster.inspect();
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
-    interrupted = true;
+    interrupted = config.signal?.aborted === true;
+    if (!interrupted) fatalMistake = earlyEnd?.mistake ?? null;
   } finally {
     stopTriggeredFaults();
     await shutDown();
   }
-  return { history: recorder.history, faults: nodeRecorder.faults, interrupted };
+  return {
+    history: recorder.history,
+    faults: nodeRecorder.faults,
+    interrupted,
+    ...(fatalMistake !== null && { fatalMistake }),
+  };
 }
 
-function createComponents(config: SimulationConfig) {
+function createComponents(config: SimulationConfig, earlyEnd: EarlyEnd | null) {
   const { clock, network, trace, random, concurrency, observer = {} } = config;
   const nodeRecorder = new NodeRecorder(clock, trace, config.writeLogFile);
   const recorder = new HistoryRecorder(clock, trace);
@@ -100,6 +115,7 @@ function createComponents(config: SimulationConfig) {
       return thread === "nemesis" ? nemesis.perform(invocation) : threads.perform(thread, invocation);
     },
     log: (line) => observer.log?.(line),
+    onCompleted: ({ f }, { error }) => earlyEnd?.noteClientError(f, error),
   });
   const report = (): void =>
     observer.progress?.({
@@ -130,6 +146,14 @@ function createComponents(config: SimulationConfig) {
 }
 
 class Interrupted extends Error {}
+
+/** A run in a browser has at most one signal, so it needs no `AbortSignal.any`. */
+function joinSignals(
+  first: AbortSignal | undefined,
+  second: AbortSignal | undefined,
+): AbortSignal | undefined {
+  return first !== undefined && second !== undefined ? AbortSignal.any([first, second]) : (first ?? second);
+}
 
 /**
  * Runs `task`, but rejects as soon as `signal` aborts. A task that has started is not cancelled.

@@ -74,6 +74,8 @@ export function createExecutor(
     const controls = {
       again: buildRepeatCommand(words, task.subject.args, seed, getCliName()),
       signal: AbortSignal.any(signals),
+      // A trial must get as far as the crash that it looks for.
+      endsAtFatalMistake: planned.endsAtFatalMistake === true && crashWatch === undefined,
       maxMessages: planned.budget?.maxMessages,
       budget: hasBudget && subject.kind === "guest" ? BUDGETS[subject.pool.language] : undefined,
       beforeJudging,

@@ -1,0 +1,135 @@
+/**
+ * Finds out, in real time, whether repeated messages cause each other.
+ *
+ * Virtual time sees that at once, because no time passes between them. Processes that gossip on a short timer can
+ * keep a machine just as busy as a storm does, so no rate tells the two apart. An experiment does, in rounds:
+ *
+ * 1. The network holds the repeats back, until the nodes send no more. Nodes with a short timer never stop.
+ * 2. It delivers one of them, and then every repeat that this one can have caused.
+ * 3. The round succeeds if a message passes the same link again and again. A node that sends more often than it has
+ *    received has a cause of its own, such as a timer, and ends the experiment.
+ *
+ * Invariant: only copies of a message that has already arrived are held back, for about a second at most, and none is
+ * lost. So the experiment withholds no news from a correct node. A slow machine can only make it fail.
+ */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import { type Clock, milliseconds } from "@gossip-glomers/simulator";
+
+/** Durations are counted in ticks of our own timer, so that a stall of this thread never looks like silence. */
+const TICK_NS: Nanoseconds = milliseconds(10);
+
+const SILENCE_TICKS = 10;
+
+/** A round is given up after a shorter silence than it began with, so no timer can keep it going. */
+const DEAD_END_TICKS = SILENCE_TICKS / 2;
+
+/** Many nodes give a call one second. */
+const MAX_TICKS = 80;
+
+const REQUIRED_LAPS = 10;
+
+/** One round may succeed by chance, if the machine has stalled every node just before. */
+const REQUIRED_ROUNDS = 3;
+
+/** A message that has already arrived over its link, and whose sender has received it too. */
+export interface Repeat {
+  readonly src: string;
+  readonly dest: string;
+  /** The link, and the body without its ids. */
+  readonly fingerprint: string;
+  /** Whether its first copy came after the experiment began. Clients keep causing those, so they prove nothing. */
+  readonly isRecent: boolean;
+  deliver(): void;
+}
+
+interface Round {
+  readonly receiptsByNode: Map<string, number>;
+  readonly copiesByFingerprint: Map<string, number>;
+}
+
+export class CirculationExperiment {
+  readonly #clock: Clock;
+  readonly #onEnd: (isCirculating: boolean) => void;
+  readonly #held: Repeat[] = [];
+  /** Null while it waits for silence. */
+  #round: Round | null = null;
+  #successfulRounds = 0;
+  #ticks = 0;
+  #silentTicks = 0;
+  #isAbandoned = false;
+  #timer: { cancel(): void };
+
+  constructor(clock: Clock, onEnd: (isCirculating: boolean) => void) {
+    this.#clock = clock;
+    this.#onEnd = onEnd;
+    this.#timer = this.#scheduleTick();
+  }
+
+  /** Delivers the message now or later. */
+  take(repeat: Repeat): void {
+    const round = this.#round;
+    if (!repeat.isRecent) this.#silentTicks = 0;
+    if (round === null || repeat.isRecent || this.#isAbandoned) {
+      this.#held.push(repeat);
+      return;
+    }
+    const copies = increment(round.copiesByFingerprint, repeat.fingerprint);
+    if (copies > (round.receiptsByNode.get(repeat.src) ?? 0)) {
+      this.abandon();
+    } else if (copies === REQUIRED_LAPS) {
+      this.#successfulRounds += 1;
+      this.#round = null;
+    }
+    increment(round.receiptsByNode, repeat.dest);
+    repeat.deliver();
+  }
+
+  /** Ends the experiment at its next tick, without a finding. */
+  abandon(): void {
+    this.#isAbandoned = true;
+  }
+
+  /** For the end of the run. */
+  cancel(): void {
+    this.#timer.cancel();
+  }
+
+  #scheduleTick(): { cancel(): void } {
+    return this.#clock.schedule(this.#clock.now() + TICK_NS, () => this.#tick());
+  }
+
+  #tick(): void {
+    this.#ticks += 1;
+    this.#silentTicks += 1;
+    if (this.#isAbandoned || this.#ticks > MAX_TICKS) {
+      for (const repeat of this.#held) repeat.deliver();
+      this.#onEnd(false);
+      return;
+    }
+    if (this.#successfulRounds === REQUIRED_ROUNDS) {
+      this.#onEnd(true);
+      return;
+    }
+    this.#timer = this.#scheduleTick();
+    if (this.#silentTicks >= (this.#round === null ? SILENCE_TICKS : DEAD_END_TICKS)) this.#beginRound();
+  }
+
+  #beginRound(): void {
+    // The sender of the first message may be waiting for its reply, so that message must not be its own receipt.
+    const index = this.#held.findLastIndex(({ src, dest, isRecent }) => src !== dest && !isRecent);
+    const [first] = index < 0 ? [] : this.#held.splice(index, 1);
+    if (first === undefined) {
+      this.abandon();
+      return;
+    }
+    this.#round = { receiptsByNode: new Map([[first.dest, 1]]), copiesByFingerprint: new Map() };
+    this.#silentTicks = 0;
+    first.deliver();
+  }
+}
+
+function increment(counts: Map<string, number>, key: string): number {
+  const count = (counts.get(key) ?? 0) + 1;
+  counts.set(key, count);
+  return count;
+}

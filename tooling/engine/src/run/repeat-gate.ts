@@ -1,0 +1,100 @@
+/** Counts the repeats among the messages that arrive in real time, and starts an experiment once they pass the bound. */
+import { bodyField, isBetweenNodes } from "@gossip-glomers/history";
+import type { Clock, Envelope } from "@gossip-glomers/simulator";
+import { CirculationExperiment } from "./circulation-experiment.ts";
+import { printWithoutIds } from "./polls.ts";
+
+interface Rules {
+  /** Whether the run has enough messages to be worth comparing. */
+  isComparing(): boolean;
+  getMaxRepeats(): number;
+  /** A fault can silence a node, and so spoils the experiment. */
+  isFaultInForce(): boolean;
+  onStorm(): void;
+}
+
+export class RepeatGate {
+  readonly #clock: Clock;
+  readonly #rules: Rules;
+  /** The sender and the `msg_id` of each request that has no reply yet. */
+  readonly #openRequests = new Set<string>();
+  /** The receiver and the content of each message. */
+  readonly #received = new Set<string>();
+  /** Numbers the distinct messages in the order of their arrival. */
+  readonly #serialsByFingerprint = new Map<string, number>();
+  #repeats = 0;
+  #repeatsAtLastExperiment = 0;
+  #experiment: CirculationExperiment | null = null;
+  #serialsAtExperiment = 0;
+
+  constructor(clock: Clock, rules: Rules) {
+    this.#clock = clock;
+    this.#rules = rules;
+  }
+
+  /** Calls `deliver` now, or after an experiment. */
+  pass(message: Envelope, deliver: () => void): void {
+    const repeat = this.#recognizeRepeat(message);
+    if (repeat === null) {
+      deliver();
+      return;
+    }
+    this.#repeats += 1;
+    if (this.#experiment === null && this.#isExperimentDue()) this.#beginExperiment();
+    if (this.#experiment === null) {
+      deliver();
+      return;
+    }
+    const { src, dest } = message;
+    const { fingerprint, serial } = repeat;
+    this.#experiment.take({ src, dest, fingerprint, isRecent: serial >= this.#serialsAtExperiment, deliver });
+  }
+
+  noteFault(): void {
+    this.#experiment?.abandon();
+  }
+
+  close(): void {
+    this.#experiment?.cancel();
+  }
+
+  #recognizeRepeat(message: Envelope): { readonly fingerprint: string; readonly serial: number } | null {
+    if (!isBetweenNodes(message) || this.#closesRequest(message) || !this.#rules.isComparing()) return null;
+    const { src, dest } = message;
+    const content = printWithoutIds(message);
+    const fingerprint = `${src} ${dest} ${content}`;
+    const serial = this.#serialsByFingerprint.get(fingerprint);
+    if (serial !== undefined) return this.#received.has(`${src} ${content}`) ? { fingerprint, serial } : null;
+    this.#serialsByFingerprint.set(fingerprint, this.#serialsByFingerprint.size);
+    this.#received.add(`${dest} ${content}`);
+    return null;
+  }
+
+  /** The reply to a request cannot go round, but a reply to a reply can. */
+  #closesRequest(message: Envelope): boolean {
+    const requestId = bodyField(message, "in_reply_to");
+    const isReply = typeof requestId === "number";
+    if (isReply && this.#openRequests.delete(`${message.dest} ${message.src} ${requestId}`)) return true;
+    const id = bodyField(message, "msg_id");
+    // A node in Go may write `in_reply_to: 0` in every request.
+    if (typeof id === "number" && (!isReply || requestId === 0)) {
+      this.#openRequests.add(`${message.src} ${message.dest} ${id}`);
+    }
+    return false;
+  }
+
+  /** Experiments become rarer, so that they seldom disturb a node that gossips much. */
+  #isExperimentDue(): boolean {
+    const threshold = Math.max(this.#rules.getMaxRepeats(), 2 * this.#repeatsAtLastExperiment);
+    return this.#repeats > threshold && !this.#rules.isFaultInForce();
+  }
+
+  #beginExperiment(): void {
+    this.#serialsAtExperiment = this.#serialsByFingerprint.size;
+    this.#experiment = new CirculationExperiment(this.#clock, (isCirculating) => {
+      this.#repeatsAtLastExperiment = this.#repeats;
+      this.#experiment = null;
+      if (isCirculating) this.#rules.onStorm();
+    });
+  }
+}
