@@ -35,6 +35,7 @@ export {
   excuseMisses,
   excuseStart,
   type Wait,
+  wasStartCrowded,
 } from "./challenges/machine-load.ts";
 export { matchChallenges, withDefaultPreemption } from "./challenges/match-challenges.ts";
 export { MessageCounter } from "./challenges/message-budget.ts";

@@ -2,7 +2,7 @@ import type { FindingKind } from "@gossip-glomers/diagnostics";
 import { type LoadSample, type MachineLoad, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import type { Requirement } from "./challenges.ts";
-import { ANY_NODE, examineLoad, excuseMisses, excuseStart } from "./machine-load.ts";
+import { ANY_NODE, examineLoad, excuseMisses, excuseStart, wasStartCrowded } from "./machine-load.ts";
 import type { MetricName } from "./metrics.ts";
 
 const NS_PER_SECOND = 1e9;
@@ -140,8 +140,14 @@ it.each<[what: string, isExcused: boolean, load: MachineLoad]>([
   expect(excuseStart(load) !== null).toBe(isExcused);
 });
 
+it("a start was crowded only if the nodes were at work on a full machine", () => {
+  const working = measure(10, () => waiting("n0", 0, 1000));
+  const loads = [working, { ...working, starvedSeconds: 0 }, measure(10)];
+  expect(loads.map(wasStartCrowded)).toEqual([true, false, false]);
+});
+
 describe("a missed limit", () => {
-  const stall = measure(30, (second) => ({ stallMs: second === 7 ? 200 : 0 }));
+  const stall = measure(30, (second) => (second === 7 ? { stallMs: 200, waitedMs: 200 } : {}));
   const lostTime = measure(30, () => ({ stallMs: 10, waitedMs: 300 }));
 
   function isExcused(load: MachineLoad, misses: readonly (readonly [MetricName, number, number])[]): boolean {
@@ -152,6 +158,7 @@ describe("a missed limit", () => {
   it("on time is excused only for as long as the wait", () => {
     expect(isExcused(stall, [["max latency", 600, 790]])).toBe(true);
     expect(isExcused(stall, [["max latency", 600, 810]])).toBe(false);
+    expect(isExcused(lostTime, [["max latency", 600, 1100]])).toBe(true);
     expect(isExcused(stall, [["worst lag", 1, 1.1]])).toBe(true);
     expect(isExcused(stall, [["worst lag", 1, 2]])).toBe(false);
   });

@@ -73,6 +73,17 @@ export function excuseStart(load: MachineLoad | null): Wait | null {
   return fromMs < 0 ? null : excuseTimeout(listSamples(load, fromMs), measureDelay);
 }
 
+/** Whether a setup timed out while no processor was idle, and some node was at work until the end. */
+export function wasStartCrowded(load: MachineLoad | null): boolean {
+  if (load === null || load.starvedSeconds < load.seconds - 1) return false;
+  const fromMs = sumDurations(listSamples(load)) - CLIENT_TIMEOUT_MS;
+  const samples = listSamples(load, fromMs);
+  const busy = samples.filter(({ durationMs, nodes }) =>
+    nodes.some(({ awakeMs }) => awakeMs > durationMs / 2),
+  );
+  return fromMs >= 0 && busy.length > samples.length / 2;
+}
+
 /** Returns a wait if each of the missed limits has one that can explain it. */
 export function excuseMisses(
   load: MachineLoad | null,
@@ -95,7 +106,7 @@ function excuseMiss(samples: readonly LoadSample[], requirement: Requirement, me
   const valueMs = toMilliseconds(measure, value);
   const excessMs = toMilliseconds(measure, value - requirement.than);
   if (valueMs !== null && excessMs !== null) {
-    const wait = findLongestWait(samples, valueMs, measureDelay);
+    const wait = findLongestWait(samples, valueMs, measureLostTime);
     return wait.waitedMs > Math.max(excessMs, NEGLIGIBLE_MS) ? wait : null;
   }
   const isTraffic = measure === "msgs/op" || measure === "server bytes";
@@ -176,7 +187,7 @@ function measureDelay(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + Math.max(...samples.map(({ stallMs }) => stallMs));
 }
 
-/** How much time the clients can have lost, which all our waits add to. */
+/** How much time the run can have lost. Each of our waits adds to it, because messages queue up meanwhile. */
 function measureLostTime(samples: readonly LoadSample[]): number {
   return sumNodeWaits(samples) + samples.reduce((sum, { waitedMs }) => sum + waitedMs, 0);
 }

@@ -8,6 +8,7 @@
 
 import { abridgeFindings, preferWholeRun } from "@gossip-glomers/diagnostics";
 import type { MachineLoad, RunOutcome, RunResult } from "@gossip-glomers/engine";
+import { wasStartCrowded } from "@gossip-glomers/engine/data";
 import { summarizeLatencies } from "@gossip-glomers/engine/stored";
 import { type RunCode, runOfEvents, type TraceHeader } from "@gossip-glomers/history";
 import { withExecutedLines } from "../code/cite-lines.ts";
@@ -152,6 +153,9 @@ type Crash = Pick<
   "reason" | "briefReason" | "events" | "isNodesFault"
 >;
 
+const CROWDED_START =
+  "No processor was idle while the nodes started. They may need more processors than this machine has, or a faster start.";
+
 const BRIEF_SETUP_LISTING_ROWS = 12;
 
 /** Renders why a run crashed before it could be judged. */
@@ -163,8 +167,10 @@ export function renderCrash(
   const lines = escapeControls(`The test crashed: ${isBrief ? briefReason : reason}`).split("\n");
   const maxRows = isBrief ? BRIEF_SETUP_LISTING_ROWS : undefined;
   const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
+  const isCrowded = isNodesFault !== true && overload.length === 0 && wasStartCrowded(machineLoad);
   return joinParagraphs([
     renderOverload(overload, style),
+    isCrowded ? wrapText(CROWDED_START, style.columns) : [],
     // An indented line is a quote, which stays as the node wrote it.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
     code === null ? [] : renderSetupCode(code, runOfEvents(events), style, maxRows),
