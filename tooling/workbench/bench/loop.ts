@@ -4,8 +4,9 @@
  *
  *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3]
  *
- * Without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must be idle.
- * Every program has been built before it is measured, so only the edit's time includes Go's compiler.
+ * The rows for Python in virtual time, which `--rows python` selects, stand beside `--bin` of this build instead.
+ * For the others, without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must
+ * be idle. Every program has been built before it is measured, so only the edit's time includes Go's compiler.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -35,7 +36,7 @@ interface Row {
   measure(bin: string, row: Row, project: string): number | Promise<number>;
 }
 
-const ROWS: readonly Row[] = [
+const RELEASE_ROWS: readonly Row[] = [
   {
     id: "3c",
     challenge: "3c",
@@ -119,12 +120,39 @@ const ROWS: readonly Row[] = [
   },
 ];
 
+function createPythonPass(challenge: string, node: string): Row {
+  const name = `a pass of ${challenge}, in Python`;
+  return { id: `python-${challenge}`, challenge, name, node, way: "--module", measure: measurePass };
+}
+
+const PYTHON_ROWS: readonly Row[] = [
+  {
+    id: "python-save",
+    challenge: "3c",
+    name: "a failure in 3c, on saving Python",
+    node: "send_once.py",
+    way: "--module",
+    measure: measureSave,
+  },
+  createPythonPass("1", "echo.py"),
+  createPythonPass("3c", "resend.py"),
+  createPythonPass("3d", "star.py"),
+  createPythonPass("4", "cas_counter.py"),
+  createPythonPass("5b", "shared_log.py"),
+  createPythonPass("6c", "last_write_wins.py"),
+];
+
+const ROWS: readonly Row[] = [...RELEASE_ROWS, ...PYTHON_ROWS];
+
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
 function listArguments(bin: string, row: Row): string[] {
-  const program = isGo(row) ? "." : row.node;
-  return [bin, "challenges", row.challenge, row.way, program, "--seed", "1"];
+  return [bin, "challenges", row.challenge, row.way, getProgram(row), "--seed", "1"];
+}
+
+function getProgram(row: Row): string {
+  return isGo(row) ? "." : row.node;
 }
 
 function isGo({ node }: Row): boolean {
@@ -141,9 +169,9 @@ function measureFailure(bin: string, row: Row, project: string): number {
 }
 
 function measureCommand(bin: string, row: Row, project: string, exitCodes: readonly number[]): number {
-  // Any short run fills the build cache, whatever its verdict.
-  const shortRun = [bin, "test", "-w", "echo", "--module", ".", "--time-limit", "0.1"];
-  if (isGo(row)) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
+  // Any short run fills the build cache, whatever its verdict, and makes Python's self-test.
+  const shortRun = [bin, "test", "-w", "echo", "--module", getProgram(row), "--time-limit", "0.1"];
+  if (row.way === "--module") spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
 
   const start = performance.now();
   const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, row), {
@@ -179,12 +207,13 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
   }
 
   try {
-    const path = join(project, "main.go");
+    const path = join(project, isGo(row) ? "main.go" : row.node);
     const source = readFileSync(path, "utf8");
     await waitForFailure();
-    const start = performance.now();
     // No cache has seen this edit.
-    writeFileSync(path, `${source}\nvar editedAt${Date.now()} = true\n`);
+    const edit = isGo(row) ? `var editedAt${Date.now()} = true` : `edited_at = ${Date.now()}`;
+    const start = performance.now();
+    writeFileSync(path, `${source}\n${edit}\n`);
     await waitForFailure();
     return (performance.now() - start) / 1_000;
   } finally {
@@ -208,25 +237,46 @@ const { values } = parseArgs({
 const rounds = Number(values.rounds);
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
-const rows = values.rows.split(",").map((id) => {
+const rows = values.rows.split(",").flatMap((id) => {
+  if (id === "python") return PYTHON_ROWS;
   const row = ROWS.find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`--rows: the benchmark has no row ${id}`);
   return row;
 });
-const otherBin =
-  values.against === undefined ? buildCommit(BASELINE, join(scratch, BASELINE)) : resolve(values.against);
 
-printRow([`best of ${rounds}`, values.against === undefined ? BASELINE : "other", "this build", "ratio"]);
-for (const row of rows) {
-  const { name, measure } = row;
-  const project = createProject(row.node, scratch);
-  let otherSeconds = Number.POSITIVE_INFINITY;
-  let ownSeconds = Number.POSITIVE_INFINITY;
-  // The builds take turns, so that other load slows them equally.
-  for (let round = 0; round < rounds; round++) {
-    otherSeconds = Math.min(otherSeconds, await measure(otherBin, row, project));
-    ownSeconds = Math.min(ownSeconds, await measure(OWN_BIN, row, project));
+/** Returns the build and the row beside which a row is measured. */
+type Rival = (row: Row) => readonly [bin: string, row: Row];
+
+async function printTable(
+  tableRows: readonly Row[],
+  headings: readonly string[],
+  findRival: Rival,
+): Promise<void> {
+  printRow([`best of ${rounds}`, ...headings, "ratio"]);
+  for (const row of tableRows) {
+    const { name, measure } = row;
+    const project = createProject(row.node, scratch);
+    let otherSeconds = Number.POSITIVE_INFINITY;
+    let ownSeconds = Number.POSITIVE_INFINITY;
+    // The two take turns, so that other load slows them equally.
+    for (let round = 0; round < rounds; round++) {
+      otherSeconds = Math.min(otherSeconds, await measure(...findRival(row), project));
+      ownSeconds = Math.min(ownSeconds, await measure(OWN_BIN, row, project));
+    }
+    const ratio = (ownSeconds / otherSeconds).toFixed(2);
+    printRow([name, `${otherSeconds.toFixed(1)} s`, `${ownSeconds.toFixed(1)} s`, ratio]);
   }
-  const ratio = (ownSeconds / otherSeconds).toFixed(2);
-  printRow([name, `${otherSeconds.toFixed(1)} s`, `${ownSeconds.toFixed(1)} s`, ratio]);
 }
+
+const releaseRows = rows.filter((row) => RELEASE_ROWS.includes(row));
+if (releaseRows.length > 0) {
+  const { against } = values;
+  const otherBin = against === undefined ? buildCommit(BASELINE, join(scratch, BASELINE)) : resolve(against);
+  await printTable(releaseRows, [against === undefined ? BASELINE : "other", "this build"], (row) => [
+    otherBin,
+    row,
+  ]);
+}
+const pythonRows = rows.filter((row) => PYTHON_ROWS.includes(row));
+if (pythonRows.length > 0)
+  await printTable(pythonRows, ["--bin", "--module"], (row) => [OWN_BIN, { ...row, way: "--bin" }]);
