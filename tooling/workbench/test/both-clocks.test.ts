@@ -10,6 +10,7 @@ import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } fr
 import { dirname, join, parse } from "node:path";
 import { promisify } from "node:util";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
 import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -18,6 +19,7 @@ import { resolveLanguage, type TemplateName } from "../src/new/project.ts";
 import { createTempDirectory, environment, fixture, glomers, repeatWhileBusy } from "./glomers.ts";
 
 const GO_RACES = join(import.meta.dirname, "../../guests/test/fixtures/go-races");
+const hasPython = canTest("python3");
 
 /** The nodes that are not compared. A module that only exports `server` cannot be a process, and is not listed. */
 const EXCEPTIONS: Readonly<Record<string, string>> = {
@@ -34,6 +36,7 @@ const EXCEPTIONS: Readonly<Record<string, string>> = {
   "go-node": "it imports syscall/js, and so builds only as WebAssembly",
   "go-races/faulty.go": "only virtual time preempts goroutines, and sees their races and deadlocks",
   "racing_broadcast.go": "the same",
+  "durable_ids.py": "it writes a file, for which a Python program needs real time",
 };
 
 const OPERATIONS: { readonly [name in WorkloadName]: readonly string[] } = {
@@ -124,8 +127,8 @@ async function createFromTemplate(
   return { module: join(folder, language.module ?? ""), bin };
 }
 
-describe.for<TemplateName>(["js", "ts", "go", "library"])("the template %s", (name) => {
-  const test = it.skipIf(name === "go" && !hasGo);
+describe.for<TemplateName>(["js", "ts", "python", "go", "library"])("the template %s", (name) => {
+  const test = it.skipIf((name === "go" && !hasGo) || (name === "python" && !hasPython));
   // Several builds at once would take the processors from the runs in real time.
   const needsBuild = name === "go" || name === "library";
   const options = { timeout: GO_BUILD_TIMEOUT_MS, concurrent: !needsBuild };
@@ -279,6 +282,23 @@ describe("the test node", () => {
       (file) => /\.[cm]?[jt]s$/.test(file) && readFileSync(fixture(file), "utf8").includes("process.stdin"),
     );
     expect(programs.filter((file) => !knownFiles.has(file))).toEqual([]);
+  });
+});
+
+describe.skipIf(!hasPython)("the test node in Python", () => {
+  const threeIds: Scenario = { workload: "unique-ids", script: Array(3).fill("0s n0 generate") };
+  const zero: Scenario = { workload: "broadcast", script: ["0s n0 broadcast 0", "0s n0 read"] };
+
+  it.concurrent.for<FixtureCase>([
+    ["echo.py", inSequence("echo")],
+    ["int64_ids.py", threeIds],
+    ["int64_ids.py repeat", threeIds, exitCode.invalid],
+    ["forgets_zero.py", inSequence("broadcast")],
+    ["forgets_zero.py", zero, exitCode.invalid],
+    ["tells_the_time.py", zero, exitCode.invalid],
+  ])("%s has one verdict both ways", async ([command, scenario, expected]) => {
+    const [file = "", ...args] = command.split(" ");
+    await expectVerdict({ module: fixture(file), bin: fixture(file), args }, scenario, expected);
   });
 });
 
