@@ -184,6 +184,7 @@ async function checkGlomers(project: string): Promise<void> {
     "test -w echo --bin echo.py --node-count 1 --time-limit 1",
     "Everything looks good!",
   );
+  await followReadme(project);
   await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
   await expectOutput(project, "demo", "file://");
   if (hasGo) {
@@ -204,6 +205,27 @@ async function checkGlomers(project: string): Promise<void> {
     source.replaceAll("@gossip-glomers/protocol", "glomers").replaceAll("@gossip-glomers", "glomers"),
   ]);
   await runGuideExamples(Object.fromEntries(examples), project);
+}
+
+/** Takes the README's first steps: the empty template for Python fails, and passes once it is written. */
+async function followReadme(project: string): Promise<void> {
+  const glomers = binPath(project, "glomers");
+  const home = mkdtempSync(join(folder, "home-"));
+  // With a cache of its own, the packed runner must pass the self-test.
+  const environment = { ...env, XDG_CACHE_HOME: join(home, "cache"), XDG_STATE_HOME: join(home, "state") };
+  await run(glomers, "new echo --lang python --empty".split(" "), home);
+  await run(glomers, "new solved --lang python".split(" "), home);
+
+  async function expectVerdict(expected: string): Promise<void> {
+    const command = ["-c", '"$0" challenges 1 --json || [ $? = 1 ]', glomers];
+    const output = await run("sh", command, join(home, "echo"), environment);
+    const [{ verdict, program, movedRuns }] = JSON.parse(output).tests;
+    if (verdict !== expected || program.kind !== "module" || movedRuns !== undefined)
+      throw new Error(`Python's template should have ${expected} in virtual time, but: ${output}`);
+  }
+  await expectVerdict("failed");
+  copyFileSync(join(home, "solved/node.py"), join(home, "echo/node.py"));
+  await expectVerdict("passed");
 }
 
 function followGuide(project: string): Promise<void> {

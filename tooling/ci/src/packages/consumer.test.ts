@@ -25,6 +25,7 @@ test("tests and sources must not be published, except those of templates", () =>
     "src/index.ts",
     "tsup.config.ts",
     ".turbo/a.log",
+    "dist/runner/__pycache__/start.cpython-39.pyc",
   ];
   expect(findUnwantedFiles([...good, ...bad])).toEqual(bad);
 });

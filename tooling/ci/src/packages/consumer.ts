@@ -106,9 +106,10 @@ export function importAllSource(entries: readonly string[]): string {
 export function findUnwantedFiles(files: readonly string[]): readonly string[] {
   return files.filter(
     (file) =>
-      !/(^|\/)dist\/templates\//.test(file) &&
-      (/\.(test|spec|bench|fixture)(\.d)?\.[cm]?[jt]sx?(\.map)?$|\.test-d\.ts$/.test(file) ||
-        /^(src|test|tests|bench|scripts|coverage|store|\.turbo)\//.test(file) ||
-        /^(tsconfig.*\.json|.*\.config\.[cm]?[jt]s|turbo\.json)$/.test(file)),
+      /(^|\/)(__pycache__|\.(mypy|ruff)_cache)\//.test(file) ||
+      (!/(^|\/)dist\/templates\//.test(file) &&
+        (/\.(test|spec|bench|fixture)(\.d)?\.[cm]?[jt]sx?(\.map)?$|\.test-d\.ts$/.test(file) ||
+          /^(src|test|tests|bench|scripts|coverage|store|\.turbo)\//.test(file) ||
+          /^(tsconfig.*\.json|.*\.config\.[cm]?[jt]s|turbo\.json)$/.test(file))),
   );
 }
