@@ -45,7 +45,7 @@ async function run(behaviour: Behaviour, { durationSeconds = 5, isPartitioned = 
   }
   const latency = { distribution: "constant", mean: 0 } as const;
   const network = new SimulatedNetwork({ clock, latency, random: random.split("latency"), trace: { write } });
-  limit.attach({ clock, network });
+  limit.attach({ clock, network, nodes: NODES });
   if (isPartitioned) {
     const op = {
       index: 0,

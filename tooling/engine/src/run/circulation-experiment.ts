@@ -7,10 +7,10 @@
  * 1. The network holds the repeats back, until the nodes send no more. Nodes with a short timer never stop.
  * 2. It delivers one of them, and then every repeat that this one can have caused.
  * 3. The round succeeds if a message passes the same link again and again. A node that sends more often than it has
- *    received has a cause of its own, such as a timer, and ends the experiment.
+ *    received has a cause of its own, such as a timer, and voids all rounds so far.
  *
- * Invariant: only copies of a message that has already arrived are held back, for about a second at most, and none is
- * lost. So the experiment withholds no news from a correct node. A slow machine can only make it fail.
+ * Invariant: only copies of a message that has already arrived are held back, and none is lost. So the experiment
+ * withholds no news from a correct node. Once the network has caught up, it lasts less than a second.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { type Clock, milliseconds } from "@gossip-glomers/simulator";
@@ -49,6 +49,7 @@ interface Round {
 
 export class CirculationExperiment {
   readonly #clock: Clock;
+  readonly #hasBacklog: () => boolean;
   readonly #onEnd: (isCirculating: boolean) => void;
   readonly #held: Repeat[] = [];
   /** Null while it waits for silence. */
@@ -59,8 +60,10 @@ export class CirculationExperiment {
   #isAbandoned = false;
   #timer: { cancel(): void };
 
-  constructor(clock: Clock, onEnd: (isCirculating: boolean) => void) {
+  /** @param hasBacklog - whether the network is behind with its deliveries */
+  constructor(clock: Clock, hasBacklog: () => boolean, onEnd: (isCirculating: boolean) => void) {
     this.#clock = clock;
+    this.#hasBacklog = hasBacklog;
     this.#onEnd = onEnd;
     this.#timer = this.#scheduleTick();
   }
@@ -75,7 +78,9 @@ export class CirculationExperiment {
     }
     const copies = increment(round.copiesByFingerprint, repeat.fingerprint);
     if (copies > (round.receiptsByNode.get(repeat.src) ?? 0)) {
-      this.abandon();
+      // A node that the machine has stalled looks the same, so the experiment starts over.
+      this.#successfulRounds = 0;
+      this.#round = null;
     } else if (copies === REQUIRED_LAPS) {
       this.#successfulRounds += 1;
       this.#round = null;
@@ -99,7 +104,8 @@ export class CirculationExperiment {
   }
 
   #tick(): void {
-    this.#ticks += 1;
+    // A storm that multiplies its messages leaves a long queue, which says nothing about what the nodes still send.
+    if (!this.#hasBacklog()) this.#ticks += 1;
     this.#silentTicks += 1;
     if (this.#isAbandoned || this.#ticks > MAX_TICKS) {
       for (const repeat of this.#held) repeat.deliver();

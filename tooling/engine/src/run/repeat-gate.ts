@@ -10,6 +10,8 @@ interface Rules {
   getMaxRepeats(): number;
   /** A fault can silence a node, and so spoils the experiment. */
   isFaultInForce(): boolean;
+  /** Whether the network is behind with its deliveries. */
+  hasBacklog(): boolean;
   onStorm(): void;
 }
 
@@ -91,7 +93,7 @@ export class RepeatGate {
 
   #beginExperiment(): void {
     this.#serialsAtExperiment = this.#serialsByFingerprint.size;
-    this.#experiment = new CirculationExperiment(this.#clock, (isCirculating) => {
+    this.#experiment = new CirculationExperiment(this.#clock, this.#rules.hasBacklog, (isCirculating) => {
       this.#repeatsAtLastExperiment = this.#repeats;
       this.#experiment = null;
       if (isCirculating) this.#rules.onStorm();

@@ -117,13 +117,14 @@ export class StormLimit implements TraceSink {
   }
 
   /** In real time, lets the limit hold messages back. Call `close` when the run has ended. */
-  attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
+  attach({ clock, network, nodes }: Pick<SimulationConfig, "clock" | "network" | "nodes">): void {
     // On a slow network, every hop is a pause, as in virtual time.
     if (!this.#isRealTime || this.#latencyMs > HARD_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
       getMaxRepeats: () => this.#getMaxRepeats(),
       isFaultInForce: () => this.#polls.isFaultInForce,
+      hasBacklog: () => nodes.some((node) => network.hasDueMessage(node)),
       onStorm: () => this.stop(`stopped by a storm of ${this.#messages} messages`),
     });
     this.#gate = gate;
