@@ -13,6 +13,7 @@ import { getChallenge } from "../src/challenges/results.fixture.ts";
 import { createExecutor } from "../src/challenges/run/create-executor.ts";
 import { createRunner, type Executor, executePlan } from "../src/challenges/run/execute-plan.ts";
 import type { ChallengeTask } from "../src/challenges/run/task.ts";
+import { keepReplacedRuns } from "../src/challenges/run/warnings.ts";
 import { Interruption } from "../src/cli/interruption.ts";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 import { loadStoredCase } from "../src/shrink/stored-case.ts";
@@ -204,6 +205,49 @@ describe("a slow node that breaks beside another cluster", () => {
 
   it("otherwise gets that run again alone", async () =>
     expect(await runAmong("own runs")).toEqual(["official"]));
+});
+
+describe("a failure in real time that no repeat would show", () => {
+  const idleMachine = { seconds: 30, latestMs: 0, starvedSeconds: 0 };
+
+  /** Only the first run of 3b has the broken program. */
+  async function runBrokenOnce(mode: string, file = PROGRAM) {
+    const { row, executor } = await createRow("3b", "slow-gossip");
+    const executors = [(await createRow("3b", mode, { file })).executor];
+    const start: Executor["start"] = async (planned, conditions) => {
+      const unsaved = await (executors.pop() ?? executor).start(planned, conditions);
+      return { ...unsaved, run: { ...unsaved.run, machineLoad: idleMachine } };
+    };
+    return execute(row, planRuns(row), { ...executor, isRealTime: true, overlapsWith: "other rows", start });
+  }
+
+  it("fails the row if a node has fallen silent, even beside other rows", async () => {
+    const file = join(directory.path, "falls-silent.mjs");
+    writeFileSync(
+      file,
+      `import { createInterface } from "node:readline";
+      let count = 0;
+      for await (const line of createInterface({ input: process.stdin })) {
+        const { src, dest, body } = JSON.parse(line);
+        const reply = { type: body.type + "_ok", in_reply_to: body.msg_id };
+        if (body.type === "read") reply.messages = [];
+        if (++count < 4 || dest !== "n1") console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      }`,
+    );
+    const executed = await runBrokenOnce("", file);
+    expect(executed.map(({ evidence }) => evidence)).toMatchObject([
+      { run: "smoke", problem: "invalid", hasFallenSilent: true, hasOverlapped: false },
+    ]);
+  });
+
+  it("is otherwise a warning that names its stored run", async () => {
+    const executed = await runBrokenOnce("slow-gossip");
+    const warnings = executed.slice(-1).flatMap((shown) => keepReplacedRuns(executed, shown, directory.path));
+    expect(executed.map(({ evidence }) => evidence.problem)).not.toContain("invalid");
+    expect(warnings).toMatchObject([{ kind: "unrepeated-failure" }]);
+    const store = warnings[0]?.cause.split(" ").at(-1) ?? "";
+    expect((await glomers(directory.path, "check", store)).code).toBe(1);
+  });
 });
 
 describe("the hard runs do not accuse a node that relies on", () => {

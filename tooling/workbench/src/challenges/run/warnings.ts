@@ -84,10 +84,14 @@ export function keepUnrepeated(
   failures: readonly EarlierFailure[],
   final: Pick<ResultFinding, "kind"> | undefined,
 ): readonly ResultFinding[] {
-  const unrepeated = failures.filter(({ finding }) => final === undefined || finding?.kind !== final.kind);
+  const unrepeated = failures.filter(({ run, finding }, index) => {
+    const repeats = failures.slice(index + 1).filter((later) => later.run === run);
+    const laterFindings = [...repeats.map((later) => later.finding), final];
+    return laterFindings.every((later) => later === undefined || later.kind !== finding?.kind);
+  });
   return unrepeated.map(({ run, cause, finding, keep }) => {
     const { circumstance, explanation } = describeCause(cause);
-    const headline = `The ${run} run failed ${circumstance}. The failure did not recur.`;
+    const headline = `The ${run} run had a failure that did not recur ${circumstance}.`;
     const store = keep();
     const sentences = [
       ...(finding === undefined ? [] : [`The failure: ${finding.headline}`]),
@@ -107,17 +111,17 @@ function describeCause(cause: RemovedCause): { readonly circumstance: string; re
   switch (cause.kind) {
     case "short recovery":
       return {
-        circumstance: "with one second of recovery",
-        explanation: "the nodes need longer to recover, as Maelstrom allows",
+        circumstance: "with the full recovery",
+        explanation: "the nodes need more than a second to recover, as Maelstrom allows",
       };
     case "overlap":
       return {
-        circumstance: "beside another run",
+        circumstance: "when it ran alone",
         explanation: "runs share a file, a port or the processors",
       };
     case "files":
-      return { circumstance: `with ${cause.file} in its folder`, explanation: "runs share a file" };
+      return { circumstance: `without ${cause.file}`, explanation: "runs share a file" };
     case "load":
-      return { circumstance: "on a busy machine", explanation: "the load delayed the nodes" };
+      return { circumstance: "in a repeat", explanation: "the busy machine delayed the nodes" };
   }
 }
