@@ -22,7 +22,7 @@ async function runRow(row: string, mode: string, ...flags: readonly string[]) {
 }
 
 it.each([
-  ["4", "ignores-adds", "n1 and n2 never answered an add.", /asks n\d to add/],
+  ["4", "ignores-adds", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
   ["3c", "values-in-service", "which no node can have told it", /^▶.*lin-kv tells n\d that "n0" is \[0\]/m],
   ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
   ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],

@@ -1,8 +1,10 @@
 /** Gives a story to what fails a challenge although no checker objects to it: a breach, or a missed limit. */
 import { clientRequests, type Run } from "@gossip-glomers/history";
-import { buildFindings } from "../cases/build-findings.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { explainSkip } from "../triage/no-reply.ts";
+import { hasTimedOut } from "../triage/unanswered-requests.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** The challenge words its own demands, and names the messages that show one case. */
@@ -20,18 +22,19 @@ export function explainObjection(
   kind: "disqualified" | "missed-limit",
   objection: Objection,
 ): readonly Finding[] {
-  const shown = clientRequests(run).find(({ request }) => request.id === objection.request);
-  const messages = objection.messages.flatMap((id) => run.messages.get(id) ?? []);
-  const witness =
-    shown === undefined
-      ? { messages }
-      : { messages: [shown.request], symptom: shown.reply, cause: { facts: [], cited: messages } };
+  const shown = showCase(run, objection);
+  const headline = phrase("challenge-unmet", { text: objection.headline });
+  const because = [...(shown.because ?? []), phrase("challenge-demand", { text: objection.because })];
   return buildFindings(run, kind, "error", [
-    {
-      headline: phrase("challenge-unmet", { text: objection.headline }),
-      because: [phrase("challenge-demand", { text: objection.because })],
-      steps: listWitnessSteps(run, witness),
-      signature: kind,
-    },
+    { ...shown, headline, because, signature: shown.signature ?? kind },
   ]);
+}
+
+function showCase(run: Run, objection: Objection): Omit<FindingCase, "headline"> {
+  const asked = clientRequests(run).find(({ request }) => request.id === objection.request);
+  const messages = objection.messages.flatMap((id) => run.messages.get(id) ?? []);
+  if (asked === undefined) return { steps: listWitnessSteps(run, { messages }) };
+  if (hasTimedOut(asked)) return explainSkip(run, asked);
+  const cause = { facts: [], cited: messages };
+  return { steps: listWitnessSteps(run, { messages: [asked.request], symptom: asked.reply, cause }) };
 }

@@ -72,6 +72,7 @@ export function explainMissingReplies(
       const mayHaveStalled = lateness >= MAX_HARMLESS_STALL_NS || mayBeDueToStall(until - at, lateness);
       return !mayHaveStalled || isTypeNeverAnswered(run, request);
     });
+  const nodeOf = ({ node }: ClientRequest) => node;
   // A node that skips many requests may skip the last ones too, without having stopped.
   const hasStopped = ({ node, requests }: Silence) =>
     skipped.filter((request) => request.node === node).length <= requests.length;
@@ -81,16 +82,10 @@ export function explainMissingReplies(
       .flatMap((silence) =>
         buildFindings(run, "unresponsive", "warning", [explainSilence(run, silence, end)]),
       ),
-    ...explainUnansweredRequests(run, skipped),
+    ...buildFindingsByNode(run, "unanswered", "warning", skipped, nodeOf, (request) =>
+      explainSkip(run, request),
+    ),
   ];
-}
-
-/** Explains requests that timed out, whether or not their node alone is to blame. Returns a finding for each node. */
-export function explainUnansweredRequests(run: Run, requests: readonly ClientRequest[]): readonly Finding[] {
-  const nodeOf = ({ node }: ClientRequest) => node;
-  return buildFindingsByNode(run, "unanswered", "warning", requests, nodeOf, (request) =>
-    explainSkip(run, request),
-  );
 }
 
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
@@ -143,7 +138,8 @@ function describeSilence({ node, lastReply, first, requests }: Silence): Headlin
   return phrase("stopped-replying", { node, count: requests.length });
 }
 
-function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
+/** Explains a request that timed out, whether or not its node alone is to blame. */
+export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const { node, request, at, until } = skipped;
   const client = request.src;
   const pattern = findTypePattern(run, skipped);

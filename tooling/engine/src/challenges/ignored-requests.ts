@@ -30,7 +30,7 @@ export function findIgnoredRequests(run: Run): Breach | null {
     return {
       label: `unanswered ${type} requests`,
       headline: `${nodes} never answered ${/^[aeiou]/.test(type) ? "an" : "a"} ${type}.`,
-      because: `All ${count} such requests timed out, in a run without faults. The history is valid only because a request without a reply may or may not have taken effect.`,
+      because: `All ${count} ${type} requests to ${nodes} timed out, in a run without faults. The history is valid only because each may or may not have taken effect.`,
       request: Math.min(...silent.map(([, { first }]) => first)),
       messages: [],
     };

@@ -23,7 +23,8 @@ export function verifyReport(
   const problems = [...verified.problems, ...verifyConversation(countConversation(run), raw)];
   // The naive proof cannot tell for which request a misaddressed or late reply was meant.
   const hasStrayReplies = findings.some(({ kind }) => kind === "unheard-answer" || kind === "late-reply");
-  if (!hasStrayReplies) problems.push(...describeUnansweredRequests(run).flatMap((fact) => verifyFact(fact, raw)));
+  if (!hasStrayReplies)
+    problems.push(...describeUnansweredRequests(run).flatMap((fact) => verifyFact(fact, raw)));
   const whole = findings[0] && expandToWholeRun(run, findings[0], "full-report");
   if (whole)
     problems.push(...verifyWholeRun(whole.story.steps, run.events), ...verifySteps(whole.story.steps, raw));
