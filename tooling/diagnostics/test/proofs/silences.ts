@@ -74,17 +74,16 @@ export const SILENCE_PROOFS: Proofs = {
     }),
 
   "nodes-resend": exempting({ resendsAnswered: SAYS_LESS }, ({ resendsAnswered }, raw) => {
-    const identify = ({ src, dest, body }: RawMessage) =>
-      `${src} ${dest} ${toJson({ ...body, msg_id: null })}`;
-    const firstCopies = new Map<string, RawMessage>();
-    return raw.messages.some((message) => {
-      if (message.values.length === 0 || !isNode(message.src)) return false;
-      const first = firstCopies.get(identify(message));
-      if (first === undefined) firstCopies.set(identify(message), message);
-      if (first === undefined || !resendsAnswered) return first !== undefined;
-      return raw
-        .to(first.src)
-        .some((reply) => mayAnswer(reply, first) && reply.arrivalPosition < message.sendPosition);
+    const carriers = raw.messages.filter(({ src, values }) => isNode(src) && values.length > 0);
+    return carriers.some((first) => {
+      const reply = raw.to(first.src).find((each) => mayAnswer(each, first) && wasDelivered(each));
+      const since = resendsAnswered ? (reply?.arrivalPosition ?? NEVER) : first.sendPosition;
+      return carriers.some(
+        (copy) =>
+          copy.sendPosition > since &&
+          isOnLink(copy, first.src, first.dest) &&
+          copy.values.some((value) => first.values.includes(value)),
+      );
     });
   }),
 

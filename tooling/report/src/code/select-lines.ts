@@ -131,7 +131,15 @@ function selectLastHandler(
   const stopped =
     executions.find(({ lines }) => lines.some(({ messages }) => messages.some((sent) => sent === lost))) ??
     executions.find(({ message, lines }) => cited.some((each) => each === message) && lines.some(hasFact));
-  const excerpts = [...foldLoops(handler, listStatements(handler), cited)];
+  // What such code did before the reply came is left out, unless it did nothing afterwards.
+  const statements = listStatements(handler);
+  const sincePause = statements.slice(
+    Math.max(
+      0,
+      statements.findIndex(({ messages }) => messages.includes(id)),
+    ),
+  );
+  const excerpts = [...foldLoops(handler, sincePause.length > 1 ? sincePause : statements, cited)];
   if (stopped === undefined || stopped === handler) return excerpts;
   const context = foldLoops(stopped, listStatements(stopped), cited).map((excerpt) => ({
     ...excerpt,

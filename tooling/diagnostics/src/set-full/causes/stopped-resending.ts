@@ -4,10 +4,10 @@
  *     n1 → n0   gossip   msg_id 5   (lost, as its resend is)
  *     c1 → n1   read     msg_id 5   (marked: n1 never sends that gossip again)
  *
- * The program must have retried another lost message more often. Otherwise it may have no retries, or have used them up.
+ * The program must have retried another message more often, and while its receiver was still cut off. Otherwise it may
+ * have no retries, have used them up, or retry only when it hears from the receiver.
  */
 import { bodyField, groupBy, isBetweenNodes, perRun, type SendEvent, typeOf } from "@gossip-glomers/history";
-import { fingerprintMessage } from "../../evidence/message-body.ts";
 import { ValueFlow } from "../../evidence/value-flow.ts";
 import type { Cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
@@ -23,7 +23,8 @@ export function explainStoppedResending(
   const lost = attempts.at(-1);
   const series = listSeries(run);
   const isLongerRetry = (copies: readonly SendEvent[]) =>
-    copies.length > attempts.length && copies.slice(0, attempts.length).every(({ id }) => run.drops.has(id));
+    copies.length > attempts.length &&
+    copies.slice(0, Math.max(attempts.length, 2)).every(({ id }) => run.drops.has(id));
   const retries = series.find(isLongerRetry);
   if (lost === undefined || retries === undefined) return undefined;
 
@@ -71,14 +72,14 @@ export function explainStoppedResending(
   return undefined;
 }
 
-/** Groups the equal messages on each link. Those without a value are left out, as a heartbeat is no retry. */
+/** Groups the messages on each link by their first value, which a batch keeps while it grows. A heartbeat has none. */
 const listSeries = perRun((run): readonly (readonly SendEvent[])[] => {
   const flow = ValueFlow.of(run);
-  const sent = [...run.messages.values()].filter(
-    (message) => isBetweenNodes(message) && !flow.journal.isReply(message),
+  const carriers = [...run.messages.values()].filter(
+    (message) =>
+      isBetweenNodes(message) && !flow.journal.isReply(message) && flow.carriedBy(message).length > 0,
   );
-  const series = [...groupBy(sent, fingerprintMessage).values()];
-  return series.filter(
-    ([first, second]) => first !== undefined && second !== undefined && flow.carriedBy(first).length > 0,
-  );
+  const identify = (message: SendEvent) =>
+    `${message.src} ${message.dest} ${flow.carriedBy(message)[0]?.value}`;
+  return [...groupBy(carriers, identify).values()];
 });
