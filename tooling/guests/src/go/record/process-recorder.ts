@@ -32,8 +32,6 @@ import type { GoProcess } from "../run/go-guest.ts";
 /** The name under which a line shows an error that it does not assign. */
 const DROPPED_ERROR = "ignored error";
 
-type RecordedProcess = Pick<GoProcess, "listOwnFrames" | "toUserPath">;
-
 interface Goroutine {
   /** Null for one that serves the whole node. */
   readonly owner: Draft | null;
@@ -49,7 +47,7 @@ interface Turn {
 }
 
 export class ProcessRecorder implements ProcessObserver {
-  readonly #process: RecordedProcess;
+  readonly #process: GoProcess;
   readonly #log: ProcessLog;
   readonly #goroutines = new Map<number, Goroutine>();
   readonly #statements = new Map<string, Statement>();
@@ -60,7 +58,7 @@ export class ProcessRecorder implements ProcessObserver {
   /** The goroutine of the latest record. */
   #current = MAIN_GOROUTINE;
 
-  constructor(process: RecordedProcess, log: ProcessLog) {
+  constructor(process: GoProcess, log: ProcessLog) {
     this.#process = process;
     this.#log = log;
   }

@@ -18,15 +18,25 @@ export class Compiler {
     this.#program = program;
   }
 
-  /** Returns the file's code object, as `marshal` writes it. */
+  /** Returns what `loader.py` expects for the file. */
   compile(path: string, isRecording: boolean): Uint8Array {
     return getOrAdd(this.#codes, `${isRecording} ${path}`, () => {
-      const { interpreter, sources } = this.#program;
-      const input = sources.get(path)?.text ?? readFileSync(path);
+      const { interpreter, environment, env } = this.#program;
       const args = [...RUNNER_ARGS, "compile", path, isRecording ? "1" : "0"];
-      const { status, stdout, stderr } = spawnSync(interpreter, args, { input, maxBuffer: MAX_CODE_BYTES });
+      const { status, stdout, stderr } = spawnSync(interpreter, args, {
+        input: this.#read(path),
+        // A constant set is written in the order of its hashes.
+        env: { ...environment, ...env, PYTHONHASHSEED: "0" },
+        maxBuffer: MAX_CODE_BYTES,
+      });
       if (status !== 0) throw new Error(`${path} cannot be compiled:\n${stderr}`);
       return stdout;
     });
+  }
+
+  /** A file may declare another encoding than UTF-8. Its text has then lost some characters. */
+  #read(path: string): string | Uint8Array {
+    const text = this.#program.sources.get(path)?.text;
+    return text === undefined || text.includes("\uFFFD") ? readFileSync(path) : text;
   }
 }

@@ -1,19 +1,21 @@
-/** The simulator's half of the runner's `preemption.py`, `record.py`, `sources.py` and `loader.py`. */
-import { getOrAdd, type Nanoseconds, type SourceLocation } from "@gossip-glomers/history";
-import { toUserPath } from "../../files.ts";
-import { ProcessRecorder } from "../../go/record/process-recorder.ts";
-import { PreemptionSchedule } from "../../go/run/preemption-schedule.ts";
+/** The simulator's half of the runner's instrumentation. It passes each effect to the part that knows it. */
+import {
+  CONCURRENCY_UNITS,
+  type LockCall,
+  type Nanoseconds,
+  type SourceLocation,
+  WAIT_KINDS,
+} from "@gossip-glomers/history";
 import type { GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import type { PythonProgram } from "../program.ts";
 import type { Compiler } from "./compiler.ts";
-
-/** A turn passes few sites, and the schedule prefers the early ones. */
-const SITE_COUNT = 100;
-
-const MAX_OVERTAKERS = 4;
+import { describeGap, Pauses } from "./pauses.ts";
+import { PythonRecorder } from "./python-recorder.ts";
+import { readChoice, readMessage, SourceFiles } from "./source-files.ts";
+import { findBlockedHandlers, findDeadlocks, type Hold, RELEASES, type Waiter } from "./waits.ts";
 
 export interface InstrumentationOptions {
   readonly program: PythonProgram;
@@ -24,71 +26,101 @@ export interface InstrumentationOptions {
 
 export class PythonInstrumentation implements ProcessInstrumentation {
   readonly #system: GuestSystem;
-  readonly #options: InstrumentationOptions;
-  readonly #schedule: PreemptionSchedule;
-  readonly #recorder: ProcessRecorder | undefined;
-  readonly #userPaths = new Map<string, string>();
-  #message: number | null = null;
-  #pause: { start: Nanoseconds; message: number | null; overtakenBy: number[] } | null = null;
+  readonly #compiler: Compiler;
+  readonly #files: SourceFiles;
+  readonly #pauses: Pauses;
+  readonly #recorder: PythonRecorder | undefined;
+  /** The node's own clock runs ahead during a turn, so it names a time by the index of its turn. */
+  readonly #turnTimes: Nanoseconds[] = [];
+  readonly #waiters: Waiter[] = [];
 
-  constructor(system: GuestSystem, options: InstrumentationOptions) {
+  constructor(system: GuestSystem, { program, compiler, maxPauseMs, recorder }: InstrumentationOptions) {
     this.#system = system;
-    this.#options = options;
-    this.#schedule = new PreemptionSchedule(options.maxPauseMs, system.sharedRandom.split("preemption"));
-    const process = { toUserPath: (path: string) => this.#toUserPath(path), listOwnFrames: () => [] };
-    this.#recorder = options.recorder?.addProcess(system, (log) => new ProcessRecorder(process, log));
+    this.#compiler = compiler;
+    this.#files = new SourceFiles(program);
+    this.#pauses = new Pauses(system, maxPauseMs);
+    this.#recorder = recorder?.addProcess(system, (log) => new PythonRecorder(log, this.#files));
   }
 
-  beginTurn(messages: readonly number[]): PlannedPause | null {
-    this.#message = messages[0] ?? null;
+  beginTurn(): PlannedPause | null {
+    this.#turnTimes.push(this.#system.now());
     this.#recorder?.beginTurn();
-    for (const message of messages) this.#recorder?.noteInput(message);
-    this.#recorder?.noteRead();
-    if (this.#pause === null) return this.#schedule.plan(Math.floor(this.#system.now()), SITE_COUNT);
-    if (this.#pause.overtakenBy.length < MAX_OVERTAKERS) this.#pause.overtakenBy.push(...messages);
-    return null;
+    return this.#pauses.plan();
   }
 
   locate(effect: Effect): SourceLocation | undefined {
-    if (effect[2] === undefined) return undefined;
-    return { file: this.#toUserPath(readString(effect, 2)), line: readNumber(effect, 3) };
+    return effect[2] === undefined ? undefined : this.#files.readLocation(effect, 2);
   }
 
   answer(effect: Effect): Uint8Array {
-    return this.#options.compiler.compile(readString(effect, 2), this.#recorder !== undefined);
+    return this.#compiler.compile(readString(effect, 2), effect[3] === true);
   }
 
   apply(effect: Effect): void {
+    const files = this.#files;
     switch (effect[0]) {
-      case "record":
-        this.#recorder?.addRecord(readString(effect, 1));
-        break;
       case "pause":
-        this.#pause = { start: this.#system.now(), message: this.#message, overtakenBy: [] };
-        this.#recorder?.notePreemption();
-        this.#schedule.notePause(this.#system.now(), readNumber(effect, 1));
+        this.#pauses.begin(readNumber(effect, 1));
+        this.#recorder?.notePause();
         break;
-      case "resume":
-        this.#reportPreemption(readString(effect, 1), readNumber(effect, 2));
+      case "resume": {
+        const overtakenBy = effect.slice(4).map(Number);
+        this.#pauses.end({ source: files.readLine(effect, 1), message: readMessage(effect, 3), overtakenBy });
+        this.#recorder?.noteResumption();
+        break;
+      }
+      case "gap":
+        this.#pauses.report(
+          describeGap(readString(effect, 1), files.readStack(effect, 2), files.readStack(effect, 3)),
+        );
+        break;
+      case "wait":
+        this.#waiters.push(this.#readWaiter(effect));
+        break;
+      case "hold": {
+        const waiter = this.#waiters.at(-1);
+        if (waiter !== undefined) waiter.hold = this.#readHold(effect);
+        break;
+      }
+      case "inspected":
+        this.#reportWaits();
         break;
       default:
-        throw new ProtocolError(`the effect "${effect[0]}" is unknown`);
+        if (this.#recorder === undefined) throw new ProtocolError(`the effect "${effect[0]}" is unknown`);
+        this.#recorder.apply(effect);
     }
   }
 
-  #reportPreemption(path: string, line: number): void {
-    const pause = this.#pause;
-    if (pause === null) return;
-    this.#pause = null;
-    this.#recorder?.noteResumption();
-    const text = this.#options.program.sources.get(path)?.text.split("\n")[line - 1] ?? "";
-    const duration = Math.round(this.#system.now() - pause.start);
-    const source = { file: this.#toUserPath(path), line, text: text.trim() };
-    const { message, overtakenBy } = pause;
-    this.#system.reportPreemption({ age: duration, duration, source, message, overtakenBy, gap: null });
+  #reportWaits(): void {
+    this.#pauses.report(null);
+    for (const fault of findDeadlocks(this.#waiters)) this.#system.reportFault(fault);
+    for (const fault of findBlockedHandlers(this.#waiters)) this.#system.reportFault(fault);
   }
 
-  #toUserPath(path: string): string {
-    return getOrAdd(this.#userPaths, path, () => toUserPath(path, this.#options.program.directory));
+  #readWaiter(effect: Effect): Waiter {
+    const { goroutine, message, ...wait } = this.#readPosition(effect);
+    const on = readChoice(effect, 7, WAIT_KINDS);
+    return { strand: goroutine, message, wait: { ...wait, on, callee: readString(effect, 8) } };
+  }
+
+  #readHold(effect: Effect): Hold {
+    return {
+      lock: { ...this.#readPosition(effect), mutex: readString(effect, 7), isRead: false },
+      release: readChoice(effect, 8, RELEASES),
+      hasEnded: effect[9] === true,
+      awaitedAs: readString(effect, 10),
+    };
+  }
+
+  /** A wait and a hold both begin with who stands where, and since when. */
+  #readPosition(effect: Effect): Omit<LockCall, "mutex" | "isRead"> {
+    const since = this.#turnTimes[readNumber(effect, 4)] ?? this.#system.now();
+    return {
+      goroutine: readNumber(effect, 1),
+      unit: readChoice(effect, 2, CONCURRENCY_UNITS),
+      message: readMessage(effect, 3),
+      age: Math.floor(this.#system.now()) - Math.floor(since),
+      source: this.#files.readLine(effect, 5),
+    };
   }
 }

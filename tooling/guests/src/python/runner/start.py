@@ -9,13 +9,10 @@ if getattr(sys.flags, "safe_path", False):
     sys.path.insert(0, __file__.rpartition("/")[0])
 
 if sys.argv[1] == "compile":
-    import marshal
-
-    from glomers_runner.instrument import compile_source
+    from glomers_runner.rewrite.instrument import instrument
 
     _, _, path, is_recording = sys.argv
-    code = compile_source(sys.stdin.buffer.read(), path, is_recording == "1")
-    sys.stdout.buffer.write(marshal.dumps(code))
+    sys.stdout.buffer.write(instrument(sys.stdin.buffer.read(), path, is_recording == "1"))
 else:
     from glomers_runner.interpreter import check_interpreter
 

@@ -7,10 +7,10 @@ import os
 from types import ModuleType
 from typing import Any, Callable
 
-from . import channel, scheduler
+from . import channel, scheduler, strands
 from .lacks import give_up
 from .patches import after_import, replace, replace_builtins
-from .sources import find_sender
+from .senders import find_sender
 
 STDIN_FD = 0
 STDOUT_FD = 1
@@ -36,6 +36,7 @@ class Pipe:
         while not self.data:
             if not os.get_blocking(fd):
                 raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
+            strands.note_reading()
             scheduler.wait_in(self.waiters, None, self)
         data = self.data[:count]
         self.data = self.data[count:]
@@ -44,7 +45,7 @@ class Pipe:
 
 def _write_stdout(data: bytes) -> None:
     scheduler.current.polls = 0
-    channel.emit_write("out", data, *find_sender())
+    channel.emit_write("out", data, *find_sender(data))
 
 
 def _write_stderr(data: bytes) -> None:

@@ -1,4 +1,4 @@
-"""Instruments the author's modules as they are imported."""
+"""Loads the author's modules in the form that `rewrite` gives them."""
 
 from __future__ import annotations
 
@@ -6,12 +6,19 @@ import marshal
 from importlib.machinery import SourceFileLoader
 from types import CodeType
 
-from . import channel
-from .sources import is_own
+from . import channel, settings, sources
+from .patches import replace
 
 
 def load_code(path: str) -> CodeType:
-    code: CodeType = marshal.loads(channel.ask("compile", path))
+    is_recorded = settings.IS_RECORDING and not sources.is_library(path)
+    answer: bytes | tuple[CodeType, sources.MarshalledFacts] = marshal.loads(
+        channel.ask("compile", path, is_recorded)
+    )
+    if isinstance(answer, bytes):
+        return compile(answer, path, "exec", dont_inherit=True)
+    code, facts = answer
+    sources.files[path] = sources.FileFacts(*facts)
     return code
 
 
@@ -19,6 +26,6 @@ def install() -> None:
     get_code = SourceFileLoader.get_code
 
     def get_instrumented_code(self: SourceFileLoader, name: str) -> CodeType | None:
-        return load_code(self.path) if is_own(self.path) else get_code(self, name)
+        return load_code(self.path) if sources.is_own(self.path) else get_code(self, name)
 
-    setattr(SourceFileLoader, "get_code", get_instrumented_code)
+    replace(SourceFileLoader, get_code=get_instrumented_code)

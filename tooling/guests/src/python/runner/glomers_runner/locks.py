@@ -5,7 +5,7 @@ from __future__ import annotations
 import collections
 from typing import Generic, TypeVar
 
-from . import scheduler
+from . import handoffs, holds, preemption, scheduler
 from .scheduler import Thread
 
 T = TypeVar("T")
@@ -22,8 +22,8 @@ def _get_seconds_until(deadline: float | None) -> float | None:
 class Lock:
     def __init__(self) -> None:
         self._is_locked = False
-        #: The thread that acquired it last. Any thread may release it.
-        self._holder: Thread | None = None
+        #: None unless one of the author's lines has acquired it. Any thread may release it.
+        self._hold: holds.Hold | None = None
         self._waiters: list[Thread] = []
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
@@ -41,21 +41,27 @@ class Lock:
                 if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
                     return False
         self._is_locked = True
-        self._holder = scheduler.current
+        self._hold = holds.note_acquire(self)
         return True
 
     def release(self) -> None:
         if not self._is_locked:
             raise RuntimeError("release unlocked lock")
         self._is_locked = False
+        if self._hold is not None:
+            holds.note_release(self._hold)
+            self._hold = None
         if self._waiters:
             scheduler.wake_one(self._waiters)
 
     def locked(self) -> bool:
         return self._is_locked
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, error_type: object, *_: object) -> None:
+        hold = self._hold
         self.release()
+        if hold is not None and error_type is None:
+            preemption.pass_unlock(self, hold)
 
     __enter__ = acquire
     _at_fork_reinit = __init__
@@ -86,8 +92,11 @@ class RLock:
     def locked(self) -> bool:
         return self._owner is not None
 
-    def __exit__(self, *_: object) -> None:
+    def __exit__(self, error_type: object, *_: object) -> None:
+        hold = self._lock._hold
         self.release()
+        if hold is not None and error_type is None and self._count == 0:
+            preemption.pass_unlock(self._lock, hold)
 
     __enter__ = acquire
     _at_fork_reinit = __init__
@@ -122,6 +131,7 @@ class SimpleQueue(Generic[T]):
 
     def put(self, item: T, block: bool = True, timeout: float | None = None) -> None:
         self._items.append(item)
+        handoffs.note_put(self, item)
         scheduler.wake_one(self._waiters)
 
     def get(self, block: bool = True, timeout: float | None = None) -> T:
@@ -133,7 +143,9 @@ class SimpleQueue(Generic[T]):
                 raise Empty
             if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
                 raise Empty
-        return self._items.popleft()
+        item = self._items.popleft()
+        handoffs.note_get(self, item)
+        return item
 
     def put_nowait(self, item: T) -> None:
         self.put(item)

@@ -21,6 +21,7 @@ from . import (
     hashes,
     last_words,
     loader,
+    observers,
     patches,
     preemption,
     program,
@@ -28,8 +29,10 @@ from . import (
     scheduler,
     selection,
     settings,
+    strands,
     streams,
     threads,
+    waits,
 )
 
 #: Loaded before the fork, so that no node must. asyncio alone takes as long as some runs.
@@ -60,7 +63,10 @@ def install() -> None:
     hashes.install()
     guards.install()
     program.install()
+    strands.install()
+    observers.install()
     preemption.install()
+    waits.install()
     loader.install()
     if settings.IS_RECORDING:
         from . import record

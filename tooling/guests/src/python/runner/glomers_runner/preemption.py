@@ -1,88 +1,131 @@
-"""Pauses a thread, but only where CPython 3.10 and later can hand over the interpreter's lock.
+"""Pauses a thread where the simulator has planned it: after a number of the sites that `rewrite/sites.py` inserts.
 
-It can at the start of a function and after a call of a C function, which includes the end of a `with`. It cannot
-within `self.count += 1`, between two plain statements, or on the return from a Python function.
+A pause is an interleaving that the real interpreter could choose too, so a program that fails by it has a race.
 """
+
+from __future__ import annotations
+
 import builtins
+import gc
 import sys
-from types import BuiltinFunctionType, FunctionType, MethodType
+from types import BuiltinFunctionType, FunctionType, MethodDescriptorType, MethodType, MethodWrapperType
 
-from . import channel
-from . import scheduler as s
+from . import channel, gaps, holds, observers, scheduler, sources, strands, values
 
+MAX_OVERTAKERS = 16
+#: The interpreter calls these without looking for a waiting thread, once it has specialized the call.
+UNCHECKED_CALLEES = frozenset(("len", "isinstance", "append", "type", "super", "any", "all", "tuple"))
+#: Their functions do nothing that another thread could see after their last call of a C function.
+TRANSPARENT_PACKAGES = frozenset(
+    (__package__, "copy", "json", "logging", "queue", "random", "secrets", "uuid")
+)
+
+#: A loop that runs this many rounds without waiting is taken to poll. From then on, its rounds take time.
 FREE_ROUNDS = 100_000
-ROUNDS_PER_PAUSE = 1_000
-# Once a call of these has been specialized, it no longer checks for a switch.
-UNCHECKED = {"len", "isinstance", "append"}
-GENERATOR_FLAGS = 0x20 | 0x80 | 0x200
+ROUNDS_PER_MS = 1_000
 
-countdown = pause_ms = 0
-
-
-def plan(_text, steps, milliseconds):
-    global countdown, pause_ms
-    countdown, pause_ms = steps, milliseconds
-    builtins.__armed__ = steps >= 0 and s.thread_count > 1
+_hooks = vars(builtins)
+_steps_left = -1
+_pause_ms = 0
+#: The overtakers of the thread that is paused now.
+_overtakers: list[int] | None = None
+#: The garbage collector may run the author's code in the middle of ours, and at other times in a recording.
+_is_collecting = False
 
 
-def is_due():
-    global countdown
-    events = sys.modules.get("asyncio.events")
-    if events is not None and s.current.ident == 1 and events._get_running_loop() is not None:
+def _plan(_input: bytes, steps: int, pause_ms: int) -> None:
+    global _steps_left, _pause_ms
+    if _overtakers is None:
+        _steps_left = steps
+        _pause_ms = pause_ms
+        _hooks["__armed__"] = steps >= 0 and scheduler.thread_count > 1
+
+
+def _is_due() -> bool:
+    """Counts a site."""
+    global _steps_left
+    if _is_collecting:
         return False
-    countdown -= 1
-    if countdown >= 0:
+    if _overtakers is not None:
+        message = strands.get_current().message_id
+        if message is not None and message not in _overtakers and len(_overtakers) < MAX_OVERTAKERS:
+            _overtakers.append(message)
         return False
-    builtins.__armed__ = False
+    _steps_left -= 1
+    return _steps_left < 0
+
+
+def pass_site(callee: values.Path | None = None) -> None:
+    if not _is_due():
+        return
+    frame = sys._getframe(1)
+    if callee is None or _may_switch_after(values.look_up(callee, frame)):
+        _pause(frame.f_code.co_filename, frame.f_lineno)
+
+
+def _may_switch_after(callee: object) -> bool:
+    """The return from a Python function is no switch."""
+    if type(callee) is MethodType:
+        callee = callee.__func__
+    elif type(callee) is MethodWrapperType and callee.__name__ == "__call__":
+        callee = callee.__self__
+    if type(callee) is FunctionType:
+        package = str(callee.__module__).partition(".")[0]
+        return package in TRANSPARENT_PACKAGES and callee.__code__.co_filename not in sources.files
+    if type(callee) is BuiltinFunctionType or type(callee) is MethodDescriptorType:
+        return callee.__name__ not in UNCHECKED_CALLEES
+    return (
+        type(callee) is type and callee.__module__ == "builtins" and callee.__name__ not in UNCHECKED_CALLEES
+    )
+
+
+def pass_unlock(lock: object, hold: holds.Hold) -> None:
+    """The end of a `with` calls a C function of the lock. It is a site even if the block returns."""
+    if not _hooks["__armed__"] or not _is_due():
+        return
+    code, line = hold.position
+    lock_line = hold.lock_line
+    gap = gaps.Gap(lock, hold)
+    if _pause(code.co_filename, line if lock_line is None else lock_line[2], gap):
+        gap.await_relock()
+
+
+def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
+    global _overtakers
+    # An event loop may well be the only thread that runs handlers, and the pause would then be a mere delay.
+    if len(scheduler.threads) == 1 or scheduler.current in observers.busy_loops:
+        _hooks["__armed__"] = False
+        return False
+    holds.on_hold = None if gap is None else gap.note_contest
+    message = strands.get_current().message_id
+    overtakers = _overtakers = []
+    channel.emit("pause", _pause_ms)
+    scheduler.wait(_pause_ms / 1e3)
+    _overtakers = None
+    _hooks["__armed__"] = False
+    channel.emit("resume", path, line, message, *(other for other in overtakers if other != message))
     return True
 
 
-def pause(frame):
-    milliseconds = pause_ms
-    channel.effects.append(("pause", milliseconds))
-    s.wait(milliseconds / 1e3)
-    channel.effects.append(("resume", frame.f_code.co_filename, frame.f_lineno))
-
-
-def site():
-    if is_due():
-        pause(sys._getframe(1))
-
-
-def call(function):
-    """Returns the function, or a wrapper that pauses where a real call of it could."""
-    plain = function.__func__ if type(function) is MethodType else function
-    if type(plain) is FunctionType:
-        is_native = plain.__module__.startswith(__package__)
-        if plain.__code__.co_flags & GENERATOR_FLAGS:
-            return function
-    elif type(plain) is BuiltinFunctionType and plain.__name__ not in UNCHECKED:
-        is_native = True
-    else:
-        return function
-    if not is_due():
-        return function
-
-    def paused(*args, **kwargs):
-        if not is_native:
-            pause(sys._getframe(1))
-        result = function(*args, **kwargs)
-        if is_native:
-            pause(sys._getframe(1))
-        return result
-
-    return paused
-
-
-def count_round():
+def count_round() -> None:
     """Lets time pass in a loop such as `while not done: pass`."""
-    me = s.current
+    me = scheduler.current
     me.rounds += 1
-    if me.rounds > FREE_ROUNDS:
-        s.wait(0.001)
-        me.rounds = FREE_ROUNDS - ROUNDS_PER_PAUSE
+    if me.rounds < FREE_ROUNDS or _is_collecting:
+        return
+    if me.rounds == FREE_ROUNDS:
+        strands.get_current().spins_since = scheduler.now
+    elif me.rounds > FREE_ROUNDS + ROUNDS_PER_MS:
+        scheduler.wait(0.001)
+        me.rounds = FREE_ROUNDS
 
 
-def install():
-    s.on_turn.append(plan)
-    vars(builtins).update(__armed__=False, __site__=site, __callee__=call, __round_of_loop__=count_round)
+def _note_collection(phase: str, _details: object) -> None:
+    global _is_collecting
+    _is_collecting = phase == "start"
+
+
+def install() -> None:
+    scheduler.on_turn.append(_plan)
+    gc.callbacks.append(_note_collection)
+    _hooks.update(__armed__=False, __site__=pass_site, __round__=count_round)

@@ -1,74 +1,94 @@
-"""Writes the records that go/record/process-recorder.ts reads. It runs none of the author's code."""
+"""The hooks that `rewrite/records.py` inserts. `python/record/python-recorder.ts` reads their effects."""
+
+from __future__ import annotations
+
 import builtins
-import collections
 import itertools
 import sys
+from types import FrameType
+from typing import Any, TypeVar
 
-from . import channel
-from . import scheduler as s
+from . import channel, scheduler, strands, values
 
-MISSING = object()
-MAX_ITEMS, MAX_TEXT = 8, 80
-FIRST_TASK = 1_000_000
+#: The expressions whose values a line shows, each with its text.
+Shown = tuple[tuple[str, values.Path], ...]
+Result = TypeVar("Result")
 
+#: Printing a collection in each pass of a long loop would take most of a recording's time.
+MAX_DETAILED_VISITS = 30
+MAX_REPLY_KEYS = 16
 
-def get_thread():
-    events = sys.modules.get("asyncio.events")
-    loop = events and events._get_running_loop()
-    task = loop and sys.modules["asyncio.tasks"].current_task(loop)
-    return s.current.ident if task is None else FIRST_TASK + hash(task)
-
-
-def look_up(path, frame):
-    kind = path[0]
-    if kind == "constant":
-        return path[1]
-    if kind == "name":
-        return frame.f_locals.get(path[1], frame.f_globals.get(path[1], MISSING))
-    base = look_up(path[1], frame)
-    if kind == "field":
-        return getattr(base, "__dict__", {}).get(path[2], MISSING)
-    key = look_up(path[2], frame)
-    if not isinstance(key, (str, int)):
-        return MISSING
-    if isinstance(base, dict):
-        return dict.get(base, key, MISSING)
-    return base[key] if type(base) is list and type(key) is int and -len(base) <= key < len(base) else MISSING
+#: A statement is described once, and then named by its index.
+_indexes: dict[str, int] = {}
+_visits_in_turn: dict[int, int] = {}
 
 
-def show(value, depth=0):
-    if value is None or type(value) in (bool, int, float, str):
-        return repr(value)[:MAX_TEXT]
-    if not isinstance(value, (dict, list, tuple, set, frozenset, collections.deque)):
-        return type(value).__name__
-    if depth > 1:
-        return "…"
-    items = list(itertools.islice(value, MAX_ITEMS))
-    if isinstance(value, dict):
-        parts = [f"{show(key, depth + 1)}: {show(dict.get(value, key), depth + 1)}" for key in items]
-    else:
-        parts = [show(item, depth + 1) for item in items]
-    text = ", ".join(parts + ["…"] * (len(value) > MAX_ITEMS))
-    return "[" + text + "]" if isinstance(value, (list, tuple, collections.deque)) else "{" + text + "}"
+def _get_index(description: str) -> int:
+    index = _indexes.get(description)
+    if index is None:
+        index = _indexes[description] = len(_indexes)
+        channel.emit("statement", description)
+    return index
 
 
-def emit(kind, facts, *details):
-    channel.effects.append(("record", "\t".join(map(str, (kind, get_thread(), facts[0], facts[1], *details)))))
+def _emit_value(kind: str, index: int, name: str, value: object) -> None:
+    is_surplus = _visits_in_turn.get(index, 0) > MAX_DETAILED_VISITS
+    if value is values.UNKNOWN or (is_surplus and type(value) is not int and type(value) is not str):
+        return
+    text = values.show(value)
+    if text is not None:
+        channel.emit(kind, strands.get_current().number, index, name, text)
 
 
-def emit_values(kind, facts, frame):
-    for name, path, is_state in facts[4]:
-        value = look_up(path, frame)
-        if value is not MISSING and (is_state or kind == "value"):
-            emit(kind, facts, name, show(value))
+def _emit_values(kind: str, index: int, shown: Shown, frame: FrameType) -> None:
+    for name, path in shown:
+        _emit_value(kind, index, name, values.look_up(path, frame))
 
 
-def line(facts):
-    emit("line", facts, 0, facts[2], facts[3])
-    emit_values("before", facts, sys._getframe(1))
+def _emit_line(description: str) -> int:
+    index = _get_index(description)
+    _visits_in_turn[index] = _visits_in_turn.get(index, 0) + 1
+    strand = strands.get_current()
+    channel.emit("line", strand.number, index, strand.message_id)
+    return index
 
 
-def install():
-    builtins.__line__ = line
-    builtins.__values__ = lambda facts: emit_values("value", facts, sys._getframe(1))
-    builtins.__false__ = lambda facts: emit("false", facts)
+def record_line(description: str, operands: Shown, replaced: Shown) -> None:
+    index = _emit_line(description)
+    _emit_values("value", index, operands, sys._getframe(1))
+    _emit_values("before", index, replaced, sys._getframe(1))
+
+
+def record_values(description: str, shown: Shown) -> None:
+    _emit_values("value", _get_index(description), shown, sys._getframe(1))
+
+
+def record_false(description: str) -> None:
+    channel.emit("false", strands.get_current().number, _get_index(description))
+
+
+def record_result(description: str, name: str, result: Result) -> Result:
+    index = _get_index(description)
+    _emit_value("value", index, name, result)
+    # This may be a reply that the caller sends. The simulator compares the keys.
+    fields: Any = result if type(result) is dict else values.list_data_fields(result)
+    keys = list(itertools.islice(fields, MAX_REPLY_KEYS))
+    if keys or type(result) is dict:
+        names = [key if type(key) is str else "" for key in keys]
+        channel.emit("result", strands.get_current().number, index, str(id(result)), *names)
+    return result
+
+
+def record_exception(description: str, name: str) -> None:
+    _emit_value("value", _emit_line(description), name, sys.exc_info()[1])
+
+
+def install() -> None:
+    scheduler.on_turn.append(lambda *_: _visits_in_turn.clear())
+    vars(builtins).update(
+        __line__=record_line,
+        __values__=record_values,
+        __false__=record_false,
+        __returned__=record_result,
+        __caught__=record_exception,
+    )

@@ -64,6 +64,8 @@ chance = random.Random(0)
 on_turn: list[Callable[[bytes, int, int], None]] = []
 #: Called as a turn ends. It may emit effects.
 on_turn_end: list[Callable[[], None]] = []
+#: Called with each new thread, by the one that starts it.
+on_spawn: list[Callable[[Thread], None]] = []
 #: Called at the end of the run, while all threads wait. It may emit effects, but must not wait.
 on_inspect: list[Callable[[], None]] = []
 
@@ -152,6 +154,8 @@ def spawn(function: Callable[[], None]) -> Thread:
 
     thread.real_ident = start_real_thread(run, ())
     threads[thread.ident] = thread
+    for callback in on_spawn:
+        callback(thread)
     _ready.append(thread)
     return thread
 

@@ -7,7 +7,7 @@ import selectors
 from collections.abc import Iterable
 from typing import Any
 
-from . import polling, scheduler
+from . import polling, scheduler, strands
 from .descriptors import STDERR_FD, STDOUT_FD, Pipe, readers, writers
 from .lacks import give_up, refuse
 from .patches import replace, replace_builtins
@@ -45,6 +45,7 @@ def _select(
 
 def _wait_for_any(pipes: list[Pipe], timeout: float | None, pause_of_poll: float | None) -> None:
     me = scheduler.current
+    strands.note_reading()
     for pipe in pipes:
         pipe.waiters.append(me)
     if pause_of_poll is None:

@@ -1,37 +1,64 @@
-"""Knows the author's files, and which of their lines has sent a message."""
+"""Knows the author's files, and finds their frames on a stack."""
+
+from __future__ import annotations
+
 import os
-import re
-import sys
+from types import CodeType, FrameType
+from typing import NamedTuple, Optional
 
 from . import settings
+from .values import Path
 
 ROOT = os.path.join(settings.ROOT, "")
-HELPER = re.compile(r"_*(send|reply|respond|write|emit|(sync_|retry_?)?rpc)(_?(message|msg|json|error))?$", re.I)
+RUNNER_FOLDER = os.path.join(os.path.dirname(__file__), "")
+#: The library that `glomers new` copies beside a node. Maelstrom's own has the same name.
+LIBRARY_SUFFIX = os.sep + "maelstrom.py"
 
-kinds = {}
-
-
-def is_own(path):
-    return path.startswith(ROOT) and "site-packages" not in path
-
-
-def is_helper(path, function):
-    return os.path.basename(path) == "maelstrom.py" or HELPER.match(function) is not None
-
-
-def classify(code):
-    if not is_own(code.co_filename):
-        return "foreign"
-    return "helper" if is_helper(code.co_filename, code.co_name) else "author"
+#: A function's `co_firstlineno` and `co_name`.
+FunctionKey = tuple[int, str]
+#: The text and the path of each lock that a line takes, whether it is a `with`, and the line that runs after the release.
+LockLine = tuple[tuple[tuple[str, Optional[Path]], ...], bool, int]
+MarshalledFacts = tuple[dict[FunctionKey, frozenset[str]], dict[int, LockLine], bool]
+#: Where a frame stands: its code and its line.
+Position = tuple[CodeType, int]
 
 
-def find_sender():
-    """Returns the innermost line that is not in a library or a helper such as `send`."""
-    frame = sys._getframe(2)
+class FileFacts(NamedTuple):
+    """`rewrite/facts.py` finds these."""
+
+    spelled_strings: dict[FunctionKey, frozenset[str]]
+    lock_lines: dict[int, LockLine]
+    may_hand_over_locks: bool
+
+
+#: The author's files that have been loaded, by their paths.
+files: dict[str, FileFacts] = {}
+
+
+def is_own(path: str) -> bool:
+    return path.startswith(ROOT) and "site-packages" not in path and not path.startswith(RUNNER_FOLDER)
+
+
+def is_library(path: str) -> bool:
+    return path.endswith(LIBRARY_SUFFIX) and path != settings.SCRIPT
+
+
+def list_own_positions(frame: FrameType | None) -> list[Position]:
+    """Returns the author's part of a stack, innermost first. The stack of a task ends at its event loop."""
+    positions = []
     while frame is not None:
         code = frame.f_code
-        kind = kinds.get(code) or kinds.setdefault(code, classify(code))
-        if kind == "author" and code.co_name != "<module>":
-            return code.co_filename, frame.f_lineno
+        if code.co_filename in files:
+            positions.append((code, frame.f_lineno))
+        elif code.co_name == "run_handle":
+            break
         frame = frame.f_back
-    return ()
+    return positions
+
+
+def encode_stack(stack: list[Position]) -> list[tuple[str, int, int]]:
+    """Returns each frame's file and line, and the first line of its function, which is 0 for a module."""
+    return [
+        (code.co_filename, line, 0 if code.co_name == "<module>" else code.co_firstlineno)
+        for code, line in stack
+    ]

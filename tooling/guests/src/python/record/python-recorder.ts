@@ -1,0 +1,274 @@
+/**
+ * Sorts the statements of a Python process into executions. The runner's `record.py` reports them.
+ *
+ * A statement runs for the message of its *strand*, which is a thread or a task: see `strands.py`. A strand that serves
+ * the whole node has no message, or that of the setup. Each of its turns belongs to the turn's cause.
+ */
+import {
+  getOrAdd,
+  isExactRecord,
+  LINE_ACTIONS,
+  LINE_ROLES,
+  type SendEvent,
+  type SourceLocation,
+} from "@gossip-glomers/history";
+import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
+import { covers, type Draft, type DraftLine, type Statement } from "../../record/drafts.ts";
+import { selectState } from "../../record/origins.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+import type { ProcessObserver } from "../../record/recorder.ts";
+import { type Frame, readChoice, readMessage, type SourceFiles } from "./source-files.ts";
+
+const ENVELOPE_KEYS: readonly string[] = ["src", "dest", "body"];
+
+/** A reply is among the last results of its strand. The others are those of the helpers that send it. */
+const MAX_RESULTS = 16;
+
+interface FunctionStatement extends Statement {
+  readonly functionLine: number;
+}
+
+/** A dictionary or an object that a line has returned. */
+interface Result {
+  readonly line: DraftLine;
+  readonly identity: string;
+  readonly keys: readonly string[];
+}
+
+interface Strand {
+  /** Its latest visit of each statement, the most recent last. */
+  readonly visits: Map<Statement, DraftLine>;
+  /** Its latest results, the most recent last. */
+  results: Result[];
+}
+
+/** A write to stdout that begins a message. */
+interface Write {
+  readonly strand: Strand;
+  readonly stack: readonly Frame[];
+  /** How many of the innermost frames have names such as `send`. */
+  readonly forwarderCount: number;
+}
+
+/** The executions of one turn, by their causes. */
+interface Turn {
+  message?: Draft | undefined;
+  timer?: Draft;
+}
+
+export class PythonRecorder implements ProcessObserver {
+  latestDraft: Draft | undefined;
+  readonly #log: ProcessLog;
+  readonly #files: SourceFiles;
+  readonly #statements: FunctionStatement[] = [];
+  readonly #strands = new Map<number, Strand>();
+  readonly #drafts = new Map<number, Draft>();
+  /** The strand that has decoded each execution's message, until another one takes over. */
+  readonly #readers = new Map<Draft, number>();
+  /** The one type of message for which a reader has run each statement. */
+  readonly #readTypes = new Map<Statement, string | null>();
+  /** The functions that have passed a message on, by `toFunctionKey`, and the libraries, by their files. */
+  readonly #helpers = new Set<string>();
+  #initialization: Draft | undefined;
+  #turn: Turn = {};
+  #pausedTurn: Turn = {};
+  #write: Write | undefined;
+
+  constructor(log: ProcessLog, files: SourceFiles) {
+    this.#log = log;
+    this.#files = files;
+  }
+
+  beginTurn(): void {
+    this.#turn = {};
+  }
+
+  notePause(): void {
+    this.#pausedTurn = { ...this.#turn };
+  }
+
+  noteResumption(): void {
+    this.#turn = this.#pausedTurn;
+  }
+
+  apply(effect: Effect): void {
+    switch (effect[0]) {
+      case "statement":
+        this.#addStatement(readStatement(effect, this.#files));
+        break;
+      case "cause": {
+        const message = readMessage(effect, 1);
+        this.#turn.message = message === null ? undefined : this.#receive(message);
+        break;
+      }
+      case "decoded":
+        this.#readers.set(this.#receive(readNumber(effect, 2)), readNumber(effect, 1));
+        break;
+      case "line":
+        this.#addLine(readNumber(effect, 1), this.#getStatement(effect), readMessage(effect, 3));
+        break;
+      case "stack":
+        this.#write = {
+          strand: this.#getStrand(readNumber(effect, 1)),
+          stack: this.#files.readStack(effect, 2),
+          forwarderCount: readNumber(effect, 3),
+        };
+        break;
+      default:
+        this.#addDetail(effect);
+    }
+  }
+
+  noteSend(message: SendEvent): void {
+    if (this.#write === undefined) return;
+    const { strand, stack, forwarderCount } = this.#write;
+    this.#write = undefined;
+    const exact = message.source && findVisit(strand, message.source);
+    const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
+    const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
+    const line = returned ?? exact ?? visits.find((visit) => !this.#isPlumbing(visit)) ?? visits[0];
+    if (line === undefined) return;
+    this.#log.noteSend(line, message);
+    if (returned !== undefined) {
+      returned.returnsReply = true;
+      // The message says the same.
+      returned.values.length = 0;
+    }
+    const depth = returned === undefined ? stack.findIndex((frame) => covers(line.statement, frame)) : 0;
+    for (const frame of stack.slice(0, depth)) this.#addHelper(toFunctionKey(frame));
+    // A file that both calls the script's handler and writes its messages is a library, whatever its name.
+    const writer = stack[0]?.file;
+    if (writer === undefined || this.#files.isScript(writer) || !this.#files.isScript(line.statement.file))
+      return;
+    if (stack.slice(depth).some(({ file }) => file === writer)) this.#addHelper(writer);
+  }
+
+  /** Finds the innermost of the lines that have returned a reply, which a dispatcher is sending now. */
+  #findReturn(strand: Strand, reply: SendEvent): DraftLine | undefined {
+    const { body } = reply;
+    const handler = this.#log.findHandlerOfRequest(reply);
+    if (handler === undefined || !isExactRecord(body)) return undefined;
+    const isInReply = (key: string): boolean => Object.hasOwn(body, key) || ENVELOPE_KEYS.includes(key);
+    const fitting = strand.results.filter(
+      ({ line, keys }) => line.draft === handler && !this.#isPlumbing(line) && keys.every(isInReply),
+    );
+    return fitting.find(({ identity }) => identity === fitting.at(-1)?.identity)?.line;
+  }
+
+  #receive(message: number): Draft {
+    return getOrAdd(this.#drafts, message, () => {
+      const draft = this.#log.receive(message);
+      // A callback may yet continue it, so nobody knows that it has ended.
+      draft.running.add(0);
+      if (this.#initialization !== undefined) return draft;
+      // The statements that led to the first message read stdin.
+      for (const statement of this.#turn.timer?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
+      this.#initialization = draft;
+      return draft;
+    });
+  }
+
+  #addLine(strand: number, statement: Statement, message: number | null): void {
+    const draft = this.#chooseDraft(message);
+    this.latestDraft = draft;
+    const isForRequest = !draft.isSetup && draft.message !== null;
+    // A statement that runs for `init` and for other messages only reads, dispatches or answers them.
+    const servesAll = isForRequest && this.#initialization?.counts.has(statement);
+    if (servesAll && selectState(statement.writes, draft).length === 0) this.#log.run.plumbing.add(statement);
+    if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
+    const { visits } = this.#getStrand(strand);
+    visits.delete(statement);
+    visits.set(statement, this.#log.addLine(draft, statement, strand));
+  }
+
+  #chooseDraft(message: number | null): Draft {
+    const own = message === null ? undefined : this.#receive(message);
+    if (own !== undefined && !own.isSetup) return own;
+    if (this.#turn.message !== undefined) return this.#turn.message;
+    this.#turn.timer ??= this.#log.createDraft();
+    return this.#turn.timer;
+  }
+
+  /** A statement by which a reader hands several types of message to other strands only dispatches them. */
+  #noteTakeover(draft: Draft): void {
+    const reader = this.#readers.get(draft);
+    this.#readers.delete(draft);
+    for (const { statement, thread } of draft.lines) {
+      if (thread !== reader) continue;
+      const type = getOrAdd(this.#readTypes, statement, () => draft.type);
+      if (type !== draft.type) this.#log.run.plumbing.add(statement);
+    }
+  }
+
+  #addDetail(effect: Effect): void {
+    const kind = readChoice(effect, 0, ["value", "before", "false", "result"]);
+    const strand = this.#getStrand(readNumber(effect, 1));
+    const line = strand.visits.get(this.#getStatement(effect));
+    if (line === undefined) return;
+    if (kind === "false") {
+      line.isFalse = true;
+    } else if (kind === "result") {
+      const keys = effect.slice(4).map(String);
+      const result = { line, identity: `${readString(effect, 3)} ${keys}`, keys };
+      strand.results = [...strand.results.slice(-MAX_RESULTS), result];
+    } else {
+      const value = { name: readString(effect, 3), text: readString(effect, 4) };
+      if (kind === "before") line.before = value;
+      else line.values.push(value);
+    }
+  }
+
+  #addStatement(statement: FunctionStatement): void {
+    this.#statements.push(statement);
+    this.#markIfInHelper(statement);
+  }
+
+  #addHelper(key: string): void {
+    if (this.#helpers.has(key)) return;
+    this.#helpers.add(key);
+    for (const statement of this.#statements) this.#markIfInHelper(statement);
+  }
+
+  #markIfInHelper(statement: FunctionStatement): void {
+    const isInHelper = this.#helpers.has(statement.file) || this.#helpers.has(toFunctionKey(statement));
+    if (isInHelper) this.#log.run.plumbing.add(statement);
+  }
+
+  #isPlumbing({ statement }: DraftLine): boolean {
+    return this.#log.run.plumbing.has(statement);
+  }
+
+  #getStrand(strand: number): Strand {
+    return getOrAdd(this.#strands, strand, (): Strand => ({ visits: new Map(), results: [] }));
+  }
+
+  #getStatement(effect: Effect): Statement {
+    const statement = this.#statements[readNumber(effect, 2)];
+    if (statement === undefined) throw new ProtocolError(`the effect "${effect[0]}" names no statement`);
+    return statement;
+  }
+}
+
+function findVisit({ visits }: Strand, location: SourceLocation): DraftLine | undefined {
+  return [...visits.values()].findLast(({ statement }) => covers(statement, location));
+}
+
+function toFunctionKey({ file, functionLine }: Frame | FunctionStatement): string {
+  return `${file}:${functionLine}`;
+}
+
+/** `rewrite/records.py` writes the description. */
+function readStatement(effect: Effect, files: SourceFiles): FunctionStatement {
+  const fields: Effect = ["statement", ...JSON.parse(readString(effect, 1))];
+  const readNames = (index: number): string[] => readString(fields, index).split(" ").filter(Boolean);
+  return {
+    ...files.readLocation(fields, 1),
+    lastLine: readNumber(fields, 3),
+    functionLine: readNumber(fields, 4),
+    role: readChoice(fields, 5, LINE_ROLES),
+    action: readChoice(fields, 6, LINE_ACTIONS),
+    reads: readNames(7),
+    writes: readNames(8),
+    declares: readNames(9),
+  };
+}

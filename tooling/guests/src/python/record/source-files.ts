@@ -1,0 +1,69 @@
+/** Turns the paths and stacks in a node's effects into what reports show. */
+import { getOrAdd, type SourceLine, type SourceLocation } from "@gossip-glomers/history";
+import { toUserPath } from "../../files.ts";
+import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
+import type { PythonProgram } from "../program.ts";
+
+export interface Frame extends SourceLine {
+  /** The first line of its function, or 0 for a module. */
+  readonly functionLine: number;
+}
+
+export class SourceFiles {
+  readonly #program: PythonProgram;
+  readonly #userPaths = new Map<string, string>();
+  readonly #lines = new Map<string, readonly string[]>();
+
+  constructor(program: PythonProgram) {
+    this.#program = program;
+  }
+
+  /** Whether this path from the user's directory is that of the script which was started. */
+  isScript(file: string): boolean {
+    const { entry } = this.#program;
+    return entry.kind === "script" && this.#toUserPath(entry.path) === file;
+  }
+
+  #toUserPath(path: string): string {
+    return getOrAdd(this.#userPaths, path, () => toUserPath(path, this.#program.directory));
+  }
+
+  /** @param index - that of a path, which a line follows */
+  readLocation(effect: Effect, index: number): SourceLocation {
+    return { file: this.#toUserPath(readString(effect, index)), line: readNumber(effect, index + 1) };
+  }
+
+  readLine(effect: Effect, index: number): SourceLine {
+    const path = readString(effect, index);
+    const location = this.readLocation(effect, index);
+    const lines = getOrAdd(this.#lines, path, () => this.#program.sources.get(path)?.text.split("\n") ?? []);
+    return { ...location, text: lines[location.line - 1]?.trim() ?? "" };
+  }
+
+  /** Reads what `sources.encode_stack` writes. The innermost frame comes first. */
+  readStack(effect: Effect, index: number): Frame[] {
+    const frames = effect[index];
+    if (!Array.isArray(frames) || !frames.every(Array.isArray))
+      throw new ProtocolError(`item ${index} of the effect "${effect[0]}" is no stack`);
+    return frames.map((items) => {
+      const frame: Effect = ["frame", ...items];
+      return { ...this.readLine(frame, 1), functionLine: readNumber(frame, 3) };
+    });
+  }
+}
+
+/** Reads the id of the message that a thread or a task is working for. */
+export function readMessage(effect: Effect, index: number): number | null {
+  return effect[index] === null ? null : readNumber(effect, index);
+}
+
+/** @throws {ProtocolError} if the effect has none of the choices at this index */
+export function readChoice<Choice extends string>(
+  effect: Effect,
+  index: number,
+  choices: readonly Choice[],
+): Choice {
+  const choice = choices.find((each) => each === effect[index]);
+  if (choice === undefined) throw new ProtocolError(`item ${index} of the effect "${effect[0]}" is unknown`);
+  return choice;
+}

@@ -1,0 +1,29 @@
+"""Follows an item through a queue, so that a worker works for the message and the line that gave it the item."""
+
+from __future__ import annotations
+
+import sys
+
+from . import sources, strands
+
+#: By the ids of a queue and of an item in it. Many queues do not keep their items in order.
+_origins: dict[tuple[int, int], tuple[strands.Strand, strands.OptionalMessage, list[sources.Position]]] = {}
+
+
+def note_put(queue: object, item: object) -> None:
+    strand = strands.get_current()
+    _origins[id(queue), id(item)] = (strand, strand.message, sources.list_own_positions(sys._getframe(2)))
+
+
+def note_get(queue: object, item: object) -> None:
+    client, message, stack = _origins.pop((id(queue), id(item)), (None, None, []))
+    strand = strands.get_current()
+    is_reply = message is not None and message[1]
+    # A handler may get the reply to its own request through a queue. That makes it no worker.
+    if is_reply and strand.message is not None and strand.source is None:
+        return
+    if message is not None or strand.source is not None:
+        strand.message = message
+    strand.source = queue
+    strand.source_stack = stack
+    strand.client = client

@@ -1,0 +1,75 @@
+"""Records which strand holds each of the author's locks, and since which line."""
+
+from __future__ import annotations
+
+import sys
+from types import FrameType
+from typing import Callable
+
+from . import scheduler, sources, strands, values
+
+#: The methods of locks and conditions, between the author's line and our own locks.
+LOCKING_METHODS = frozenset(("acquire", "release", "__enter__", "__exit__", "__aenter__", "__aexit__"))
+
+#: The lines that have taken a lock which another strand then released.
+handed_over: set[sources.Position] = set()
+#: Called with each new hold, and the frame that has taken it.
+on_hold: Callable[[object, FrameType], None] | None = None
+
+
+class Hold:
+    __slots__ = ("strand", "message_id", "position", "since")
+
+    def __init__(self, frame: FrameType) -> None:
+        self.strand = strands.get_current()
+        self.message_id = self.strand.message_id
+        self.position = (frame.f_code, frame.f_lineno)
+        self.since = scheduler.now
+
+    @property
+    def lock_line(self) -> sources.LockLine | None:
+        return _get_lock_line(self.position)
+
+
+def find_locking_frame() -> FrameType | None:
+    """Returns the author's frame that has called a method of a lock, or None if the lock is a library's own affair."""
+    frame: FrameType | None = sys._getframe(2)
+    while frame is not None and frame.f_code.co_filename not in sources.files:
+        if frame.f_code.co_name not in LOCKING_METHODS:
+            return None
+        frame = frame.f_back
+    return frame
+
+
+def note_acquire(lock: object) -> Hold | None:
+    frame = find_locking_frame()
+    if frame is None:
+        return None
+    if on_hold is not None:
+        on_hold(lock, frame)
+    return Hold(frame)
+
+
+def note_release(hold: Hold) -> None:
+    if hold.strand is not strands.get_current():
+        handed_over.add(hold.position)
+
+
+def name_lock(lock: object, frame: FrameType) -> str:
+    """Returns the expression by which a frame is taking a lock. One line may take several."""
+    lock_line = _get_lock_line((frame.f_code, frame.f_lineno))
+    names = () if lock_line is None else lock_line[0]
+    for name, path in names:
+        candidate = values.UNKNOWN if path is None else values.look_up(path, frame)
+        # A reentrant lock, and a condition, have the lock in a field.
+        while candidate is not lock and candidate is not values.UNKNOWN:
+            inner = values.read_field(candidate, "_lock")
+            candidate = values.UNKNOWN if inner is candidate else inner
+        if candidate is lock:
+            return name
+    return names[0][0] if len(names) == 1 else "a lock"
+
+
+def _get_lock_line(position: sources.Position) -> sources.LockLine | None:
+    code, line = position
+    return sources.files[code.co_filename].lock_lines.get(line)

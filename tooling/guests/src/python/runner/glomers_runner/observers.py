@@ -1,0 +1,95 @@
+"""Connects `strands.py`, `handoffs.py` and `holds.py` to asyncio and `queue`."""
+
+from __future__ import annotations
+
+import functools
+from types import ModuleType
+from typing import Any, Callable
+
+from . import handoffs, holds, scheduler, strands
+from .patches import after_import
+
+#: The attributes that we add to a task and to a lock.
+STRAND = "_glomers_strand"
+HOLD = "_glomers_hold"
+
+#: The event loop whose callback each thread is running.
+busy_loops: dict[scheduler.Thread, object] = {}
+
+
+def _wrap(cls: type, name: str, wrapper: Callable[..., object]) -> None:
+    setattr(cls, name, functools.wraps(getattr(cls, name))(wrapper))
+
+
+def _observe_tasks(base_events: ModuleType) -> None:
+    real_create_task = base_events.BaseEventLoop.create_task
+    real_run = base_events.events.Handle._run
+    future_class = base_events.futures.Future
+
+    def create_task(self: object, *args: Any, **kwargs: Any) -> object:
+        task = real_create_task(self, *args, **kwargs)
+        setattr(task, STRAND, strands.create_child("task"))
+        return task
+
+    def run_handle(self: Any) -> None:
+        thread = scheduler.current
+        outer = strands.running[thread]
+        # Each step of a task is a callback that is bound to the task.
+        task: Any = getattr(self._callback, "__self__", None)
+        strand = getattr(task, STRAND, outer) if issubclass(type(task), future_class) else outer
+        strand.ran_at = scheduler.now
+        strands.running[thread] = strand
+        busy_loops[thread] = self._loop
+        try:
+            real_run(self)
+        finally:
+            strands.running[thread] = outer
+            busy_loops.pop(thread, None)
+        if strand is not outer and task.done():
+            strand.has_ended = True
+
+    _wrap(base_events.BaseEventLoop, "create_task", create_task)
+    _wrap(base_events.events.Handle, "_run", run_handle)
+
+
+def _observe_queue(cls: type, put_name: str, get_name: str) -> None:
+    real_put = getattr(cls, put_name)
+    real_get = getattr(cls, get_name)
+
+    def put(self: object, item: object, *args: Any, **kwargs: Any) -> None:
+        real_put(self, item, *args, **kwargs)
+        handoffs.note_put(self, item)
+
+    def get(self: object, *args: Any, **kwargs: Any) -> object:
+        item = real_get(self, *args, **kwargs)
+        handoffs.note_get(self, item)
+        return item
+
+    _wrap(cls, put_name, put)
+    _wrap(cls, get_name, get)
+
+
+def _observe_locks(locks: ModuleType) -> None:
+    real_acquire = locks.Lock.acquire
+    real_release = locks.Lock.release
+
+    async def acquire(self: object) -> bool:
+        await real_acquire(self)
+        setattr(self, HOLD, holds.note_acquire(self))
+        return True
+
+    def release(self: object) -> None:
+        real_release(self)
+        hold = vars(self).pop(HOLD, None)
+        if hold is not None:
+            holds.note_release(hold)
+
+    _wrap(locks.Lock, "acquire", acquire)
+    _wrap(locks.Lock, "release", release)
+
+
+def install() -> None:
+    after_import("asyncio.base_events", _observe_tasks)
+    after_import("asyncio.locks", _observe_locks)
+    after_import("asyncio.queues", lambda module: _observe_queue(module.Queue, "put_nowait", "get_nowait"))
+    after_import("queue", lambda module: _observe_queue(module.Queue, "put", "get"))

@@ -1,0 +1,116 @@
+"""Inserts the calls that tell `record.py` which statements run, and with which values.
+
+Only the repetition of a failed run executes the result. It must pass the same sites as the first run.
+"""
+
+from __future__ import annotations
+
+import ast
+import json
+from typing import TYPE_CHECKING
+
+from .statements import Description, Scope, describe, list_operands, list_targets
+from .syntax import (
+    FUNCTIONS,
+    JUMPS,
+    LOOPS,
+    Function,
+    Source,
+    call_hook,
+    get_first_line,
+    list_blocks,
+    place,
+    to_path,
+)
+
+if TYPE_CHECKING:
+    from ..record import Shown
+
+MAX_NAME_LENGTH = 60
+#: These do nothing worth a line when they are reached.
+UNRECORDED = (*FUNCTIONS, ast.ClassDef, ast.Import, ast.ImportFrom, ast.Global, ast.Nonlocal, ast.Pass)
+
+
+def add_records(module: ast.Module, path: str, source: Source) -> None:
+    # All scopes are analysed first, because an analysis would take the hooks for the author's calls.
+    nodes = [node for node in ast.walk(module) if isinstance(node, (*FUNCTIONS, ast.Module))]
+    for node, recorder in [(node, _Records(node, path, source)) for node in nodes]:
+        recorder.rewrite(node.body, isinstance(node, FUNCTIONS))
+
+
+class _Records:
+    """Rewrites the statements of one function, or those in the loops of a module."""
+
+    def __init__(self, node: Function | ast.Module, path: str, source: Source) -> None:
+        self._scope = Scope(node)
+        self._function_line = 0 if isinstance(node, ast.Module) else get_first_line(node)
+        self._path = path
+        self._source = source
+
+    def rewrite(self, block: list[ast.stmt], is_recorded: bool) -> None:
+        statements: list[ast.stmt] = []
+        for statement in block:
+            is_constant = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+            if is_constant or isinstance(statement, UNRECORDED):
+                statements.append(statement)
+                continue
+            for inner in list_blocks(statement):
+                self.rewrite(inner, is_recorded or isinstance(statement, LOOPS))
+            statements += self._record(statement) if is_recorded else [statement]
+        block[:] = statements
+
+    def _record(self, statement: ast.stmt) -> list[ast.stmt]:
+        if hasattr(statement, "handlers"):
+            for handler in statement.handlers:
+                self._record_handler(handler)
+            return [statement]
+
+        fields = describe(statement, self._source.quote(statement), self._scope)
+        description = self._encode(statement, fields)
+        targets = self._show(list_targets(statement))
+        operands: Shown = ()
+        after: list[ast.stmt] = []
+        if isinstance(statement, ast.If):
+            operands = self._show(list_operands(statement.test))
+            statement.orelse.insert(0, _run_hook(statement, "__false__", description))
+        elif isinstance(statement, LOOPS):
+            if not isinstance(statement, ast.While):
+                operands = self._show([statement.iter])
+            description_of_pass = self._encode(statement, fields._replace(action="pass"))
+            statement.body.insert(0, _run_hook(statement, "__line__", description_of_pass, targets, ()))
+        elif isinstance(statement, ast.Return) and statement.value is not None:
+            self._record_result(statement, statement.value, description)
+        elif targets and not list_blocks(statement) and not isinstance(statement, JUMPS):
+            after.append(_run_hook(statement, "__values__", description, targets))
+        replaced = targets[-1:] if fields.writes else ()
+        return [_run_hook(statement, "__line__", description, operands, replaced), statement, *after]
+
+    def _record_handler(self, handler: ast.ExceptHandler) -> None:
+        description = self._encode(handler, Description(handler.lineno, "normal", "check"))
+        handler.body.insert(0, _run_hook(handler, "__caught__", description, handler.name or "exception"))
+
+    def _record_result(self, statement: ast.Return, value: ast.expr, description: str) -> None:
+        if isinstance(value, ast.Constant):
+            return
+        shown = self._show([value])
+        name = shown[0][0] if shown else "result"
+        statement.value = place(call_hook("__returned__", description, name, value), value)
+
+    def _encode(self, node: ast.stmt | ast.ExceptHandler, fields: Description) -> str:
+        """The column comes last, and only tells apart two statements of one line."""
+        last_line, *others = fields
+        return json.dumps([self._path, node.lineno, last_line, self._function_line, *others, node.col_offset])
+
+    def _show(self, expressions: list[ast.expr]) -> Shown:
+        shown = {}
+        for expression in expressions:
+            name = self._source.quote(expression)
+            path = to_path(expression)
+            is_brief = expression.lineno == expression.end_lineno and len(name) <= MAX_NAME_LENGTH
+            if path is not None and path[0] != "constant" and is_brief:
+                shown[name] = path
+        return tuple(shown.items())
+
+
+def _run_hook(beside: ast.AST, name: str, *arguments: object) -> ast.stmt:
+    return place(ast.Expr(call_hook(name, *arguments)), beside)

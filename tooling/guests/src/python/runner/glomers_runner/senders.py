@@ -1,0 +1,101 @@
+"""Finds the author's line behind a message, from the stack, as `javascript/run/source-locator.ts` does.
+
+The innermost frame is seldom the one to show: nearly every program writes through its own `send` and `reply`, or
+through a library. A helper may have any name. It gives itself away by serving several types of message, beginning with
+`init_ok`. A reply that a handler returns is written when the handler's frame is gone, so only a recording has its line.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+
+from . import channel, settings, sources, strands
+from .sources import Position
+
+MESSAGE_TYPE = re.compile(rb'"type": ?"([^"\\]+)"')
+#: The usual names of functions that only pass a message on, such as `send`, `reply_to` or `sync_rpc`.
+FORWARDER_NAME = re.compile(
+    r"_*(sync|async|retry)?_?(send|reply|respond|rpc|write|print|output|emit)_?"
+    r"(message|msg|reply|response|rpc|request|body|json|line|error|raw|to|sync|async|out|stdout)?",
+    re.IGNORECASE,
+)
+
+#: The one type of message that each line has served, or None if there were several.
+_served_types: dict[tuple[str, int], str | None] = {}
+
+
+def find_sender(data: bytes) -> tuple[str, int] | tuple[()]:
+    """Returns the file and the line that are writing `data` to stdout, or nothing if that would be a guess."""
+    strand = strands.get_current()
+    match = MESSAGE_TYPE.search(data)
+    # Of several messages in one write, the stack explains at most the last.
+    if match is None or data.find(b"\n", 0, -1) >= 0:
+        return ()
+    message_type = match[1].decode(errors="replace")
+    stack = sources.list_own_positions(sys._getframe(1))
+    index = _choose(stack, message_type)
+    if index is None and strand.client is not None and (message_type == "init_ok" or _is_only_writer(stack)):
+        stack += strand.source_stack
+        strand = strand.client
+        index = _choose(stack, message_type)
+    if settings.IS_RECORDING:
+        # Where no line is sure enough for the trace, the listing shows the first one that is in no forwarder.
+        depths = [
+            depth for depth, (code, _) in enumerate(stack) if not FORWARDER_NAME.fullmatch(code.co_name)
+        ]
+        channel.emit("stack", strand.number, sources.encode_stack(stack), min(depths, default=0))
+    if index is None:
+        return ()
+    strand.latest_send = (stack[index], stack[index - 1]) if index > 0 else None
+    return stack[index][0].co_filename, stack[index][1]
+
+
+def _is_only_writer(stack: list[Position]) -> bool:
+    """Whether a worker has only written what it was given, as a thread that empties an outbox does."""
+    return strands.get_current().decoded_count == 0 and all(
+        sources.is_library(code.co_filename) or _served_types[code.co_filename, line] is None
+        for code, line in stack
+    )
+
+
+def _choose(stack: list[Position], message_type: str) -> int | None:
+    caller = speller = None
+    is_below_handler = False
+    for index, (code, line) in enumerate(stack):
+        path = code.co_filename
+        if sources.is_library(path):
+            continue
+        is_shared = _served_types.setdefault((path, line), message_type) != message_type
+        if is_shared:
+            _served_types[path, line] = None
+        if speller is None and _spells(stack[index], message_type):
+            speller = index
+        # Beneath a handler, a shared line is the dispatcher.
+        is_below_handler = is_below_handler or (is_shared and caller is not None)
+        if is_below_handler:
+            continue
+        # The handler of `send` or `write` only has the name of a forwarder.
+        if FORWARDER_NAME.fullmatch(code.co_name) and f"{code.co_name}_ok" != message_type:
+            caller = None
+        elif caller is None and not is_shared:
+            caller = index
+    if speller is not None:
+        return speller
+    # Nothing is known to be shared yet when `init` is answered.
+    if caller is None or message_type == "init_ok":
+        return None
+    return None if message_type.endswith("_ok") and _is_only_library(stack) else caller
+
+
+def _spells(position: Position, message_type: str) -> bool:
+    """A helper, whatever its name, gets the type from its caller. Only `reply_error` has its own."""
+    code = position[0]
+    strings = sources.files[code.co_filename].spelled_strings.get((code.co_firstlineno, code.co_name), ())
+    return message_type in strings and message_type != "error"
+
+
+def _is_only_library(stack: list[Position]) -> bool:
+    """Whether all functions are in one imported file, as when a library sends what a handler has returned."""
+    paths = {code.co_filename for code, _ in stack if code.co_name != "<module>"}
+    return len(paths) == 1 and settings.SCRIPT not in paths

@@ -1,0 +1,145 @@
+"""Knows for which message the node is working. A *strand* is a thread or a task of asyncio.
+
+A strand works for the message that it has decoded, or that came with its latest item from a queue (`handoffs.py`).
+Until then, it works for that of the strand that started it. Nothing here changes what the program does.
+"""
+
+from __future__ import annotations
+
+import bisect
+import itertools
+import json
+import re
+from typing import Any, Optional
+
+from . import channel, scheduler, settings
+from .patches import replace
+from .sources import Position
+
+#: The simulator begins each message like this.
+MESSAGE_START = re.compile(r'\{"id":(\d+),"src":')
+
+#: A message's id, and whether it is a reply.
+Message = tuple[int, bool]
+OptionalMessage = Optional[Message]
+
+# A recording takes the number 1 for a goroutine that only reads.
+_numbers = itertools.chain([0], itertools.count(2))
+
+
+class Strand:
+    #: The queue from which it has taken its message, and the stack that had put the item there.
+    source: object = None
+    source_stack: list[Position] = []
+    #: The strand that had put it there.
+    client: Strand | None = None
+    decoded_count = 0
+    #: Its latest message's sending line, and the function that this line called.
+    latest_send: tuple[Position, Position] | None = None
+    #: When a task last ran. The scheduler knows that of a thread.
+    ran_at = 0
+    #: When a thread began to spin in a loop.
+    spins_since = 0
+
+    def __init__(self, unit: str, message: OptionalMessage) -> None:
+        self.number = next(_numbers)
+        self.unit = unit
+        self.message = message
+        self.has_ended = False
+
+    @property
+    def message_id(self) -> int | None:
+        return None if self.message is None else self.message[0]
+
+
+#: The strand that each thread is running: its own, or a task.
+running = {scheduler.current: Strand("thread", None)}
+#: Whether input has arrived since a message was last decoded.
+has_undecoded_input = False
+
+#: The cause of what a strand without a message does in this turn. It is None if there are several, or none.
+_turn_message: OptionalMessage = None
+_decoded_in_turn: set[int] = set()
+_uses_json = False
+_turn_starts: list[int] = []
+
+
+def get_current() -> Strand:
+    return running[scheduler.current]
+
+
+def create_child(unit: str) -> Strand:
+    return Strand(unit, get_current().message or _turn_message)
+
+
+def note_reading() -> None:
+    """A thread that waits for input has finished its message."""
+    get_current().message = None
+
+
+def to_turn(at: int) -> int:
+    """Returns the index of the turn that had this time. The simulator's clock stands still during a turn, unlike ours."""
+    return max(0, bisect.bisect_right(_turn_starts, at) - 1)
+
+
+def _note_spawn(thread: scheduler.Thread) -> None:
+    strand = running[thread] = create_child("thread")
+
+    def end() -> None:
+        strand.has_ended = True
+        del running[thread]
+
+    thread.on_end.append(end)
+
+
+def _begin_turn(data: bytes, _steps: int, _pause_ms: int) -> None:
+    global _turn_message, has_undecoded_input
+    _turn_starts.append(scheduler.now)
+    _turn_message = None
+    if not data:
+        return
+    _decoded_in_turn.clear()
+    has_undecoded_input = True
+    # We do not see another decoder at work, such as pydantic's. But a message that comes alone is the cause of its turn.
+    if not _uses_json and data.count(b"\n") == 1:
+        _set_turn_message(_parse_message(data.decode("latin1"), 0))
+
+
+def _parse_message(text: str, start: int) -> OptionalMessage:
+    match = MESSAGE_START.match(text, start)
+    return None if match is None else (int(match[1]), '"in_reply_to":' in text)
+
+
+def _set_turn_message(message: OptionalMessage) -> None:
+    global _turn_message
+    _turn_message = message
+    if settings.IS_RECORDING:
+        channel.emit("cause", message and message[0])
+
+
+def _note_decoded(message: Message) -> None:
+    global has_undecoded_input, _uses_json
+    _uses_json = True
+    has_undecoded_input = False
+    strand = get_current()
+    strand.message = message
+    strand.decoded_count += 1
+    _decoded_in_turn.add(message[0])
+    _set_turn_message(message if len(_decoded_in_turn) == 1 else None)
+    if settings.IS_RECORDING:
+        channel.emit("decoded", strand.number, message[0])
+
+
+def install() -> None:
+    raw_decode = json.JSONDecoder.raw_decode
+
+    def decode_message(self: json.JSONDecoder, s: str, idx: int = 0) -> tuple[Any, int]:
+        result = raw_decode(self, s, idx)
+        message = _parse_message(s, idx)
+        if message is not None:
+            _note_decoded(message)
+        return result
+
+    replace(json.JSONDecoder, raw_decode=decode_message)
+    scheduler.on_spawn.append(_note_spawn)
+    scheduler.on_turn.append(_begin_turn)

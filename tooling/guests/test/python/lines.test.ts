@@ -1,0 +1,153 @@
+/** The lines and values that a Python program's messages and recordings have. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { type ExecutedLine, typeOf } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { Recorder } from "../../src/record/recorder.ts";
+import { loadJudged, readFixture } from "./record-python.ts";
+import { describeOnPythons } from "./run-python.ts";
+
+const FLAGS = "--node-count 1 --rate 5 --time-limit 1";
+
+/** A library of the kind that sends what a handler returns. */
+const LIBRARY = readFixture("library.py");
+
+/** A node whose functions and whose writer have none of the usual names. */
+function createNode(writer: string): string {
+  return `
+    import asyncio, json, queue, sys, threading
+
+    outbox = queue.Queue()
+
+    def drain():
+        while True:
+            print(outbox.get(), flush=True)
+
+    async def ship(request, body):
+        text = json.dumps({"src": "n0", "dest": request["src"], "body": {**body, "in_reply_to": request["body"]["msg_id"]}})
+        ${writer}
+
+    async def on_request(request):
+        kind = request["body"]["type"]
+        if kind == "init":
+            await ship(request, {"type": kind + "_ok"})
+        else:
+            await ship(request, {"type": kind + "_ok", "id": request["id"]})
+
+    async def main():
+        while line := await asyncio.to_thread(sys.stdin.readline):
+            await asyncio.create_task(on_request(json.loads(line)))
+
+    threading.Thread(target=drain, daemon=True).start()
+    asyncio.run(main())`;
+}
+
+describeOnPythons("a recorded program", (createProgram) => {
+  /** Returns the first reply to "generate", and the lines of its handler that a listing may show. */
+  async function record(files: Parameters<typeof createProgram>[0]) {
+    const program = createProgram(files);
+    const recorder = new Recorder();
+    const { events } = await loadJudged(program)(FLAGS, 1, recorder);
+    const replies = events
+      .filter((event) => event.kind === "send")
+      .filter((sent) => typeOf(sent) === "generate_ok");
+    const reply = replies[0] ?? expect.unreachable();
+    const [execution] = recorder.select({ messages: new Set([reply.id]), visits: [] }, 0);
+    const lines = (execution?.lines ?? []).filter(
+      ({ role, messages }) => role !== "plumbing" || messages.length > 0,
+    );
+    const quote = ({ file, line }: { file: string; line: number }): string =>
+      readFileSync(join(program.root, file), "utf8").split("\n")[line - 1]?.trim() ?? "";
+    const print = (line: ExecutedLine): string => {
+      const values = line.values.map(
+        ({ name, text, before }) => `${name} = ${text}${before ? ` (was ${before})` : ""}`,
+      );
+      const notes = [...(line.isFalse ? ["false"] : []), ...values, ...line.messages.map(() => "sends")];
+      return [quote(line), ...notes].join(" | ");
+    };
+    return { source: reply.source && quote(reply.source), listing: lines.map(print), lines };
+  }
+
+  test.each(["maelstrom", "wire"])(
+    "lists a handler's values, and no line of its library (%s.py)",
+    async (name) => {
+      const node = `
+      import dataclasses, enum, threading
+      from ${name} import serve
+
+      class Kind(enum.Enum):
+          NEW = 1
+
+      @dataclasses.dataclass
+      class Entry:
+          kind: Kind
+          tags: set
+
+      class Counter:
+          __slots__ = ("count", "entries", "lock")
+
+          def __init__(self):
+              self.count, self.entries, self.lock = 0, {}, threading.Lock()
+
+          def advance(self):
+              self.count += 1
+              return self.count * 10
+
+      counter = Counter()
+
+      def handle(body):
+          number = counter.advance()
+          try:
+              entry = counter.entries[number]
+          except KeyError as error:
+              counter.entries[number] = Entry(Kind.NEW, {"a"})
+          if number < counter.count:
+              return None
+          lock = counter.lock
+          return {"type": "generate_ok", "id": number}
+
+      serve(handle)`;
+      const { source, listing, lines } = await record({ "node.py": node, [`${name}.py`]: LIBRARY });
+      expect(listing).toEqual([
+        "number = counter.advance() | number = 10",
+        "self.count += 1 | self.count = 1 (was 0)",
+        "return self.count * 10 | result = 10",
+        "entry = counter.entries[number]",
+        "except KeyError as error: | error = KeyError(10)",
+        'counter.entries[number] = Entry(Kind.NEW, {"a"}) | counter.entries[number] = Entry(kind=Kind.NEW, tags={"a"})',
+        "if number < counter.count: | false | number = 10 | counter.count = 1",
+        "lock = counter.lock",
+        'return {"type": "generate_ok", "id": number} | sends',
+      ]);
+      expect(lines.at(-1)?.returnsReply).toBe(true);
+      // The handler has left the stack, so the trace has no line.
+      expect(source).toBeUndefined();
+    },
+  );
+
+  test.each([
+    ["itself", "print(text, flush=True)"],
+    ["through an executor", "await asyncio.to_thread(lambda: print(text, flush=True))"],
+    ["through a queue", "outbox.put(text)"],
+  ])("names the line that called a helper, which writes %s", async (_, writer) => {
+    const { source, listing } = await record(createNode(writer));
+    expect(source).toBe('await ship(request, {"type": kind + "_ok", "id": request["id"]})');
+    expect(listing).toEqual([`${source} | sends`]);
+  });
+
+  test("lists a loop at the top of a module, whose state is in its variables", async () => {
+    const { source, listing, lines } = await record(`
+      import json, sys
+      count = 0
+      for line in sys.stdin:
+          request = json.loads(line)
+          body = {"type": "init_ok", "in_reply_to": request["body"]["msg_id"]}
+          if request["body"]["type"] == "generate":
+              count = count + 1
+              body.update(type="generate_ok", id=count)
+          print(json.dumps({"src": "n0", "dest": request["src"], "body": body}), flush=True)`);
+    expect(listing[0]).toBe("count = count + 1 | count = 1 (was 0)");
+    expect(lines.filter(({ role }) => role === "major")).toHaveLength(1);
+    expect(source).toMatch(/^print/);
+  });
+});

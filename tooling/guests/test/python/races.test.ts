@@ -1,0 +1,172 @@
+/** Preemption, deadlocks and blocked handlers, on Python programs whose arguments select a bug or a correct variant. */
+import { type TraceEvent, traceLine } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { addPreemption } from "../../../diagnostics/src/concurrency/preemption.ts";
+import { Recorder } from "../../src/record/recorder.ts";
+import { loadJudged, locate, readFixture } from "./record-python.ts";
+import { describeOnPythons } from "./run-python.ts";
+
+/** A few hundred requests, so close together that most pauses are overtaken. */
+const BUSY = "--node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
+/** Long enough for a client to give up. */
+const QUIET = "--node-count 1 --rate 1 --time-limit 7 --preempt 0";
+
+const THREADED = readFixture("threaded.py");
+const TASKS = readFixture("tasks.py");
+const SELECTING = readFixture("selecting.py");
+
+/** A thread waits for a lock that it holds itself, until another one releases it. */
+const SIGNALS = `
+  import threading
+
+  def wait_for_signal():
+      signal = threading.Lock()
+      signal.acquire()
+      threading.Timer(3_600, signal.release).start()
+      signal.acquire()
+      signal.release()`;
+
+function isOvertaken(event: TraceEvent): boolean {
+  return event.kind === "preempt" && event.preemption.overtakenBy.length > 0;
+}
+
+describeOnPythons("a concurrent program", (createProgram) => {
+  const load = (text: string, ...args: string[]) =>
+    loadJudged(createProgram({ "node.py": text, "signals.py": SIGNALS }, { args }));
+
+  describe("with a race", () => {
+    test.each([
+      ["read_after_unlock", ["late-read"]],
+      ["check_then_act", ["check", "get", "act", "set"]],
+      ["call_within_update", ["native-call"]],
+    ])("gives out an id twice, and the preemption has the lines (%s)", async (variant, marks) => {
+      const { findings, run } = await load(THREADED, variant, "threads")(BUSY);
+      expect(findings.map(({ kind }) => kind)).toEqual(["duplicate-id"]);
+      const { story } = addPreemption(run, findings[0] ?? expect.unreachable());
+      for (const mark of marks) expect(story.quotes?.join("\n")).toContain(`${locate(THREADED, mark)}: `);
+      expect(`${story.because} ${story.quotes}`).not.toContain("goroutine");
+    });
+
+    test.each(["increment", "unchecked_call"])(
+      "fails only if this version can switch there (%s)",
+      async (variant) => {
+        const { valid } = await load(THREADED, variant, "threads")(BUSY);
+        expect(valid).toBe(!createProgram("").version.startsWith("3.9"));
+      },
+    );
+
+    test("has the same trace for the same seed, also while it is recorded", async () => {
+      const run = load(THREADED, "check_then_act", "pool");
+      const recorder = new Recorder();
+      const plain = await run(BUSY);
+      expect((await run(BUSY, 1, recorder)).events.map(traceLine)).toEqual(plain.events.map(traceLine));
+      expect(plain.events.some(isOvertaken)).toBe(true);
+      expect(recorder.lineCount).toBeGreaterThan(0);
+    });
+  });
+
+  describe("with a deadlock", () => {
+    test.each([
+      [
+        "lock_order",
+        THREADED,
+        /2 threads wait for each other.*waits for outer.*same order/,
+        ["outer", "inner"],
+      ],
+      ["locked_twice", THREADED, /waits for first, which its thread locked.*not reentrant/, ["twice", "get"]],
+      ["leaked_lock", THREADED, /locked first, and its thread ended.*in a with statement/, ["leak"]],
+      ["lock_order", TASKS, /2 tasks wait for each other/, ["outer", "inner"]],
+    ])("is invalid, and its only finding has the lines (%s)", async (variant, text, wording, marks) => {
+      const { valid, findings } = await load(text, variant, "threads")(`${BUSY} --time-limit 7`);
+      expect([valid, ...findings.map(({ kind }) => kind)]).toEqual([false, "deadlock"]);
+      const { headline, because, quotes } = findings[0]?.story ?? expect.unreachable();
+      expect(`${headline} ${because}`).toMatch(wording);
+      for (const mark of marks) expect(quotes?.join("\n")).toContain(`${locate(text, mark)}: `);
+    });
+
+    test("is not accused if a timeout would end it", async () => {
+      const { findings } = await load(TASKS, "lock_order_with_timeout", "tasks")(`${BUSY} --time-limit 7`);
+      expect(findings.map(({ kind }) => kind)).toContain("blocked-handler");
+      expect(findings.map(({ kind }) => kind)).not.toContain("deadlock");
+    });
+  });
+
+  describe("with a handler that waits for good", () => {
+    test.each([
+      ["unset_event", "threads", "for an Event", "event"],
+      ["unset_event", "pool", "for an Event", "event"],
+      ["unset_event", "workers", "for an Event", "event"],
+      ["unset_event", "inline", "for an Event", "event"],
+      ["empty_queue", "workers", "on a Queue", "queue"],
+      ["unset_future", "threads", "for a future", "future"],
+      ["no_signal", "threads", "for a Condition", "condition"],
+      ["no_permit", "threads", "for a Semaphore", "semaphore"],
+      ["endless_polling", "threads", "in a loop", "polling"],
+      ["unanswered_call", "threads", "in call", "call"],
+    ])("names the line of a thread (%s, %s)", async (variant, style, wait, mark) => {
+      const { findings } = await load(THREADED, variant, style)(QUIET);
+      expect(findings.map(({ story }) => story.headline)).toEqual([
+        `n0 did not answer "generate": its handler waits ${wait} at ${locate(THREADED, mark)}.`,
+      ]);
+    });
+
+    test.each([
+      ["unset_future", "tasks", "for a future", "future"],
+      ["unset_event", "tasks", "for an Event", "event"],
+      ["empty_queue", "tasks", "on a Queue", "queue"],
+      ["unanswered_call", "tasks", "in ask", "call"],
+      ["unanswered_call", "inline", "in ask", "call"],
+      ["blocked_loop", "tasks", "for an Event", "blocking"],
+    ])("names the line of a task (%s, %s)", async (variant, style, wait, mark) => {
+      const { findings } = await load(TASKS, variant, style)(QUIET);
+      expect(findings.map(({ story }) => story.headline)).toEqual([
+        `n0 did not answer "generate": its handler waits ${wait} at ${locate(TASKS, mark)}.`,
+      ]);
+    });
+
+    test("says where the holder of its lock waits", async () => {
+      const { findings } = await load(THREADED, "wait_under_lock", "threads")(`${QUIET} --concurrency 2`);
+      expect(findings[0]?.details.join("\n")).toContain(`${locate(THREADED, "holder-wait")}: `);
+      expect(findings.map(({ kind }) => kind)).toEqual(["blocked-handler"]);
+    });
+
+    test.each([
+      ["threads", THREADED],
+      ["pool", THREADED],
+      ["workers", THREADED],
+      ["inline", THREADED],
+      ["tasks", TASKS],
+      ["inline", TASKS],
+    ])("takes no idle worker, reader or background loop for one (%s)", async (style, text) => {
+      const { events } = await load(text, "ignores", style)(QUIET);
+      expect(
+        events.filter((event) => event.kind === "fault" && event.fault.fault === "blocked-handler"),
+      ).toEqual([]);
+    });
+  });
+
+  describe("that is correct", () => {
+    test.each([
+      ["locked", "threads", THREADED],
+      ["locked", "pool", THREADED],
+      ["locked", "workers", THREADED],
+      ["reentered", "threads", THREADED],
+      ["one_lock_order", "threads", THREADED],
+      ["condition", "threads", THREADED],
+      ["in_threads", "tasks", TASKS],
+      ["select", "inline", SELECTING],
+    ])("has no finding, although it is preempted (%s, %s)", async (variant, style, text) => {
+      const run = load(text, variant, style);
+      for (const seed of [1, 2]) {
+        const { valid, findings, events } = await run(`${BUSY} --time-limit 1`, seed);
+        expect([valid, ...findings]).toEqual([true]);
+        expect(events.some(({ kind }) => kind === "preempt")).toBe(true);
+      }
+    });
+
+    test.each(["lock_as_signal", "waits_after_reply"])("may wait forever by design (%s)", async (variant) => {
+      const { valid, findings } = await load(THREADED, variant, "threads")(`${QUIET} --time-limit 12`);
+      expect([valid, ...findings]).toEqual([true]);
+    });
+  });
+});

@@ -1,0 +1,36 @@
+/** Runs the Python programs of the tests about lines, races and waits, with and without a recorder. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
+import { expect, onTestFinished } from "vitest";
+import { verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
+import { asGuests } from "../../src/host/environment.ts";
+import type { PythonProgram } from "../../src/python/program.ts";
+import { loadPython } from "../../src/python/run/python-guest.ts";
+import type { Recorder } from "../../src/record/recorder.ts";
+
+export function readFixture(name: string): string {
+  return readFileSync(join(import.meta.dirname, "fixtures", name), "utf8");
+}
+
+/** Finds the line of `node.py` that is marked `# at: name`. */
+export function locate(text: string, name: string): string {
+  const index = text.split("\n").findIndex((line) => line.endsWith(`# at: ${name}`));
+  if (index < 0) throw new Error(`no line is marked ${name}`);
+  return `node.py:${index + 1}`;
+}
+
+/** Loads a program until the current test ends. Every finding of its runs must be true. */
+export function loadJudged(program: PythonProgram) {
+  const loaded = loadPython(program);
+  onTestFinished(loaded.close);
+  return async (flags: string, seed = 1, recorder?: Recorder) => {
+    const workload = flags.startsWith("-w") ? [] : ["-w", "unique-ids"];
+    const options = parseTestArguments([...workload, "--module", program.root, ...flags.split(" ")]);
+    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, recorder));
+    const outcome = await runAndJudge({ options, seed, environment, ...(recorder && { trace: recorder }) });
+    if (outcome.kind === "crashed") throw new Error(outcome.reason);
+    expect(verifyFindings(outcome.judged.findings, outcome.events, () => []).problems).toEqual([]);
+    return { ...outcome.judged, events: outcome.events };
+  };
+}
