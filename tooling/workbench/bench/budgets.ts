@@ -2,7 +2,10 @@
  * Measures how many messages, and how many megabytes, each kind of guest handles in 30 s of CPU time. An official run
  * takes that long in real time, so these are the figures for `guests/src/host/budgets.ts`.
  *
- *     node bench/budgets.ts [go javascript server]
+ *     node bench/budgets.ts [go javascript python server]
+ *
+ * Python's nodes are other processes, which take turns with the simulator. So their figures count the elapsed time, and
+ * need an idle machine.
  *
  * Each figure compares a light and a heavy run of `glomers test`, so that the cost of starting cancels out.
  */
@@ -29,11 +32,17 @@ const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error
 interface Load {
   readonly rounds: number;
   readonly size: number;
+  /** For Python: a timer wakes each node this often in a second. */
+  readonly wakeups?: number;
 }
 
 const LIGHT: Load = { rounds: 2, size: 1 };
 const MANY_MESSAGES: Load = { rounds: 40, size: 1 };
 const LARGE_MESSAGES: Load = { rounds: 2, size: 200 };
+const MANY_STEPS: Load = { ...LIGHT, wakeups: 5_000 };
+
+/** The nodes of `RUN`, and its virtual seconds. */
+const NODE_SECONDS = 2 * 5;
 
 const glomers = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 const folder = mkdtempSync(join(tmpdir(), "glomers-bench-budgets-"));
@@ -41,10 +50,12 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 
 const locateNode = (name: string): string => fileURLToPath(new URL(`nodes/${name}`, import.meta.url));
 const goProject = createProject("chatter.go", folder);
+const pythonNode = join(createProject("chatter.py", folder), "chatter.py");
 
 const GUESTS: Readonly<Record<string, (load: Load) => string[]>> = {
   go: ({ rounds, size }) => [goProject, "--", `${rounds}`, `${size}`],
   javascript: ({ rounds, size }) => [locateNode("chatter.mjs"), "--", `${rounds}`, `${size}`],
+  python: ({ rounds, size, wakeups = 0 }) => [pythonNode, "--", `${rounds}`, `${size}`, `${wakeups}`],
   server: ({ rounds, size }) => [
     locateNode("chatter-server.mjs"),
     "--",
@@ -53,28 +64,40 @@ const GUESTS: Readonly<Record<string, (load: Load) => string[]>> = {
   ],
 };
 
-function measure(program: readonly string[]) {
+function measure(name: string, program: readonly string[]) {
   const args = ["--import", PRINT_USAGE, glomers, ...RUN, "--store", folder, "--module", ...program];
+  const startMs = performance.now();
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
   if (status !== 0) throw new Error(`${program.join(" ")} exited with ${status}:\n${stdout}${stderr}`);
   const [all, main]: [NodeJS.CpuUsage, NodeJS.CpuUsage] = JSON.parse(stderr.trim().split("\n").at(-1) ?? "");
   const { measures } = JSON.parse(stdout).tests[0];
+  const cpuSeconds = (all.user + all.system - main.user - main.system) / 1e6;
   return {
-    seconds: (all.user + all.system - main.user - main.system) / 1e6,
+    seconds: name === "python" ? (performance.now() - startMs) / 1e3 : cpuSeconds,
     messages: Number(measures["server messages"]),
     megabytes: Number(measures["server bytes"]) / 2 ** 20,
   };
 }
 
+function formatForRun(perSecond: number): string {
+  return (perSecond * REAL_RUN_SECONDS).toLocaleString("en-US", { maximumSignificantDigits: 2 });
+}
+
 const names = process.argv.slice(2);
 for (const [name, listArguments] of Object.entries(GUESTS)) {
   if (names.length > 0 && !names.includes(name)) continue;
-  const light = measure(listArguments(LIGHT));
+  // The first run of Python includes the runner's self-test.
+  if (name === "python") measure(name, listArguments(LIGHT));
+  const light = measure(name, listArguments(LIGHT));
   const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {
-    const heavy = measure(listArguments(load));
+    const heavy = measure(name, listArguments(load));
     const perSecond = (heavy[quantity] - light[quantity]) / (heavy.seconds - light.seconds);
-    return `${(perSecond * REAL_RUN_SECONDS).toLocaleString("en-US", { maximumSignificantDigits: 2 })} ${quantity}`;
+    return `${formatForRun(perSecond)} ${quantity}`;
   };
   const figures = [extrapolate(MANY_MESSAGES, "messages"), extrapolate(LARGE_MESSAGES, "megabytes")];
+  if (name === "python") {
+    const seconds = measure(name, listArguments(MANY_STEPS)).seconds - light.seconds;
+    figures.push(`${formatForRun(((MANY_STEPS.wakeups ?? 0) * NODE_SECONDS) / seconds)} steps`);
+  }
   process.stdout.write(`${name.padEnd(12)}${figures.join(", ")}\n`);
 }

@@ -71,6 +71,17 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     expect(code).toBe(exitCode.invalid);
   });
 
+  it("is stopped in an endless loop, with its stack", async () => {
+    const spin = "def spin():\n    for _ in iter(int, 1): pass\n";
+    const folder = createProject({
+      "echo.py": `import threading\n${spin}threading.Thread(target=spin).start()\n`,
+    });
+    const env = { GLOMERS_STEP_SECONDS: "4" };
+    const { out, err } = await glomersInChild(env, folder, "test", ...ONE_ECHO, "--module", "echo.py");
+    expect(out + err).toContain("n0 ran for 4 s of real time without waiting");
+    expect(out + err).toContain("at spin (echo.py:3)");
+  });
+
   it("moves to real time if its interpreter is unknown", async () => {
     const folder = createProject({ "echo.py": `#!/usr/bin/env -S python3 -I\n${WRONG_ECHO}` });
     expect(await challenge(folder)).toMatchObject({

@@ -82,9 +82,9 @@ export async function streamRun(
   });
   // The playground sets no limit, so it also runs in browsers without `AbortSignal.any`.
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
-  const { limitsStorms = false, maxMessages, budget } = config;
+  const { limitsStorms = false, maxMessages, budget, countSteps } = config;
   const counter = new MessageCounter();
-  const meter = budget && new BudgetMeter(budget, { timeLimitSeconds, maxMessages });
+  const meter = budget && new BudgetMeter(budget, { timeLimitSeconds, maxMessages, countSteps });
   let overBudget: Crash | null = null;
   const hasLimit = limitsStorms || maxMessages !== undefined || budget !== undefined;
   const limited = hasLimit ? { ...config, signal: AbortSignal.any(signals) } : config;

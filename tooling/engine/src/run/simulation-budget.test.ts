@@ -35,6 +35,18 @@ it("a steady excess of messages or of bytes ends a run after a twentieth of it",
   expect(findEnd({ perSecond: () => 100, bytes: 1_000 })).toEqual([1, expect.stringContaining("2 MB")]);
 });
 
+it("nodes that their timers wake too often end a run, however little they send", () => {
+  const project = (steps: number): string | null => {
+    const meter = new BudgetMeter(
+      { ...BUDGET, steps: 2_000 },
+      { timeLimitSeconds: 20, countSteps: () => steps },
+    );
+    return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
+  };
+  expect(project(100)).toBeNull();
+  expect(project(101)).toContain("wakes its nodes 2,020 times");
+});
+
 it("growing traffic ends a run once its average is too high", () => {
   expect(findEnd({ perSecond: (second) => 300 * (second + 1) })?.[0]).toBe(3);
 });

@@ -17,6 +17,8 @@ import { seconds } from "@gossip-glomers/simulator";
 export interface SimulationBudget {
   readonly messages: number;
   readonly megabytes: number;
+  /** For guests whose timers are costly too: how often nodes may be woken, by a message or a timer. */
+  readonly steps?: number;
 }
 
 /** The main phase is divided into this many equal intervals, and a projection is made at the end of each. */
@@ -31,18 +33,22 @@ interface RunLength {
   readonly timeLimitSeconds: number;
   /** The number of messages between servers at which the run ends anyway. */
   readonly maxMessages?: number | undefined;
+  /** Returns how often nodes have been woken so far. */
+  readonly countSteps?: (() => number) | undefined;
 }
 
 export class BudgetMeter {
   readonly #budget: SimulationBudget;
   readonly #intervalNs: Nanoseconds;
   readonly #maxServerMessages: number;
+  readonly #countSteps: () => number;
   #endedIntervals = 0;
   #messages = 0;
   #serverMessages = 0;
   #bytes = 0;
 
-  constructor(budget: SimulationBudget, { timeLimitSeconds, maxMessages }: RunLength) {
+  constructor(budget: SimulationBudget, { timeLimitSeconds, maxMessages, countSteps }: RunLength) {
+    this.#countSteps = countSteps ?? (() => 0);
     this.#budget = budget;
     this.#intervalNs = seconds(timeLimitSeconds) / INTERVALS;
     this.#maxServerMessages = maxMessages ?? Number.POSITIVE_INFINITY;
@@ -72,11 +78,13 @@ export class BudgetMeter {
     if (messages > this.#budget.messages) return describeExcess(messages, this.#budget.messages, "messages");
     const megabytes = (this.#bytes * factor) / BYTES_PER_MEGABYTE;
     if (megabytes > this.#budget.megabytes) return describeExcess(megabytes, this.#budget.megabytes, "MB");
-    return null;
+    const steps = this.#countSteps() * factor;
+    const { steps: maxSteps = Number.POSITIVE_INFINITY } = this.#budget;
+    return steps > maxSteps ? describeExcess(steps, maxSteps, "times", "wakes its nodes") : null;
   }
 }
 
-function describeExcess(projected: number, budget: number, unit: string): string {
+function describeExcess(projected: number, budget: number, unit: string, verb = "sends"): string {
   const format = (amount: number): string => Math.ceil(amount).toLocaleString("en-US");
-  return `At this rate the run sends ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
+  return `At this rate the run ${verb} ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
 }

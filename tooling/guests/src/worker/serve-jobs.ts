@@ -152,7 +152,10 @@ async function runGuests<End>(
   const { options, seed } = config;
   const { status }: WorkerData = workerData;
   const nodeIndexes = new Map(options.nodes.map((node, index) => [node, index]));
+  let stepCount = 0;
+  const countSteps = (): number => stepCount;
   const noteStep = (node: string): void => {
+    stepCount += 1;
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
@@ -161,7 +164,9 @@ async function runGuests<End>(
   unsentEvents = [];
   // Explaining the crash of a long run takes seconds, which the watchdog would blame on the last node.
   const onCrash = (): void => void Atomics.store(status, SLOT.run, 0);
-  const end = await whileWatched(() => run({ ...config, environment, limitsStorms: true, onCrash }));
+  const end = await whileWatched(() =>
+    run({ ...config, environment, limitsStorms: true, onCrash, countSteps }),
+  );
   return { ...end, options, seed, files: listFiles() };
 }
 

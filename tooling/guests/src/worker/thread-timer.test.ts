@@ -15,7 +15,7 @@ function createTimer() {
       `${id} (a) b) ${state} 1 1 1 0 -1 0 9 0 0 0 ${userTicks} 7 0`,
     );
   };
-  return { timer: new ThreadTimer(folder), setThread };
+  return { timer: new ThreadTimer(folder, folder), setThread };
 }
 
 test("a thread that waits for a CPU is charged only for what it gets", () => {
@@ -35,6 +35,16 @@ test("a blocked thread is charged in full, unless it may be waiting for a starve
   expect(timer.measure(-1)).toBe(SAMPLE_INTERVAL_MS);
   setThread(-2, "R", 100);
   expect(timer.measure(-1)).toBe(0);
+});
+
+test("a thread that waits for a process is charged only for what that process gets", () => {
+  const { timer, setThread } = createTimer();
+  setThread(-1, "S", 100);
+  const charges = [500, 500, 503].map((ticks) => {
+    setThread(-2, "R", ticks);
+    return timer.measure(-1, -2);
+  });
+  expect(charges).toEqual([0, 0, 30]);
 });
 
 test("a thread that the platform does not show is charged in full", () => {
