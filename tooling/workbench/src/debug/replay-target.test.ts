@@ -69,7 +69,7 @@ test("a node that mishandles a correct message is blamed, not its sender", () =>
 
 test("the node that the reason names is blamed, not the one whose reply shows the effect", () => {
   const { story, ...rest } = finding({ role: "answer", node: "n1", isWrong: true, isGuilty: true });
-  const because = [{ id: "still-logged", params: { node: "n0" } }] as const;
+  const because = [{ id: "logged-nothing-then", params: { node: "n0" } }] as const;
   const explained = { ...rest, story: { ...story, phrases: { ...story.phrases, because } } };
   expect(findBlamedNode([explained], nodes)).toBe("n0");
 });
