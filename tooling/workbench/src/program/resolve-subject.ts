@@ -14,6 +14,7 @@ import {
   GuestPool,
   GuestWorker,
   isGoProgram,
+  isPythonProgram,
   readGuestLimits,
   takeServerWorker,
   type WorkerOptions,
@@ -54,11 +55,13 @@ export async function resolveSubject(
   const path = await resolveModule(file, directory);
   const workerOptions = getWorkerOptions(directory);
   const isGo = isGoProgram(path);
-  if (watch !== undefined && !isGo) watch.hasStaleModules = true;
+  // Go and Python load no module into a thread, so a watch keeps its process and its worker, also through an error.
+  const keepsWorker = watch !== undefined && (isGo || isPythonProgram(path));
+  if (watch !== undefined && !keepsWorker) watch.hasStaleModules = true;
   // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
   let spareWorker: GuestWorker | undefined;
   function startWorker(language: GuestPool["language"]): void {
-    if (language === "go") spareWorker = watch?.getWorker(workerOptions);
+    if (keepsWorker) spareWorker = watch.getWorker(workerOptions);
     if (language === "server") spareWorker = takeServerWorker(workerOptions, env) ?? undefined;
     spareWorker ??= new GuestWorker(workerOptions);
   }
@@ -79,8 +82,7 @@ export async function resolveSubject(
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
   } catch (error) {
-    // A watch keeps Go's worker through a compile error.
-    if (watch === undefined || !isGo) spareWorker?.end();
+    if (!keepsWorker) spareWorker?.end();
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message, error);
     throw error;
   } finally {
