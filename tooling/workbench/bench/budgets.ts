@@ -39,7 +39,7 @@ interface Load {
 const LIGHT: Load = { rounds: 2, size: 1 };
 const MANY_MESSAGES: Load = { rounds: 40, size: 1 };
 const LARGE_MESSAGES: Load = { rounds: 2, size: 200 };
-const MANY_STEPS: Load = { ...LIGHT, wakeups: 5_000 };
+const MANY_TIMERS: Load = { ...LIGHT, wakeups: 5_000 };
 
 /** The nodes of `RUN`, and its virtual seconds. */
 const NODE_SECONDS = 2 * 5;
@@ -79,8 +79,8 @@ function measure(name: string, program: readonly string[]) {
   };
 }
 
-function formatForRun(perSecond: number): string {
-  return (perSecond * REAL_RUN_SECONDS).toLocaleString("en-US", { maximumSignificantDigits: 2 });
+function formatRounded(figure: number): string {
+  return figure.toLocaleString("en-US", { maximumSignificantDigits: 2 });
 }
 
 const names = process.argv.slice(2);
@@ -92,12 +92,13 @@ for (const [name, listArguments] of Object.entries(GUESTS)) {
   const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {
     const heavy = measure(name, listArguments(load));
     const perSecond = (heavy[quantity] - light[quantity]) / (heavy.seconds - light.seconds);
-    return `${formatForRun(perSecond)} ${quantity}`;
+    return `${formatRounded(perSecond * REAL_RUN_SECONDS)} ${quantity}`;
   };
   const figures = [extrapolate(MANY_MESSAGES, "messages"), extrapolate(LARGE_MESSAGES, "megabytes")];
   if (name === "python") {
-    const seconds = measure(name, listArguments(MANY_STEPS)).seconds - light.seconds;
-    figures.push(`${formatForRun(((MANY_STEPS.wakeups ?? 0) * NODE_SECONDS) / seconds)} steps`);
+    const seconds = measure(name, listArguments(MANY_TIMERS)).seconds - light.seconds;
+    const timers = (MANY_TIMERS.wakeups ?? 0) * NODE_SECONDS;
+    figures.push(`${formatRounded(timers / seconds)} timers a second`);
   }
   process.stdout.write(`${name.padEnd(12)}${figures.join(", ")}\n`);
 }

@@ -38,13 +38,13 @@ it("a steady excess of messages or of bytes ends a run after a twentieth of it",
 it("nodes that their timers wake too often end a run, however little they send", () => {
   const project = (steps: number): string | null => {
     const meter = new BudgetMeter(
-      { ...BUDGET, steps: 2_000 },
+      { ...BUDGET, timersPerSecond: 100 },
       { timeLimitSeconds: 20, countSteps: () => steps },
     );
     return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
   };
   expect(project(100)).toBeNull();
-  expect(project(101)).toContain("wakes its nodes 2,020 times");
+  expect(project(101)).toContain("wake the nodes 101 times a second");
 });
 
 it("growing traffic ends a run once its average is too high", () => {

@@ -17,8 +17,8 @@ import { seconds } from "@gossip-glomers/simulator";
 export interface SimulationBudget {
   readonly messages: number;
   readonly megabytes: number;
-  /** For guests whose timers are costly too: how often nodes may be woken, by a message or a timer. */
-  readonly steps?: number;
+  /** For guests whose timers are costly too: how often they may wake the nodes, all together. */
+  readonly timersPerSecond?: number;
 }
 
 /** The main phase is divided into this many equal intervals, and a projection is made at the end of each. */
@@ -78,13 +78,24 @@ export class BudgetMeter {
     if (messages > this.#budget.messages) return describeExcess(messages, this.#budget.messages, "messages");
     const megabytes = (this.#bytes * factor) / BYTES_PER_MEGABYTE;
     if (megabytes > this.#budget.megabytes) return describeExcess(megabytes, this.#budget.megabytes, "MB");
-    const steps = this.#countSteps() * factor;
-    const { steps: maxSteps = Number.POSITIVE_INFINITY } = this.#budget;
-    return steps > maxSteps ? describeExcess(steps, maxSteps, "times", "wakes its nodes") : null;
+    return this.#checkTimers(endedIntervals);
+  }
+
+  /** Timers go on while the nodes recover, however short the load is. So their rate counts, and not their total. */
+  #checkTimers(endedIntervals: number): string | null {
+    const { timersPerSecond: limit = Number.POSITIVE_INFINITY } = this.#budget;
+    // Each message accounts for at most one step.
+    const timers = this.#countSteps() - this.#messages;
+    const rate = timers / ((endedIntervals * this.#intervalNs) / seconds(1));
+    if (rate <= limit) return null;
+    return `Timers wake the nodes ${format(rate)} times a second, and virtual time is faster only up to ${format(limit)}.`;
   }
 }
 
-function describeExcess(projected: number, budget: number, unit: string, verb = "sends"): string {
-  const format = (amount: number): string => Math.ceil(amount).toLocaleString("en-US");
-  return `At this rate the run ${verb} ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
+function format(amount: number): string {
+  return Math.ceil(amount).toLocaleString("en-US");
+}
+
+function describeExcess(projected: number, budget: number, unit: string): string {
+  return `At this rate the run sends ${format(projected)} ${unit}, and virtual time is faster only up to ${format(budget)} ${unit}.`;
 }

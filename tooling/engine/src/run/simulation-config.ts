@@ -54,7 +54,7 @@ export interface RunConfig {
   readonly maxMessages?: number | undefined;
   /** Ends the run as soon as it is heading past this budget, for a caller who can make it in real time instead. */
   readonly budget?: SimulationBudget | undefined;
-  /** For the `steps` of the budget: returns how often nodes have been woken so far. */
+  /** For the budget's `timersPerSecond`: returns how often nodes have been woken so far. */
   readonly countSteps?: () => number;
   /** Is called when a crash has ended the simulation, before the crash is explained. */
   readonly onCrash?: () => void;

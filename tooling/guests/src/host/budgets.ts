@@ -10,6 +10,6 @@ import type { GuestProgram } from "../guest-program.ts";
 export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
-  python: { messages: 120_000, megabytes: 100, steps: 400_000 },
+  python: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },
   server: { messages: 700_000, megabytes: 250 },
 };
