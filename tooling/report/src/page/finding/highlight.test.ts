@@ -11,3 +11,9 @@ it.each([
   expect(lines[3]).toContainEqual({ text: keyword, className: "keyword" });
   expect(lines[3]).toContainEqual({ text: '"<b>"', className: "string" });
 });
+
+it("knows the keywords and comments of Python", () => {
+  const [line] = highlightLines({ file: "node.py", text: "def main(): pass # don't\n" });
+  expect(line).toContainEqual({ text: "def", className: "keyword" });
+  expect(line).toContainEqual({ text: "# don't", className: "comment" });
+});

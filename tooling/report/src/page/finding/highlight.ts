@@ -1,8 +1,9 @@
-/** Splits a source file into tokens with syntax colours. Only programs in Go, JavaScript and TypeScript store theirs. */
+/** Splits a source file into tokens with syntax colours. Only programs in virtual time store theirs. */
 import type { SourceFile } from "@gossip-glomers/history";
 import { parser as goParser } from "@lezer/go";
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser as javaScriptParser } from "@lezer/javascript";
+import { parser as pythonParser } from "@lezer/python";
 
 export interface Token {
   readonly text: string;
@@ -20,7 +21,7 @@ const HIGHLIGHTER = tagHighlighter([
 
 /** Returns the tokens of each line. The whole file is parsed, because a line may lie within a comment or a string. */
 export function highlightLines({ file, text }: SourceFile): readonly (readonly Token[])[] {
-  const parser = file.endsWith(".go") ? goParser : javaScriptParser.configure({ dialect: "ts" });
+  const parser = chooseParser(file);
   const source = text.replaceAll("\r\n", "\n");
   const lines: Token[][] = [[]];
   highlightCode(
@@ -31,4 +32,9 @@ export function highlightLines({ file, text }: SourceFile): readonly (readonly T
     () => lines.push([]),
   );
   return lines;
+}
+
+function chooseParser(file: string): typeof goParser {
+  if (file.endsWith(".go")) return goParser;
+  return file.endsWith(".py") ? pythonParser : javaScriptParser.configure({ dialect: "ts" });
 }
