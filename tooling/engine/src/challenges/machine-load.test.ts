@@ -87,6 +87,25 @@ describe("a node that falls silent for good", () => {
     ).toEqual({ excusingWait: null });
     expect(examineSilence(measure(35), 21)).toEqual({ hasFallenSilent: true });
   });
+
+  it("may be catching up if it keeps sending after the main phase, but not if it fell silent before", () => {
+    const call = {
+      kind: "send",
+      at: 34 * NS_PER_SECOND,
+      id: 0,
+      src: "n1",
+      dest: "lin-kv",
+      body: {},
+    } as const;
+    const run = runOfEvents([...createRun(null).events, call]);
+    const verdicts = [21, 15].map((second) => {
+      const findings = [
+        { kind: "unresponsive", severity: "error", node: "n1", at: second * NS_PER_SECOND },
+      ] as const;
+      return examineLoad(measure(35), { valid: false, run, findings }).hasFallenSilent === true;
+    });
+    expect(verdicts).toEqual([false, true]);
+  });
 });
 
 describe("another failure", () => {
@@ -113,7 +132,21 @@ describe("another failure", () => {
     expect(isExcused("lost-element", null, alwaysBusy)).toBe(true);
   });
 
-  it.each(["duplicate-id", "exited", "flood", "not-json"] as const)(
+  it.each(["flood", "unanswered"] as const)(
+    "may be excused if it is %s, as when a node's own timeouts expire",
+    (kind) => {
+      expect(isExcused(kind, 10, alwaysBusy)).toBe(true);
+      expect(
+        isExcused(
+          kind,
+          10,
+          measure(30, () => waiting("n0", 0, 1000)),
+        ),
+      ).toBe(false);
+    },
+  );
+
+  it.each(["duplicate-id", "exited", "blocked-handler", "not-json"] as const)(
     "is never excused if it is %s",
     (kind) => {
       expect(isExcused(kind, 10, alwaysBusy)).toBe(false);

@@ -41,7 +41,8 @@ const NEGLIGIBLE_MS = 25;
 
 /**
  * On a busy machine, clients make fewer operations, and nodes resend what was acknowledged late. That can multiply
- * the messages per operation by up to this factor. A larger excess is the nodes' own doing.
+ * the messages per operation by up to this factor. A larger excess is the nodes' own doing. The measured wait
+ * cannot replace this bound: it is a time, and only the nodes' timeouts turn it into a number of messages.
  */
 const MAX_TRAFFIC_FACTOR = 3;
 
@@ -54,10 +55,14 @@ export function examineLoad(load: MachineLoad, { valid, run, findings }: Examine
   const mainPhaseEnd = operations.findLast(isMainRequest)?.at ?? 0;
 
   const silences = findings.filter(({ kind }) => kind === "unresponsive");
+  function isSilentForGood({ node, at = 0 }: Symptom): boolean {
+    const mayHaveBacklog = at > mainPhaseEnd;
+    // A node that catches up by exchanging messages mostly sleeps, so only the trace shows that it is at work.
+    if (mayHaveBacklog && sendsAfter(run, node, at + CLIENT_TIMEOUT_MS * NS_PER_MS)) return false;
+    return couldHaveReplied(samplesSince(at), node, mayHaveBacklog);
+  }
   // A silent node may be waiting for another one, so one excuse serves all.
-  const hasFallenSilent =
-    silences.length > 0 &&
-    silences.every(({ node, at = 0 }) => couldHaveReplied(samplesSince(at), node, at > mainPhaseEnd));
+  const hasFallenSilent = silences.length > 0 && silences.every(isSilentForGood);
   if (hasFallenSilent) return { hasFallenSilent };
   if (findings.some(isNoDelay) || (valid === true && !operations.some(hasTimedOut))) return {};
 
@@ -134,10 +139,14 @@ function couldHaveReplied(
   return freeMs >= CLIENT_TIMEOUT_MS;
 }
 
-/** Whether a finding shows something that would have gone wrong on an idle machine too. */
+/** Whether a finding shows something that no wait can cause, however long. The measurement cannot tell that. */
 function isNoDelay(finding: Symptom): boolean {
-  const { mayBeDueToLoad, explainsWait } = getTraits(finding);
-  return explainsWait || (finding.severity === "error" && !mayBeDueToLoad);
+  const { mayBeDueToLoad, absence } = getTraits(finding);
+  return !mayBeDueToLoad && (finding.severity === "error" || absence === "reply");
+}
+
+function sendsAfter({ messages }: Run, node: string | undefined, time: Nanoseconds): boolean {
+  return [...messages.values()].some(({ src, at }) => src === node && at > time);
 }
 
 function isMainRequest({ op }: OperationEvent): boolean {
