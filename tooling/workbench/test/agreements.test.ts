@@ -119,28 +119,25 @@ describe.concurrent("in real time", () => {
   );
 
   it.each([
-    { mode: "unwritten", kinds: ["never-ok"], checkCode: FAILED },
-    { mode: "malformed-and-slow", kinds: ["disqualified", "malformed-reply"], checkCode: NOT_JUDGED },
-  ])(
-    "a run ends once its row is decided, and calls no value lost: $mode",
-    async ({ mode, kinds, checkCode }) => {
-      const path = createProject();
-      const { code, out } = await run(path, mode, "--json");
-      expect(code).toBe(FAILED);
-      expect(readVerdict(out, "3a").kinds).toEqual(kinds);
-      expect(readFileSync(join(path, "store/latest/history.edn"), "utf8")).not.toContain(":final?");
+    { mode: "unwritten", kinds: ["never-ok"] },
+    { mode: "malformed-and-slow", kinds: ["malformed-reply"] },
+  ])("a run ends once its row is decided, and calls no value lost: $mode", async ({ mode, kinds }) => {
+    const path = createProject();
+    const { code, out } = await run(path, mode, "--json");
+    expect(code).toBe(FAILED);
+    expect(readVerdict(out, "3a").kinds).toEqual(kinds);
+    expect(readFileSync(join(path, "store/latest/history.edn"), "utf8")).not.toContain(":final?");
 
-      const checked = await glomers(path, "check", "store/latest", "--json");
-      expect(checked.out).not.toContain("lost-element");
-      expect(checked.code).toBe(checkCode);
-    },
-  );
+    const checked = await glomers(path, "check", "store/latest", "--json");
+    expect(checked.out).not.toContain("lost-element");
+    expect(checked.code).toBe(FAILED);
+  });
 
   it.each(["1", "2"])("an earlier run's journal is neither blamed nor deleted: --jobs %s", async (jobs) => {
     const path = createProject();
     writeFileSync(join(path, "journal"), "777\n");
     const { code, out } = await run(path, "keeps-journal", "--jobs", jobs);
-    expect(out).toMatch(/without\s+journal/);
+    expect(out).toMatch(/did\s+not\s+recur\s+without\s+journal/);
     expect(code).toBe(PASSED);
     expect(readFileSync(join(path, "journal"), "utf8")).toMatch(/^777\n/);
   });

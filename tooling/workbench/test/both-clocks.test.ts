@@ -25,6 +25,8 @@ const hasPython = canTest("python3");
 const EXCEPTIONS: Readonly<Record<string, string>> = {
   "misbehave.mjs flood": "a process is slowed down by its pipe, while a guest's flood ends the run",
   "misbehave.mjs late": "it blocks in Atomics.wait, which virtual time lacks",
+  "subtle-nodes.mjs ping-pong": "only `challenges` ends a storm in real time, which is compared below",
+  "subtle-nodes.mjs flood": "the same",
   "subtle-nodes.mjs warms-up": "its answers depend on how long the process has taken to start",
   "subtle-nodes.mjs hangs-on-timeout": "it waits 80 ms for lin-kv, which a busy machine can exceed",
   "subtle-nodes.mjs exits-on-timeout": "the same",
@@ -66,7 +68,6 @@ interface Scenario {
   readonly workload: string;
   readonly script: readonly string[];
   readonly nodeCount?: number;
-  readonly recoverySeconds?: number;
 }
 
 const directory = createTempDirectory();
@@ -90,11 +91,8 @@ async function expectVerdict(
   scenario: Scenario,
   expected: number = exitCode.valid,
 ): Promise<void> {
-  const { workload, script, nodeCount = 1, recoverySeconds = 0 } = scenario;
-  const flags =
-    `-w ${workload} --node-count ${nodeCount} --time-limit 2 --recovery ${recoverySeconds} --seed 1`.split(
-      " ",
-    );
+  const { workload, script, nodeCount = 1 } = scenario;
+  const flags = `-w ${workload} --node-count ${nodeCount} --time-limit 2 --recovery 0 --seed 1`.split(" ");
   const scriptFlags = script.flatMap((line) => ["--at", line]);
   for (const way of ["module", "bin"] as const) {
     const command = ["test", ...flags, ...scriptFlags, `--${way}`, node[way], "--store", createFolderName()];
@@ -176,14 +174,6 @@ function listCases(file: string, modes: string, scenario: Scenario, expected?: n
 const overlappingIds: Scenario = { workload: "unique-ids", script: OVERLAPPING_IDS };
 const restart: Scenario = { workload: "lin-kv", script: RESTART };
 
-/** The storm ends the run long before its recovery is over. */
-const storm: Scenario = {
-  workload: "broadcast",
-  nodeCount: 3,
-  recoverySeconds: 600,
-  script: ["0s n0 broadcast 1"],
-};
-
 const lockTwice: Scenario = {
   workload: "lock.ts",
   nodeCount: 2,
@@ -214,7 +204,6 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
     "slow-gossip hangs-late repeats-values paced values-in-service",
     inSequence("broadcast"),
   ),
-  ...listCases("subtle-nodes.mjs", "ping-pong flood", storm, exitCode.unknown),
   ...listCases("subtle-nodes.mjs", "unwritten", inSequence("broadcast"), exitCode.invalid),
   ...listCases("subtle-nodes.mjs", "waits-for-service saves-in-background", inSequence("txn-rw-register")),
   ...listCases("subtle-nodes.mjs", "streams-log steps-over-gap", inSequence("kafka")),
@@ -251,10 +240,7 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
 
 /** Whether the verdict needs a fault, a node's own timer or dozens of replies to come in time. */
 function isTimed([command, { script }]: FixtureCase): boolean {
-  return (
-    script.some((line) => !line.startsWith("0s ")) ||
-    /(waits-in-init|pads-history|ping-pong|flood)$/.test(command)
-  );
+  return script.some((line) => !line.startsWith("0s ")) || /(waits-in-init|pads-history)$/.test(command);
 }
 
 describe("the test node", () => {
@@ -274,6 +260,19 @@ describe("the test node", () => {
   );
   // Concurrent runs share this thread, and would make each other's timers late.
   it.for(FIXTURE_CASES.filter(isTimed))("%s has one verdict both ways", compare);
+
+  it.for(["ping-pong", "flood"])("subtle-nodes.mjs %s fails a row for its storm both ways", async (mode) => {
+    const module = fixture("subtle-nodes.mjs");
+    for (const program of [
+      ["--module", module],
+      ["--bin", `${process.execPath} ${module}`],
+    ]) {
+      const options = [...program, "--seed", "1", "--store", createFolderName()];
+      const { code, out } = await glomers(directory.path, "challenges", "3b", ...options, "--", mode);
+      expect(out).toMatch(/✗ .*storm/);
+      expect(code).toBe(exitCode.invalid);
+    }
+  });
 
   it("is compared or listed as an exception, if it is a program in JavaScript", () => {
     const known = [...FIXTURE_CASES.map(([command]) => command), ...Object.keys(EXCEPTIONS)];

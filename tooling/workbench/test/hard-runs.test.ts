@@ -211,8 +211,8 @@ describe("a failure in real time that no repeat would show", () => {
   const idleMachine = { seconds: 30, latestMs: 0, starvedSeconds: 0 };
 
   /** Only the first run of 3b has the broken program. */
-  async function runBrokenOnce(mode: string, file = PROGRAM) {
-    const { row, executor } = await createRow("3b", "slow-gossip");
+  async function runBrokenOnce(mode: string, file = PROGRAM, laterMode = "slow-gossip") {
+    const { row, executor } = await createRow("3b", laterMode);
     const executors = [(await createRow("3b", mode, { file })).executor];
     const start: Executor["start"] = async (planned, conditions) => {
       const unsaved = await (executors.pop() ?? executor).start(planned, conditions);
@@ -241,13 +241,34 @@ describe("a failure in real time that no repeat would show", () => {
   });
 
   it("is otherwise a warning that names its stored run", async () => {
-    const executed = await runBrokenOnce("slow-gossip");
+    // The repeat is silent during its recovery, so the short one explains nothing.
+    const executed = await runBrokenOnce("slow-gossip", PROGRAM, "no-retry");
     const warnings = executed.slice(-1).flatMap((shown) => keepReplacedRuns(executed, shown, directory.path));
     expect(executed.map(({ evidence }) => evidence.problem)).not.toContain("invalid");
     expect(warnings).toMatchObject([{ kind: "unrepeated-failure" }]);
     const store = warnings[0]?.cause.split(" ").at(-1) ?? "";
     expect((await glomers(directory.path, "check", store)).code).toBe(1);
   });
+
+  it("is no warning if the nodes only need a longer recovery", async () => {
+    const executed = await runBrokenOnce("slow-gossip");
+    expect(executed[0]?.run.options.recoverySeconds).toBeGreaterThan(1);
+    expect(executed.flatMap(({ replaced = [] }) => replaced)).toEqual([]);
+  });
+});
+
+it("a failure in a run whose messages the search for a storm has delayed counts only if it recurs without", async () => {
+  const { row, executor } = await createRow("3b", "no-retry");
+  const broken = await createRow("3b", "unwritten");
+  const start: Executor["start"] = async (planned, conditions) => {
+    if (conditions.runsToEnd) return executor.start(planned, conditions);
+    const unsaved = await broken.executor.start(planned, conditions);
+    const outcome = { ...unsaved.run.outcome, hasDelayedMessages: true };
+    return { ...unsaved, run: { ...unsaved.run, outcome } };
+  };
+  const executed = await execute(row, planRuns(row), { ...executor, isRealTime: true, start });
+  expect(executed.map(({ evidence }) => evidence.problem)).toEqual([null, null, null]);
+  expect(executed[0]?.replaced).toMatchObject([{ cause: { kind: "storm experiment" } }]);
 });
 
 describe("the hard runs do not accuse a node that relies on", () => {

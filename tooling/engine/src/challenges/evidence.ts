@@ -68,8 +68,7 @@ export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } 
 
 const PROBLEMS_BY_MISTAKE: { readonly [mistake in FatalMistake]: string } = {
   exit: "crash",
-  "malformed reply": "malformed reply",
-  "not supported": "invalid",
+  "broken handler": "invalid",
 };
 
 /** Adds what the load during a run in real time means for its problem. */
@@ -162,8 +161,9 @@ function isDerivedMetric(name: MetricName): name is DerivedMetricName {
 function isNodesFault(outcome: RunOutcome): boolean {
   if (outcome.kind === "crashed") return outcome.isNodesFault === true;
   const { status, findings, fatalMistake } = outcome.judged;
-  if (fatalMistake !== undefined || hasMalformedReply(findings) || hasEndedInStorm(outcome)) return true;
-  return status === "crashed" || (status === "invalid" && findings.some(provesBug));
+  if (fatalMistake !== undefined || status === "crashed" || hasEndedInStorm(outcome)) return true;
+  // An invalid run is reported for its errors, so a malformed reply beside them does not confirm it.
+  return status === "invalid" ? findings.some(provesBug) : hasMalformedReply(findings);
 }
 
 export function provesBug(finding: Finding): boolean {

@@ -23,7 +23,7 @@ export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
   /** Whether the run is long and has no faults, so that a node has no excuse for ignoring a type of request. */
   readonly demandsAnswers?: boolean;
   readonly budget?: MessageBudget | undefined;
-  /** Whether an exit, a malformed reply or a missing handler ends the run, because it fails the row. */
+  /** Whether an exit, a broken handler or a storm ends the run, because it fails the row. */
   readonly endsAtFatalMistake?: boolean;
 }
 

@@ -24,6 +24,8 @@ interface RecordedRun {
 interface JudgedOutcome extends RecordedRun {
   readonly kind: "judged";
   readonly judged: RunResult;
+  /** Whether the experiment that looks for a storm has delayed messages, and has found none. */
+  readonly hasDelayedMessages?: boolean;
 }
 
 interface CrashedOutcome extends RecordedRun {

@@ -34,6 +34,11 @@ export class RepeatGate {
     this.#rules = rules;
   }
 
+  /** Whether an experiment has begun. */
+  get hasHeldMessages(): boolean {
+    return this.#experiment !== null || this.#repeatsAtLastExperiment > 0;
+  }
+
   /** Calls `deliver` now, or after an experiment. */
   pass(message: Envelope, deliver: () => void): void {
     const repeat = this.#recognizeRepeat(message);

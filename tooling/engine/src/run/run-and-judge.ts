@@ -46,6 +46,7 @@ export interface Recording {
   /** Why the storm limit has cut the run short, in words that follow "the run was". Null if it has not. */
   readonly stopReason: string | null;
   readonly fatalMistake?: FatalMistake | undefined;
+  readonly hasDelayedMessages?: boolean;
 }
 
 type JudgeConfig = Omit<RunConfig, "environment">;
@@ -103,11 +104,14 @@ export async function streamRun(
     config.trace?.write(event);
   };
   const simulation = buildSimulationConfig(limited, { write });
-  if (limitsStorms) stormLimit.attach(simulation);
+  // Other runs in real time keep Maelstrom's network and length, and a process may pass them in a storm.
+  if (limitsStorms && config.endsAtFatalMistake === true) stormLimit.attach(simulation);
   try {
     // The history is not needed: the checkers rebuild it from the events.
     const { fatalMistake } = await runSimulation(simulation);
-    if (fatalMistake !== undefined) return { crash: null, stopReason: null, fatalMistake };
+    const { hasDelayedMessages } = stormLimit;
+    if (fatalMistake !== undefined || hasDelayedMessages)
+      return { crash: null, stopReason: null, fatalMistake, hasDelayedMessages };
   } catch (error) {
     if (error instanceof WorkloadError) throw error;
     // The abort probably caused this error, so the run counts as interrupted.
@@ -142,7 +146,7 @@ function blameVirtualTime(realTimeNeed: RealTimeNeed): Omit<Crash, "reason"> {
 
 export async function judgeRecording(
   given: JudgeConfig,
-  { events: recorded, crash, stopReason, fatalMistake }: Recording,
+  { events: recorded, crash, stopReason, fatalMistake, hasDelayedMessages }: Recording,
 ): Promise<RunOutcome> {
   // Nodes that share variables pass here and fail everywhere else, so their run gets no verdict.
   const shared = given.mayShareState === true ? detectSharedState(recorded, given.options.nodes) : null;
@@ -168,7 +172,13 @@ export async function judgeRecording(
   const isFailure = hasFailed(judged.status) || stopReason !== null;
   const lack = isFailure ? findUnsupportedCall(judged.run, "run") : null;
   if (lack !== null) return createCrashedOutcome(events, lack.explanation, blameVirtualTime(lack.need));
-  return { kind: "judged", events, results: judged.results, judged };
+  return {
+    kind: "judged",
+    events,
+    results: judged.results,
+    judged,
+    ...(hasDelayedMessages && { hasDelayedMessages }),
+  };
 }
 
 /** A watchdog that stops an endless loop does not have the logs. The reason for a failed setup quotes them. */
@@ -197,16 +207,13 @@ function judgeEvents(
   const isCutShort = signal?.aborted === true || fatalMistake !== undefined;
   const verdict = judgeRun(run, getWorkload(config), { ...readRecordedChecks(header), monitor, isCutShort });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
-  // A malformed reply leaves a history valid, and what the checkers miss in this one may have been on its way.
-  const noVerdictReason =
-    interrupted ?? (fatalMistake === "malformed reply" ? "stopped at a malformed reply" : null);
-  const valid = noVerdictReason === null ? verdict.valid : "unknown";
+  const valid = interrupted === null ? verdict.valid : "unknown";
   const results = fatalMistake === undefined ? verdict.datum : markEndedEarly(verdict.datum, fatalMistake);
   return {
     header,
     status: decideStatus(valid, run),
     valid,
-    results: noVerdictReason === null ? results : markInterrupted(results, noVerdictReason),
+    results: interrupted === null ? results : markInterrupted(results, interrupted),
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
     get findings() {
       return verdict.findings;

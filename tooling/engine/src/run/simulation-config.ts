@@ -44,7 +44,7 @@ export interface RunConfig {
   readonly beforeJudging?: () => Promise<SearchMonitor>;
   /** Skips the recovery and the final operations, which can take ten seconds if a node is broken. */
   readonly endsEarly?: boolean;
-  /** Ends the run at an exit, a malformed reply or a missing handler, for a caller to whom any of them is a failure. */
+  /** Ends a run in real time at an exit, a broken handler or a storm, for a caller to whom each is a failure. */
   readonly endsAtFatalMistake?: boolean;
   /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
   readonly mayShareState?: boolean;

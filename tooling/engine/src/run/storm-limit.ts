@@ -112,6 +112,11 @@ export class StormLimit implements TraceSink {
     return this.#circulating > this.#messages / 2;
   }
 
+  /** Whether an experiment has delayed messages, and has not found a storm. */
+  get hasDelayedMessages(): boolean {
+    return this.#gate?.hasHeldMessages === true && !this.signal.aborted;
+  }
+
   stop(reason: string): void {
     this.#controller.abort(reason);
   }

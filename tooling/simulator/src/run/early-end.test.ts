@@ -6,6 +6,7 @@ import type { SimulationConfig } from "./config.ts";
 import { afterInit, type Behaviour, countUp, createEchoWorkload, runScenario } from "./scenario.fixture.ts";
 
 const NOT_SUPPORTED = { type: "error", code: 10 };
+const MALFORMED = { type: "echo_okay" };
 const UNAVAILABLE = { type: "error", code: 11 };
 
 /** Makes ten echoes, waits ten seconds, and makes a final one. */
@@ -28,13 +29,13 @@ function misbehaveAtThirdEcho(misbehave: Behaviour): Behaviour {
 }
 
 const exits = misbehaveAtThirdEcho((_, self) => self.exit(1));
-const repliesMalformed = misbehaveAtThirdEcho((_, self) => self.reply({ type: "echo_okay" }));
+const repliesMalformed = afterInit((_, self) => self.reply(MALFORMED));
 const refusesAll = afterInit((_, self) => self.reply(NOT_SUPPORTED));
 
 test.each([
   ["exit", exits, 3],
-  ["malformed reply", repliesMalformed, 3],
-  ["not supported", refusesAll, 10],
+  ["broken handler", repliesMalformed, 10],
+  ["broken handler", refusesAll, 10],
 ])("the mistake '%s' ends a run only if the caller asks for that", async (mistake, behaviour, operations) => {
   const early = await run(behaviour);
   expect(early).toMatchObject({ fatalMistake: mistake, interrupted: false });
@@ -46,14 +47,10 @@ test.each([
   expect(whole.history).toHaveLength(2 * 11);
 });
 
-test("the history has the malformed reply that ended the run", async () => {
-  const { history } = await run(repliesMalformed);
-  expect(history.at(-1)?.exception?.message).toContain("echo_okay");
-});
-
 test.each<[string, Behaviour]>([
   ["a timeout", misbehaveAtThirdEcho(() => {})],
   ["one refusal among successes", misbehaveAtThirdEcho((_, self) => self.reply(NOT_SUPPORTED))],
+  ["one malformed reply among successes", misbehaveAtThirdEcho((_, self) => self.reply(MALFORMED))],
   ["errors that time may cure", afterInit((_, self) => self.reply(UNAVAILABLE))],
 ])("a run goes on after %s", async (_, behaviour) => {
   const { fatalMistake, history } = await run(behaviour);

@@ -7,12 +7,13 @@ import type { Operation } from "@gossip-glomers/history";
 import { isRpcError } from "@gossip-glomers/protocol";
 import { MalformedReply } from "../client/call.ts";
 
-export type FatalMistake = "exit" | "malformed reply" | "not supported";
+/** A handler is broken if it has answered every request with a malformed reply or the error `not-supported`. */
+export type FatalMistake = "exit" | "broken handler";
 
 export class EarlyEnd {
   readonly #controller = new AbortController();
-  /** For each function, the number of its operations that got the error `not-supported`. */
-  readonly #refusalCounts = new Map<string, number>();
+  /** For each function, the number of its operations that got such an answer. */
+  readonly #failureCounts = new Map<string, number>();
   #mistake: FatalMistake | null = null;
 
   get signal(): AbortSignal {
@@ -28,19 +29,18 @@ export class EarlyEnd {
     this.#end("exit");
   }
 
-  /** Call it once the operation's completion is in the history, or the run would record it as interrupted. */
   noteClientError(f: string, error: unknown): void {
-    if (error instanceof MalformedReply) this.#end("malformed reply");
-    if (isRpcError(error) && error.codeName === "not-supported") {
-      this.#refusalCounts.set(f, (this.#refusalCounts.get(f) ?? 0) + 1);
+    const isUnsupported = isRpcError(error) && error.codeName === "not-supported";
+    if (isUnsupported || error instanceof MalformedReply) {
+      this.#failureCounts.set(f, (this.#failureCounts.get(f) ?? 0) + 1);
     }
   }
 
-  /** One refusal proves nothing, because another node may serve that function. So this waits for all of them. */
+  /** One success leaves a history valid, and only the whole run can then tell its verdict. So this waits for all. */
   noteEndOfMainPhase(history: readonly Operation[]): void {
-    for (const [refused, refusalCount] of this.#refusalCounts) {
-      const invocations = history.filter(({ type, f }) => type === "invoke" && f === refused);
-      if (refusalCount === invocations.length) this.#end("not supported");
+    for (const [failed, failureCount] of this.#failureCounts) {
+      const invocations = history.filter(({ type, f }) => type === "invoke" && f === failed);
+      if (failureCount === invocations.length) this.#end("broken handler");
     }
   }
 

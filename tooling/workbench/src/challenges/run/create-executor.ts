@@ -51,7 +51,7 @@ export function createExecutor(
   }
 
   function start(planned: PlannedRun, conditions: Conditions) {
-    const { isHurried, hiddenFiles, background, crashWatch, hasBudget } = conditions;
+    const { isHurried, runsToEnd = false, hiddenFiles, background, crashWatch, hasBudget } = conditions;
     const args = [...planned.args, ...toSubjectArguments(task.subject), ...task.testArguments];
     const options = parseTestArguments(isHurried ? [...args, ...SHORT_RECOVERY] : args, task.subject.args);
     // The official arguments stay in the order of the challenge's page.
@@ -74,8 +74,7 @@ export function createExecutor(
     const controls = {
       again: buildRepeatCommand(words, task.subject.args, seed, getCliName()),
       signal: AbortSignal.any(signals),
-      // A trial must get as far as the crash that it looks for.
-      endsAtFatalMistake: planned.endsAtFatalMistake === true && crashWatch === undefined,
+      endsAtFatalMistake: planned.endsAtFatalMistake === true && !runsToEnd,
       maxMessages: planned.budget?.maxMessages,
       budget: hasBudget && subject.kind === "guest" ? BUDGETS[subject.pool.language] : undefined,
       beforeJudging,

@@ -3,17 +3,16 @@
  *
  * In virtual time they follow one another. In real time that would take minutes, most of them asleep. So hard runs
  * get one second of recovery, and long runs start ahead of their turn. A command line also runs in the user's
- * folder, where it finds the files of earlier runs.
+ * folder, where it finds the files of earlier runs. And the experiment that looks for a storm delays messages.
  *
  * Invariant: none of this accuses a node. A failure that it may have caused counts only if it recurs without. But
- * no repeat erases one: the failed attempt stays with the run that replaces it.
+ * no repeat erases one: the failed attempt stays with the run that replaces it, unless that explains it.
  */
 import {
   type Challenge,
   type Evidence,
   examineRun,
   findNextRun,
-  hasAnsweredRequest,
   listRequirements,
   type PlannedRun,
   type RealTimeNeed,
@@ -25,12 +24,15 @@ import { type CrashWatch, watchForCrash } from "../../run/crash-watch.ts";
 import type { UnsavedRun } from "../../run/run-and-store.ts";
 import { findLimitOfVirtualTime } from "./blame.ts";
 import { type BackgroundControls, type BackgroundRun, runBeside } from "./run-beside.ts";
+import { mayTimeCure, wasStillRecovering } from "./short-recovery.ts";
 
 /** The clusters that may run at the same time as one of a row. */
 export type Overlap = "none" | "own runs" | "other rows";
 
 export interface Conditions {
   readonly isHurried: boolean;
+  /** Whether the run neither looks for a storm nor ends at another fatal mistake. */
+  readonly runsToEnd?: boolean;
   /** The files of the user's folder that the nodes must not see. */
   readonly hiddenFiles: readonly string[];
   /** Set if the run starts ahead of its turn. */
@@ -69,7 +71,7 @@ export interface ExecutedRun extends UnsavedRun {
 
 /** The cause of ours that a repeat has done without. */
 export type RemovedCause =
-  | { readonly kind: "short recovery" | "overlap" | "load" }
+  | { readonly kind: "short recovery" | "storm experiment" | "overlap" | "load" }
   | { readonly kind: "files"; readonly file: string };
 
 interface ReplacedRun {
@@ -125,6 +127,7 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
   const overlapped = new Set<PlannedRun>();
   let mayOverlap = isRealTime && overlapsWith !== "none";
   let mayHurry = isRealTime;
+  let runsToEnd = false;
   let hiddenFiles: readonly string[] = [];
 
   /** A run may come from the plan for the other clock, which allows another number of messages. */
@@ -135,7 +138,12 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
     overlapped.delete(planned);
     running.add(planned);
     if (running.size > 1) for (const run of running) overlapped.add(run);
-    const conditions = { isHurried: isHurried(planned), hiddenFiles, ...(background && { background }) };
+    const conditions = {
+      isHurried: isHurried(planned),
+      runsToEnd,
+      hiddenFiles,
+      ...(background && { background }),
+    };
     return executor.start(planned, conditions).finally(() => running.delete(planned));
   }
 
@@ -178,10 +186,18 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
     const attempt = await attemptRun(planned);
     if (attempt.evidence.problem === null || signal.aborted) return attempt;
     await cancelRunsAhead();
+    if (hasDelayedMessages(attempt)) {
+      runsToEnd = true;
+      attempt.close();
+      return replace(attempt, await confirmRun(planned), { kind: "storm experiment" });
+    }
     if (isHurried(planned) && mayTimeCure(attempt)) {
       mayHurry = false;
       attempt.close();
-      return replace(attempt, await confirmRun(planned), { kind: "short recovery" });
+      const repeat = await confirmRun(planned);
+      return wasStillRecovering(attempt, repeat)
+        ? repeat
+        : replace(attempt, repeat, { kind: "short recovery" });
     }
     // Only the scheduler can repeat the row without the others.
     if (overlapsWith === "other rows") return attempt;
@@ -228,7 +244,7 @@ export function createRunner(challenge: Challenge, plan: readonly PlannedRun[], 
   /** A trial takes no shortcut, so its pass counts. It ends at the first sign of a crash. */
   async function tryRun(planned: PlannedRun, endsAtTimeout: boolean): Promise<ExecutedRun> {
     const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
-    const conditions = { isHurried: false, hiddenFiles, crashWatch };
+    const conditions = { isHurried: false, runsToEnd: true, hiddenFiles, crashWatch };
     const trial = examine(planned, await executor.start(planned, conditions).finally(crashWatch.stop));
     return { ...trial, hasCrashed: crashWatch.signal.aborted || trial.evidence.status === "crashed" };
   }
@@ -256,10 +272,8 @@ function replace(attempt: ExecutedRun, repeat: ExecutedRun, cause: RemovedCause)
   return { ...repeat, replaced: [{ attempt, cause }, ...(repeat.replaced ?? [])] };
 }
 
-/** Whether a longer recovery may cure a failure. A run that has crashed has not come as far as that. */
-function mayTimeCure({ run: { outcome }, evidence }: ExecutedRun): boolean {
-  if (evidence.isProven || evidence.hasFallenSilent || outcome.kind === "crashed") return false;
-  return hasAnsweredRequest(outcome.judged.run);
+function hasDelayedMessages({ run: { outcome } }: ExecutedRun): boolean {
+  return outcome.kind === "judged" && outcome.hasDelayedMessages === true;
 }
 
 export function hasStarted({ run: { outcome } }: ExecutedRun): boolean {

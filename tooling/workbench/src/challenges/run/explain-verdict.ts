@@ -120,10 +120,8 @@ function withOnlyFinding(run: CompletedRun, finding: Finding): CompletedRun {
 
 /** The findings of a valid run are warnings, of which only a malformed reply fails a challenge. */
 function findMalformedReply({ outcome }: CompletedRun): Finding | null {
-  if (outcome.kind === "crashed") return null;
-  const { status, fatalMistake, findings } = outcome.judged;
-  if (status !== "valid" && fatalMistake !== "malformed reply") return null;
-  return findings.find(({ kind }) => kind === "malformed-reply") ?? null;
+  if (outcome.kind === "crashed" || outcome.judged.status !== "valid") return null;
+  return outcome.judged.findings.find(({ kind }) => kind === "malformed-reply") ?? null;
 }
 
 /**

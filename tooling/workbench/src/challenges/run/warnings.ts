@@ -114,6 +114,11 @@ function describeCause(cause: RemovedCause): { readonly circumstance: string; re
         circumstance: "with the full recovery",
         explanation: "the nodes need more than a second to recover, as Maelstrom allows",
       };
+    case "storm experiment":
+      return {
+        circumstance: "on an undisturbed network",
+        explanation: "glomers caused it, by holding back repeated messages to look for a storm",
+      };
     case "overlap":
       return {
         circumstance: "when it ran alone",
