@@ -25,7 +25,7 @@ test.each(["null", "zero", "absent"])("a message is a request if its in_reply_to
     /bump +node → node +\d+ +none|Never answered: \d+ "bump"/,
   );
   const { out } = await report(`reuses-ids ${style}`, "-w broadcast --node-count 4", LOST_BROADCAST);
-  expect(out).toContain("n0 gave msg_id 1 to 3 different requests");
+  expect(out).toContain("n0 used msg_id 1 for 3 different requests");
   expect(out).toContain('n2 sends n0 "share_ok"');
   expect(out).not.toMatch(/Also lost|same run passes/);
 });

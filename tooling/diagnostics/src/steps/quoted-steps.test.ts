@@ -43,7 +43,7 @@ describe("a msg_id that a node used twice", () => {
   }
 
   test("is shown", () => {
-    expect(describeSecondUse({})).toBe("n0 gave msg_id 2 to 2 different requests, among them message 0.");
+    expect(describeSecondUse({})).toBe("n0 used msg_id 2 for 2 different requests, among them message 0.");
   });
 
   test.each([{ to: "n1" }, { isAnswered: false }, { hasRestarted: true }])(

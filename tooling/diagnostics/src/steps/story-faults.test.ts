@@ -41,6 +41,28 @@ test("the partition that dropped a message is drawn, and one that touched nothin
   ]);
 });
 
+test("of a script with many partitions, only the one that dropped a message is drawn", () => {
+  const { sentences, quotes } = tell((run) => {
+    const lost: number[] = [];
+    for (const node of ["n1", "n2", "n3", "n4"]) {
+      // An invocation that names its targets is a script's.
+      run.nemesis("start-partition", [[node]]);
+      run.nemesis("start-partition", isolate("n0", node));
+      lost.push(run.wait(1).sendInFlight("n0", node, PING));
+      run.drop(lost.at(-1) ?? 0);
+      run.nemesis("stop-partition", keyword("network-healed"));
+    }
+    return [...lost.slice(1, 2), run.wait(1).send("n1", "n0", PING)];
+  });
+  expect(sentences).toEqual([
+    expect.stringMatching(/^n0 no longer hears n2|^the network is cut/),
+    'n0 sends n2 "ping", but the network is cut between them',
+    "that cut ends; others follow",
+    'n1 sends n0 "ping"',
+  ]);
+  expect(quotes ?? []).toEqual([]);
+});
+
 test("a kill is drawn if it hit one of the story's nodes between its steps", () => {
   const { sentences } = tell((run) => {
     const first = run.send("n0", "n1", PING);
@@ -222,4 +244,14 @@ test("random faults on messages are named", () => {
     return [run.send("n0", "n1", PING)];
   });
   expect(quotes).toEqual(["The network was set to lose and reorder some messages."]);
+});
+
+test("faults that do not fit are named in the order of time", () => {
+  const { quotes } = tell((run) => {
+    const early = Array.from({ length: 11 }, () => run.send("n0", "n1", PING));
+    run.kill("n1");
+    run.kill("n0");
+    return [...early, run.wait(1).send("n3", "n2", PING)];
+  });
+  expect(quotes).toEqual(["Not drawn: at 0.001 s, n1 is killed; at 0.002 s, n0 is killed."]);
 });

@@ -4,7 +4,8 @@
  * 1. the faults that touched one of its messages, such as the partition that dropped it;
  * 2. those that touched one of its nodes between its first and its last step, each node's first kill before the others;
  * 3. the latest power loss in which one of its nodes lost writes, however long ago;
- * 4. those of a script. The shrinker keeps only faults that the failure needs.
+ * 4. those of a script. The shrinker keeps only faults that the failure needs. A script with more partitions than a
+ *    story has room for, as in a hard run, was not shrunk, so its partitions count only under 1.
  *
  * touched-messages.ts adds the messages that they lost, held back or repeated.
  *
@@ -48,7 +49,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   );
   const faults = listRelevantFaults(run, own, messages, span);
   const starts = faults.flatMap((fault) => drawStart(run, fault));
-  const ends = faults.flatMap(drawEnd).filter(({ at }) => at <= span.to);
+  const ends = faults.flatMap((fault) => drawEndAmong(run, fault, faults)).filter(({ at }) => at <= span.to);
   const touched = drawTouchedMessages(run, faults, own, span);
 
   const listNew = (steps: readonly Step[]) =>
@@ -92,7 +93,11 @@ function listRelevantFaults(
       fault.from <= span.to &&
       (fault.lost?.length ?? 0) > 0,
   );
-  const scripted = listFaults(run).filter((fault) => isScripted(fault) && fault.from <= span.to);
+  const script = listFaults(run).filter(isScripted);
+  const arePartitionsFew = script.filter(isPartition).length < MAX_ADDED_STEPS;
+  const scripted = script.filter(
+    (fault) => fault.from <= span.to && (arePartitionsFew || !isPartition(fault)),
+  );
   // A node loses what it has in memory at its first kill. Of the other faults, the latest are closest to the anomaly.
   const firstKills = [...nodes].flatMap(
     (node) => onNodes.find((fault) => fault.kind === "kill" && fault.node === node) ?? [],
@@ -108,6 +113,18 @@ function listRelevantFaults(
   ];
 }
 
+function isPartition({ kind }: Fault): boolean {
+  return kind === "partition" || kind === "one-way";
+}
+
+/** Before a script's partition that the story leaves out, "the network is whole again" would mislead. */
+function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): readonly Step[] {
+  const isLeftOut = (other: Fault) =>
+    isPartition(other) && isScripted(other) && other.from >= fault.to && !relevant.includes(other);
+  if (!isPartition(fault) || !listFaults(run).some(isLeftOut)) return drawEnd(fault);
+  return drawEnd(fault).map((step) => ({ ...step, phrase: phrase("step-cut-ends") }));
+}
+
 /** A stall touches a node while its stragglers arrive there. */
 function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span: Span): boolean {
   const overlaps = (delay: Nanoseconds): boolean =>
@@ -119,7 +136,10 @@ function touchesNodes(fault: Fault, nodes: ReadonlySet<string | undefined>, span
 
 function quoteUndrawn(steps: readonly Step[]): readonly Phrase[] {
   if (steps.length === 0) return [];
-  const named = steps.slice(0, MAX_QUOTED_STEPS).map(({ phrase: step, at }) => ({ step, at }));
+  const named = steps
+    .slice(0, MAX_QUOTED_STEPS)
+    .map(({ phrase: step, at }) => ({ step, at }))
+    .sort((a, b) => a.at - b.at);
   return [phrase("detail-undrawn-faults", { named, otherCount: steps.length - named.length })];
 }
 

@@ -74,7 +74,8 @@ export function quoteTouchedMessages(
 ): readonly Phrase[] {
   const undrawn = listUndrawn(run, faults, steps, span);
   // Beside the loss that did the harm, it goes without saying that a partition loses others.
-  const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && isGuilty);
+  const isFollowedBySilence = steps.some(({ precedesSilence }) => precedesSilence);
+  const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && (isGuilty || isFollowedBySilence));
   const quotes: Phrase[] = [];
   for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
     if (kind === undefined || (kind === "lost" && blamesLoss)) continue;

@@ -83,7 +83,7 @@ test.each([
     run.send(peer, node, { type: "relay_ok", in_reply_to: 9 });
   });
   expect(story?.quotes?.filter((quote) => quote.includes("msg_id"))).toEqual([
-    `${node} gave msg_id 9 to 2 different requests, among them message 6.`,
+    `${node} used msg_id 9 for 2 different requests, among them message 6.`,
   ]);
 });
 

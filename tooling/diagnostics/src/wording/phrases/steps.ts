@@ -166,7 +166,7 @@ export const STEP_WORDING = {
   "step-sends-body": (p: Link & { body: BodyExcerpt }): string =>
     `${p.from} sends ${p.to} ${formatBodyExcerpt(p.body)}`,
   "detail-msg-id-reused": (p: { node: string; msgId: number; count: number; messageId: number }): string =>
-    `${p.node} gave msg_id ${p.msgId} to ${p.count} different requests, among them message ${p.messageId}.`,
+    `${p.node} used msg_id ${p.msgId} for ${p.count} different requests, among them message ${p.messageId}.`,
   "step-forwards": (p: Link): string => `${p.from} passes it on to ${p.to}`,
   "step-but-lost": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is lost`,
@@ -231,6 +231,7 @@ export const STEP_WORDING = {
       ? "some links of the network are cut"
       : p.links.map(({ receiver, senders }) => `${receiver} no longer hears ${senders.join(" ")}`).join(", "),
   "step-healed": "the network is whole again",
+  "step-cut-ends": "that cut ends; others follow",
   "failed-in-restart": (p: { node: string }): string => `${p.node} was restarting.`,
   "fault-before-restart": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `At ${formatTime(p.at)}, ${renderer.phrase(p.step)}.`,
