@@ -1,6 +1,6 @@
 /** The outputs are those of real runtimes, with shorter paths and fewer frames. */
 import { expect, test } from "vitest";
-import { findLoggedError } from "./stack-trace.ts";
+import { findLoggedError, findTraces } from "./stack-trace.ts";
 
 const CASES: readonly (readonly [name: string, stderr: string, message: string, place: string | null])[] = [
   [
@@ -236,4 +236,10 @@ test("a Python error that set off another inside a library is preferred to it", 
     "asyncio.exceptions.CancelledError",
   ]);
   expect(error).toMatchObject({ message: "KeyError: 4", frame: { file: "/me/node.py", line: 9 } });
+});
+
+test("an error with a word of megabytes is read", () => {
+  const message = `Error: ${"a".repeat(2_000_000)}`;
+  const [trace] = findTraces([message, "    at handle (/app/node.js:3:1)"]);
+  expect(trace?.error.frame).toEqual({ file: "/app/node.js", line: 3 });
 });

@@ -141,7 +141,7 @@ function findTraceStart(lines: readonly string[], index: number, lastStart: numb
 
 /** The line above a trace belongs to it, and so does one nearby that names its type, as Node's `throw` does. */
 function findAnnouncement(lines: readonly string[], start: number, message: string): number {
-  const [type] = /\w+(Error|Exception)\b/.exec(message) ?? [];
+  const [type] = /\b\w+(Error|Exception)\b/.exec(message) ?? [];
   for (let index = start - NODE_PREAMBLE_LINES; index < start; index++) {
     if (type !== undefined && lines[index]?.includes(type)) return index;
   }
