@@ -109,3 +109,25 @@ it("lists both handlers of a race, however few rows there are", () => {
     "    a.go:5  sum += share",
   ]);
 });
+
+it("lists the handler of the message before a silence, and the sender of the lost message", () => {
+  const timer = { ...createExecution("n1", 0, [createLine(4, { messages: [7], order: 1 })]), message: null };
+  const sender = createExecution("n0", 7, [createLine(6, { messages: [8], order: 2 })]);
+  const handler = createExecution("n1", 8, [createLine(2, { order: 3 })]);
+  const steps = [
+    createStep({ role: "lost", node: "n1", to: "n2", message: 7 }),
+    createStep({ node: "n0", to: "n1", message: 8, isGuilty: true, precedesSilence: true }),
+  ];
+  const lines = list(steps, [timer, sender, handler]).filter((row) => row.includes("a.go"));
+  expect(lines).toEqual(["    a.go:4  read(key)", "    a.go:2  sum := 0"]);
+});
+
+it("lists what the code that awaited the message before a silence did from then on", () => {
+  const awaiting = createExecution("n0", 1, [
+    createLine(2),
+    createLine(4, { messages: [7, 8] }),
+    createLine(5),
+  ]);
+  const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
+  expect(list(steps, [awaiting]).slice(1)).toEqual(["  ⋮ a.go:4  read(key)", "    a.go:5  sum += share"]);
+});

@@ -48,3 +48,7 @@ test("a command is wrapped only between its words, and stays the same command", 
     );
   }
 });
+
+test("a time is not separated from its unit", () => {
+  expect(wrapText("it arrives at 10.435 s or so", 21)).toStrictEqual(["it arrives at", "10.435 s or so"]);
+});

@@ -11,6 +11,12 @@ const SINGLE_WIDTH_TEXT = /^[ -~\u00a0…]*$/;
 
 /** Wraps a text at spaces, into at least one line. A word that is longer than a line is broken. */
 export function wrapText(text: string, columns: number): readonly string[] {
+  // A time stays on one line with its unit.
+  const bound = text.replace(/(?<=\d) (?=m?s\b)/g, "\u00a0");
+  return wrapAtSpaces(bound, columns).map((line) => line.replace(/(?<=\d)\u00a0(?=m?s\b)/g, " "));
+}
+
+function wrapAtSpaces(text: string, columns: number): readonly string[] {
   // The patterns below need a finite width, and no character takes more than two columns.
   const width = Math.max(Number.isFinite(columns) ? columns : 2 * text.length, MIN_WRAP_COLUMNS);
   const overlongWord = new RegExp(`[^ ]{${width + 1}}`);
