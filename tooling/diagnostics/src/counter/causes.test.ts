@@ -274,3 +274,21 @@ test("blames the overwrite that an add was put on, and not one that its victim r
   run.readStore("n0", 8);
   expect(run.explainFinalRead("n0", 8)).toMatch(/^n1 got 7 in n0's "share", .* held 9 from n0\./);
 });
+
+test("the story of an abandoned cas shows what its node did instead", () => {
+  const run = new CounterRun();
+  run.add("n0", 3, () => run.cas("n0", { from: 0, to: 3 }));
+  run.add("n1", 4, () => {
+    run.refusedCas("n1", { from: 0, to: 4 });
+    run.readStore("n1", 3);
+  });
+  run.readStore("n0", 3);
+  run.explainFinalRead("n0", 3);
+  const { steps = [] } = run.diagnose(checkCounter).find(({ kind }) => kind === "wrong-total")?.story ?? {};
+  const afterMark = steps.slice(steps.findIndex(({ isGuilty }) => isGuilty) + 1);
+  expect(afterMark.slice(0, 3).map(({ sentence }) => sentence)).toEqual([
+    'n1 asks lin-kv for "total"',
+    'lin-kv tells n1 that "total" is 3',
+    expect.stringMatching(/^n1 /),
+  ]);
+});

@@ -12,6 +12,7 @@
  */
 import { Journal, type Run } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
+import { listAftermath } from "../evidence/request-trail.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -87,7 +88,8 @@ function explainImbalance(run: Run, balance: Balance): Cause {
 
   const abandoned = findAbandonedCas(changes);
   if (abandoned === undefined) return cause(imbalance);
-  return joinCauses(cause(imbalance), describeRefusedCas(abandoned));
+  const aftermath = { ...cause(imbalance), cited: listAftermath(run, abandoned.reply) };
+  return joinCauses(aftermath, describeRefusedCas(abandoned));
 }
 
 /** In the order of sending. */

@@ -99,3 +99,12 @@ test("the quotation of a Go panic includes the line in the author's code", () =>
   ];
   expect(explainExit({ stderr }).story.quotes).toContain("stderr: \t/me/main.go:41");
 });
+
+test.each([1, 0])("a crash at a reply shows the request that it answers, with in_reply_to %d", (id) => {
+  const messages: number[] = [];
+  const finding = explainExit({ stderr: ['No handler for "gossip_ok"'] }, (script) => {
+    messages.push(script.message(10, "n0", "n1", { type: "gossip", msg_id: id || null }));
+    messages.push(script.message(20, "n1", "n0", { type: "gossip_ok", in_reply_to: id }));
+  });
+  expect(finding.story.steps.flatMap(({ message }) => message ?? [])).toEqual(messages);
+});

@@ -92,6 +92,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
   const suspects = fatal === null ? [] : [...fatal.alternatives, fatal.message];
+  const answered = suspects.slice(-1).flatMap((message) => findOwnRequest(run, message) ?? []);
   const exitStep: Step = {
     role: "killed",
     phrase: phrase("step-exits", { node }),
@@ -106,7 +107,7 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     facts: [...facts, circumstance],
     lines,
     advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
-    steps: listWitnessSteps(run, { events: [exitStep], messages: suspects }),
+    steps: listWitnessSteps(run, { events: [exitStep], messages: [...answered, ...suspects] }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
       ...quoteOutput("stderr", exit.stderr),
@@ -115,6 +116,14 @@ export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds
     messages: suspects.map(({ id }) => id),
     signature: error === null ? identifyExit(exit, unhandled) : identifyError(error),
   };
+}
+
+/** Finds the message of its receiver that a message answers. Without a `msg_id`, that is the sender's last input. */
+function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
+  if (isClient(message.src)) return undefined;
+  const journal = Journal.of(run);
+  const lastInput = journal.deliveriesBetween(message.src, 0, journal.sendPosition(message)).at(-1)?.message;
+  return journal.requestOf(message) ?? (lastInput?.src === message.dest ? lastInput : undefined);
 }
 
 function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {

@@ -34,7 +34,7 @@ test("the message that the last log line quotes is the fatal one, even if others
   ]);
   expect(explain(run)).toEqual({
     text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1.',
-    messages: [reply],
+    messages: [reply - 1, reply],
   });
 });
 
@@ -96,7 +96,7 @@ test("an exit leads the silence of another node", () => {
   expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited", "unresponsive"]);
 });
 
-test("if the error names no message, the last one that arrived is shown", () => {
+test("if the error names no message, the last one that arrived is shown, with its request", () => {
   const run = new RunBuilder();
   run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 1 });
   run.send("lin-kv", "n0", { type: "error", code: 20, in_reply_to: 1 });
@@ -104,7 +104,7 @@ test("if the error names no message, the last one that arrived is shown", () => 
   run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 2 });
   const latest = run.send("lin-kv", "n0", { type: "read_ok", value: [1], in_reply_to: 2 });
   exit(run, panic("panic: not a number"));
-  expect(explain(run).messages).toEqual([latest]);
+  expect(explain(run).messages).toEqual([latest - 1, latest]);
 });
 
 test("a peer's message is not said to await an answer, although it has a msg_id", () => {

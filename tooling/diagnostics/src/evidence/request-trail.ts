@@ -18,6 +18,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
+import { listSentBeforeNextInput } from "./handler-activity.ts";
 
 /** A message that follows its node's last input by more than this is put down to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
@@ -39,6 +40,17 @@ export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): re
     if (isReaction && (isService(event.dest) || journal.isRequest(event))) calls.add(event);
   }
   return [...calls];
+}
+
+/** Lists what a node did next about a reply: the next call that can be traced to it, and the answer that it then gave. */
+export function listAftermath(run: Run, reply: SendEvent): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  const end = run.events.at(-1)?.at ?? 0;
+  const call = traceCalls(run, reply, end).at(0);
+  const lastInput = call === undefined ? reply : journal.replyTo(call);
+  const sent = lastInput === undefined ? [] : listSentBeforeNextInput(run, lastInput);
+  const answer = sent.find(({ dest }) => isClient(dest));
+  return [call, call && lastInput, answer].filter((message) => message !== undefined);
 }
 
 /** Equal for the calls that one line makes in each round of a loop, whatever values it has read by then. */

@@ -15,19 +15,12 @@ import {
 } from "@gossip-glomers/history";
 import type { Quote, Step } from "../finding/story.ts";
 import type { Phrase } from "../wording/phrase.ts";
-import { type LogEntry, listEntries } from "./entries.ts";
+import { isMessageRecord, type LogEntry, listEntries, MAX_SEARCHED_CHARS } from "./entries.ts";
 import { findCountedError, isQuotedIn, quoteSourceLine } from "./logged-errors.ts";
 import { quoteLogs } from "./stderr.ts";
 
 /** A later line is rather a timer's. */
 const MAX_DELAY_NS: Nanoseconds = 1e8;
-
-/** Many libraries print each message, as in `Received {…}`. The story has those. */
-const MESSAGE_RECORD =
-  /(^|[<>]|\b(recv|receiv(ed?|ing)|sen(t|d|ding)|got)( (message|msg|request|reply|line))?)\W*(\w+ )?\{/i;
-
-/** Longer lines are data. */
-const MAX_SEARCHED_CHARS = 200;
 
 /** @param stated the sentences and quotes of the story, which may have the log already */
 export function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
@@ -69,7 +62,7 @@ function listEntriesAbout(run: Run, message: SendEvent): readonly LogEntry[] {
   const latest = journal.timeAt(arrival) + MAX_DELAY_NS;
   const following = listEntries(run, message.dest)
     .filter(({ position, at }) => position > arrival && at <= latest)
-    .filter(({ line, exception }) => exception || !MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS)));
+    .filter((entry) => !isMessageRecord(entry));
   const nextInput = journal.deliveriesTo(message.dest).find(({ position }) => position > arrival);
   const immediate = following.filter(
     ({ position }) => nextInput === undefined || position < nextInput.position,

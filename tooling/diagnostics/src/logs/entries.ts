@@ -12,6 +12,18 @@ export interface LogEntry extends LogEvent {
   readonly exception?: LoggedError;
 }
 
+/** Longer lines are data. */
+export const MAX_SEARCHED_CHARS = 200;
+
+/** Many libraries print each message, as in `Received {…}` or `[OUTPUT] {…}`. */
+const MESSAGE_RECORD =
+  /(^|[<>]|\b(recv|receiv(ed?|ing)|sen(t|d|ding)|got)( (message|msg|request|reply|line))?)\W*(\w+\W{1,2})?\{/i;
+
+/** Whether the entry only repeats a message, which the trace has too. */
+export function isMessageRecord({ line, exception }: LogEntry): boolean {
+  return exception === undefined && MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS));
+}
+
 export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEntry[]> = perRun((run) => {
   const linesByNode = new Map<string, LogEntry[]>();
   for (const [position, event] of run.events.entries()) {

@@ -2,7 +2,7 @@
 import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { listEntries } from "./entries.ts";
+import { isMessageRecord, type LogEntry, listEntries } from "./entries.ts";
 
 /** Enough for an error and what led to it. The run's store has the whole log. */
 const MAX_QUOTED_LINES = 5;
@@ -26,8 +26,9 @@ export function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
   return logs.map(({ node, at, line }) => phrase("detail-stderr", { node, at, line: truncateLine(line) }));
 }
 
-/** Quotes the last lines that a node wrote up to a time, except stack traces, and lines such as `}` that say nothing. */
+/** Quotes a node's last lines up to a time, except stack traces, records of messages, and lines such as `}`. */
 export function quoteLastStderrLines(run: Run, node: string, until: Nanoseconds): readonly Phrase[] {
   const logs = listEntries(run, node).filter(({ at, exception }) => at <= until && exception === undefined);
-  return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(({ line }) => /[\p{L}\p{N}]/u.test(line)));
+  const saysSomething = (entry: LogEntry) => /[\p{L}\p{N}]/u.test(entry.line) && !isMessageRecord(entry);
+  return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(saysSomething));
 }

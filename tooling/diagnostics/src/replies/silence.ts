@@ -128,7 +128,8 @@ function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Ca
 
 /**
  * Explains a node that answers nothing from a request on, although it does nothing for that request. An earlier handler
- * may have left it so, as with a lock. The last one that can have run precedes the first request without a reply.
+ * may have left it so, as with a lock or a call that never returned. The last one that can have run precedes the first
+ * request without a reply.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);
@@ -137,9 +138,15 @@ export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const index = inputs.findIndex((input, each) => each > lastAnswered && journal.isRequest(input));
   const last = inputs[index - 1];
   if (last === undefined || index > inputs.indexOf(request)) return undefined;
+  const calls = traceCalls(run, last, request.at);
+  const open = calls.findLast((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call)));
+  const wait = open && describeUnansweredCall(open, findOutcome(run, open));
   return {
-    facts: [phrase("answered-nothing-after", { node: last.dest, from: last.src, type: typeOf(last) })],
-    cited: [inputs[index] ?? request, last],
+    facts: [
+      phrase("answered-nothing-after", { node: last.dest, from: last.src, type: typeOf(last) }),
+      ...(wait?.facts ?? []),
+    ],
+    cited: [inputs[index] ?? request, ...(wait?.cited ?? []), last],
     endsInSilence: true,
   };
 }

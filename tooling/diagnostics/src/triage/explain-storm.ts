@@ -134,7 +134,7 @@ function describeRepetition(run: Run, repetition: Repetition): readonly Phrase[]
   const sent = phrase("sent-repeatedly", { from: first.src, to: first.dest, count: copies.length, duration });
   if (!isCirculating(repetition)) return [sent, ...describeResending(run, repetition)];
   if (received.length < MIN_REPEATS) return [sent];
-  return [sent, phrase("received-repeatedly", { count: received.length })];
+  return [sent, phrase("received-repeatedly", { node: first.src, count: received.length })];
 }
 
 /** Says that a retry loop did not pause, or did not stop, if the trace shows either. */
@@ -196,11 +196,21 @@ function isBurst(copies: readonly SendEvent[]): boolean {
   return immediate.length >= MIN_REPEATS && immediate.length > copies.length / 2;
 }
 
-/** The first copy, the copy that came back if there is one, and the next copy after its arrival. */
+/** A copy, what came back for it (another copy, or else a reply), and the next copy after that had arrived. */
 function pickMessagesToShow(run: Run, repetition: Repetition): readonly SendEvent[] {
-  const { first, copies, received } = repetition;
-  const returned = received.length >= MIN_REPEATS ? received.find(({ id }) => id > first.id) : undefined;
+  const { copies, received } = repetition;
   const journal = Journal.of(run);
+  const lastSent = journal.sendPosition(copies.at(-1) ?? repetition.first);
+  const isAnsweredInTime = (copy: SendEvent) => {
+    const reply = journal.replyTo(copy);
+    return reply !== undefined && journal.arrivalPosition(reply) < lastSent;
+  };
+  const hasComeBack = received.length >= MIN_REPEATS;
+  const answered = hasComeBack ? undefined : copies.find(isAnsweredInTime);
+  const first = answered ?? repetition.first;
+  const returned = hasComeBack
+    ? received.find(({ id }) => id > first.id)
+    : answered && journal.replyTo(answered);
   const since = returned === undefined ? journal.sendPosition(first) : journal.arrivalPosition(returned);
   const again = copies.find((copy) => journal.sendPosition(copy) > since);
   return [first, returned, again].filter((message) => message !== undefined);

@@ -104,7 +104,8 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   if (evidence === null && cause.cited === undefined) {
     const stop = pattern === null ? explainStop(run, request) : undefined;
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
-    cause = { ...stop, facts: [...(stop?.facts ?? []), activity] };
+    // A call that never returned says more, and a story has room for two sentences.
+    cause = { ...stop, facts: [...(stop?.facts ?? []), activity].slice(0, 2) };
   }
   // A node that sends nothing, but logs after its client has given up, is not merely slow.
   const onlyLogs =

@@ -44,6 +44,21 @@ describe("a node that falls silent", () => {
     ]);
   });
 
+  test("is shown its last call if that never returned, and no line that only records a message", () => {
+    const script = new Script();
+    script.operation(110, 1, "n1", "echo", "a", { at: 115, ...ok });
+    script.message(200, "n0", "n1", { type: "gossip" });
+    script.log(202, "n1", '[INPUT] {"src":"n0"}');
+    const call = script.message(203, "n1", "n0", { type: "relay", msg_id: 1 });
+    script.operation(3_000, 1, "n1", "echo", "b", { at: 8_000, ...unanswered });
+    const [finding] = check(script);
+    expect(finding?.story.because).toContain(
+      'n1 had first sent "relay" to n0, which did not answer in time.',
+    );
+    expect(finding?.story.steps.map(({ message }) => message)).toContain(call);
+    expect(finding?.details).toEqual([]);
+  });
+
   test("is not silent if it still answers someone, be it wrongly or too late", () => {
     const answering = hanging();
     answering.message(13_040, "n1", "c2", { type: "error", in_reply_to: 99 });

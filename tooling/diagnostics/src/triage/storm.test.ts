@@ -34,7 +34,7 @@ function bounce(run: RunBuilder, { rounds }: { readonly rounds: number }): RunBu
 
 test("a value that bounces at the pace of the latency is a storm", () => {
   expect(explainStorm(bounce(startBroadcast(), { rounds: 30 }))).toBe(
-    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: other nodes' copies reached it 30 times.",
+    "n0 sent n1 the same message 30 times in 2.9 s. It goes round: 30 copies from other nodes reached n0.",
   );
 });
 
@@ -161,6 +161,19 @@ test("a loop whose cas is refused shows what is stored, the cas and its refusal"
       "n0 asks lin-kv for "log"",
     ]
   `);
+});
+
+test("a loop that ignores its acknowledgements shows one of them between two copies", () => {
+  const run = startBroadcast();
+  for (let copy = 0; copy < 600; copy++) {
+    run.wait(5).send("n0", "n1", { ...GOSSIP, msg_id: copy });
+    run.send("n1", "n0", { type: "gossip_ok", in_reply_to: copy });
+  }
+  expect(listStormSteps(run)).toEqual([
+    'n0 sends n1 "gossip": message 7',
+    'n1 sends n0 "gossip_ok"',
+    'n0 sends n1 "gossip": message 7 !',
+  ]);
 });
 
 test("a loop whose acknowledgements are lost shows one of them", () => {

@@ -174,7 +174,7 @@ describe("a storm", () => {
     const findings = run.diagnose(checkCounter);
     expect(summarize(findings)).toEqual([
       "error flood: Message storm: the nodes sent 300 messages per operation. " +
-        "n0 sent n1 the same message 300 times in 299 ms. It goes round: other nodes' copies reached it 300 times. " +
+        "n0 sent n1 the same message 300 times in 299 ms. It goes round: 300 copies from other nodes reached n0. " +
         "1 operation timed out.",
     ]);
     expect(findings[0]?.story.steps.map(({ sentence }) => sentence)).toEqual([

@@ -18,7 +18,7 @@ export const FINAL_PHASE_WORDING = {
   "final-commit-unlisted": (p: { node: string; key: string }): string =>
     `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
-    `${p.node} never showed ${p.writer}'s write to key ${p.key}, made in a quiet cluster.`,
+    `${p.node} never showed ${p.writer}'s write to key ${p.key}, made at the end without faults.`,
   "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>
     `After the recovery, it was asked ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
   "txn-replicas-diverge": (p: TwoReads): string =>

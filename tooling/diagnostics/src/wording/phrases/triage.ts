@@ -158,8 +158,8 @@ export const TRIAGE_WORDING = {
     `Message storm: virtual time stood still for the last ${p.count} messages.`,
   "sent-repeatedly": (p: { from: string; to: string; count: number; duration: Nanoseconds }): string =>
     `${p.from} sent ${p.to === p.from ? "itself" : p.to} the same message ${p.count} times in ${formatRoughDuration(p.duration)}.`,
-  "received-repeatedly": (p: { count: number }): string =>
-    `It goes round: other nodes' copies reached it ${p.count} times.`,
+  "received-repeatedly": (p: { node: string; count: number }): string =>
+    `It goes round: ${p.count} copies from other nodes reached ${p.node}.`,
   "resent-despite-replies": (p: { type: string; count: number }): string =>
     `It went on after it had received "${p.type}" for ${p.count} of them.`,
   "resent-without-pause": (p: { count: number }): string =>
