@@ -131,3 +131,12 @@ it("lists what the code that awaited the message before a silence did from then 
   const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
   expect(list(steps, [awaiting]).slice(1)).toEqual(["  ⋮ a.go:4  read(key)", "    a.go:5  sum += share"]);
 });
+
+it("writes notes as comments of Python, and does not take its division for one", () => {
+  const values = [{ name: "quorum", text: "3" }];
+  const execution = createExecution("n0", 1, [createLine(1, { file: "a.py", values, messages: [11] })]);
+  const code = { sources: [{ file: "a.py", text: "quorum = count // 2 + 1" }], executions: [execution] };
+  const steps = [createStep({ message: 11, isGuilty: true })];
+  const [listing] = renderExecutedLines(steps, code, runOfEvents([]), createStyle(false), 1);
+  expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
+});

@@ -20,18 +20,20 @@ const INDENT = "  ";
 const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
-const NOTE_PREFIX = "// ";
 const OTHER_PASS_NOTE = "perhaps for another call";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
 const MIN_NOTE_LENGTH = 32;
 /** No row has room for more, and a loop on one line may send thousands. */
 const MAX_MESSAGE_NOTES = 8;
-const TRAILING_COMMENT = /\s+\/\/[^"'`]*$/;
 const MAX_QUOTED_LINES = 4;
 
 /** Code and values keep this many columns, however long the path is. */
 const MIN_CODE_COLUMNS = 60;
+
+/** Notes are written as comments. In Python, `//` is a division. */
+const SLASH_COMMENTS = { notePrefix: "// ", trailingComment: /\s+\/\/[^"'`]*$/ };
+const HASH_COMMENTS = { notePrefix: "# ", trailingComment: /\s+#[^"']*$/ };
 
 /** Returns one paragraph, or none. */
 export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
@@ -132,16 +134,17 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Lay
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
   const allNotes = [...notes.messages, ...notes.values].join(NOTE_SEPARATOR);
   const isCompact = layout.compact.has(line) && !hasFact(line) && allNotes !== "";
+  const { notePrefix, trailingComment } = line.file.endsWith(".py") ? HASH_COMMENTS : SLASH_COMMENTS;
   const source = clean(quoteSource(layout.code, line));
-  const text = truncate(isCompact ? source.replace(TRAILING_COMMENT, "") : source, width);
-  const roomBeside = width - text.length - NOTE_PREFIX.length;
+  const text = truncate(isCompact ? source.replace(trailingComment, "") : source, width);
+  const roomBeside = width - text.length - notePrefix.length;
 
   const rows = [place + text];
   if (isCompact || allNotes === "" || allNotes.length <= roomBeside) {
     const beside = fitNotes(notes, roomBeside);
-    if (beside !== "") rows[0] += GAP + palette.dim(NOTE_PREFIX + beside);
+    if (beside !== "") rows[0] += GAP + palette.dim(notePrefix + beside);
   } else {
-    const room = width - NOTE_PREFIX.length;
+    const room = width - notePrefix.length;
     const parts =
       allNotes.length <= room
         ? [notes]
@@ -150,7 +153,7 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Lay
             { ...notes, messages: [] },
           ];
     const noteRows = parts.map((part) => fitNotes(part, room)).filter((row) => row !== "");
-    rows.push(...noteRows.map((row) => margin + palette.dim(NOTE_PREFIX + row)));
+    rows.push(...noteRows.map((row) => margin + palette.dim(notePrefix + row)));
   }
   for (const fact of line.facts) {
     const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
