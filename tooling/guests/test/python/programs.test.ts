@@ -49,6 +49,14 @@ const STYLES = {
         if select.select([0], [], [], 0)[0]:
             for line in os.read(0, 1 << 16).splitlines():
                 serving.reply(line)`,
+  "a loop that spins on a queue": `
+    import collections, sys, threading, serving
+    lines = collections.deque()
+    def read():
+        for line in sys.stdin: lines.append(line)
+    threading.Thread(target=read, daemon=True).start()
+    while True:
+        if lines: serving.reply(lines.popleft())`,
   "poll on a stdin that does not block": `
     import os, select, sys, serving
     os.set_blocking(0, False)
@@ -145,9 +153,10 @@ describeOnPythons("a program", (createProgram) => {
 
   test("differs between nodes in its process id, its time and its hash of strings", async () => {
     const text = `
-      import os, time
+      import os, threading, time
       from serving import report, serve
       report("pid", os.getpid())
+      report("thread", threading.current_thread().native_id)
       report("time", int(time.time() * 1e6))
       report("hash", hash("key"))
       serve()`;
@@ -155,7 +164,7 @@ describeOnPythons("a program", (createProgram) => {
     const outcome = await run(["--node-count", "2"]);
     const first = readReports(outcome, "n0");
     const second = readReports(outcome, "n1");
-    for (const name of ["pid", "time", "hash"]) expect(first[name], name).not.toBe(second[name]);
+    for (const name of ["pid", "thread", "time", "hash"]) expect(first[name], name).not.toBe(second[name]);
 
     const hashes = new Set([first.hash]);
     for (const seed of [2, 3, 4]) hashes.add(readReports(await run([], seed)).hash);

@@ -45,6 +45,7 @@ def main(modules_at_start: frozenset[str]) -> None:
     prepare_imports(modules_at_start)
     identity = fork_server.serve()
     chance.seed(identity.seed, identity.pid)
+    threads.renew_native_id()
     real_pipes.install()
     last_words.install()
     scheduler.begin_turn()

@@ -10,7 +10,7 @@ import gc
 import sys
 from types import BuiltinFunctionType, FunctionType, MethodDescriptorType, MethodType, MethodWrapperType
 
-from . import channel, gaps, holds, observers, scheduler, sources, strands, values
+from . import channel, gaps, holds, observers, polling, scheduler, sources, strands, values
 
 MAX_OVERTAKERS = 16
 #: The interpreter calls these without looking for a waiting thread, once it has specialized the call.
@@ -20,9 +20,8 @@ TRANSPARENT_PACKAGES = frozenset(
     (__package__, "copy", "json", "logging", "queue", "random", "secrets", "uuid")
 )
 
-#: A loop that runs this many rounds without waiting is taken to poll. From then on, its rounds take time.
-FREE_ROUNDS = 100_000
-ROUNDS_PER_MS = 1_000
+#: A thread that runs this many rounds without waiting is taken to spin. From then on, each round is a poll.
+FREE_ROUNDS = 300_000
 
 _hooks = vars(builtins)
 _steps_left = -1
@@ -108,16 +107,18 @@ def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
 
 
 def count_round() -> None:
-    """Lets time pass in a loop such as `while not done: pass`."""
+    """Lets time pass in a loop such as `while queue.empty(): pass`."""
     me = scheduler.current
     me.rounds += 1
-    if me.rounds < FREE_ROUNDS or _is_collecting:
+    if me.rounds > FREE_ROUNDS:
+        me.is_spinner = True
+    if not me.is_spinner or _is_collecting:
         return
-    if me.rounds == FREE_ROUNDS:
+    if me.polls <= polling.FREE_POLLS:
         strands.get_current().spins_since = scheduler.now
-    elif me.rounds > FREE_ROUNDS + ROUNDS_PER_MS:
-        scheduler.wait(0.001)
-        me.rounds = FREE_ROUNDS
+    pause = polling.count_poll()
+    if pause > 0:
+        polling.wait(pause)
 
 
 def _note_collection(phase: str, _details: object) -> None:

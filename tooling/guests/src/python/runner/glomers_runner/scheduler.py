@@ -44,6 +44,8 @@ class Thread:
         #: The calls that could have waited and did not, and the rounds of `while` loops, since the thread last waited.
         self.polls = 0
         self.rounds = 0
+        #: It stays set, or a thread that spins between messages would get its free rounds for each of them.
+        self.is_spinner = False
         self.on_end: list[Callable[[], None]] = []
 
 
@@ -80,7 +82,10 @@ def read_clock() -> int:
     global now
     # A destructor may read the clock while its thread is about to wait.
     if now - _turn_began_at > MAX_LEAD_NS and is_in_turn and not current.wait_id:
+        # This is no wait of the program's, so a loop that watches the clock still spins.
+        rounds = current.rounds
         wait(0)
+        current.rounds = rounds
     now += READING_NS
     return now
 

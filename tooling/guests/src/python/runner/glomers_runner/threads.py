@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import _thread
+import os
 import sys
 from types import ModuleType
 from typing import Callable
@@ -16,6 +17,8 @@ __all__ = ["Lock", "RLock", "SimpleQueue", "ThreadHandle", "install"]
 #: A thread that has passed the baton keeps the interpreter's lock until it blocks or ends, so that nothing runs beside
 #: its last destructors. Only the handler of a signal has to wait for this interval.
 SWITCH_INTERVAL_SECONDS = 1.0
+#: All ids of processes are below this.
+PID_LIMIT = 2**22
 
 
 def start_new_thread(
@@ -34,6 +37,17 @@ def start_new_thread(
 
 def get_ident() -> int:
     return scheduler.current.ident
+
+
+def get_native_id() -> int:
+    """As on Linux, it is unique on the machine, and that of the main thread is the id of the process."""
+    return os.getpid() + (scheduler.current.ident - scheduler.MAIN_IDENT) * PID_LIMIT
+
+
+def renew_native_id() -> None:
+    """Call it in the node, because `threading` has noted the id of the main thread in the fork server."""
+    if "threading" in sys.modules:
+        sys.modules["threading"].main_thread()._set_native_id()
 
 
 def set_sentinel() -> Lock:
@@ -100,7 +114,7 @@ def install() -> None:
         RLock=RLock,
         start_new_thread=start_new_thread,
         get_ident=get_ident,
-        get_native_id=get_ident,
+        get_native_id=get_native_id,
         _set_sentinel=set_sentinel,
         start_joinable_thread=start_joinable_thread,
         _ThreadHandle=ThreadHandle,
