@@ -82,6 +82,28 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     expect(out + err).toContain("at spin (echo.py:3)");
   });
 
+  const HOARD = "import time\nhoard = []\nfor _ in range(30): hoard.append(b'x' * 10**7)\n";
+
+  it.runIf(process.platform === "linux").each([
+    ["within a step", `${HOARD}for _ in iter(int, 1): pass\n`],
+    ["between steps", `${HOARD.replace("10**7)", "10**7); time.sleep(0.01)")}while True: time.sleep(1e-5)\n`],
+  ])("is stopped if it exceeds the limit on memory %s", async (_when, text) => {
+    const folder = createProject({ "echo.py": text });
+    const env = { GLOMERS_MEMORY_MB: "200" };
+    const { out, err } = await glomersInChild(env, folder, "test", ...ONE_ECHO, "--module", "echo.py");
+    expect(out + err).toContain("more than 200 MB of memory");
+  });
+
+  it.each([
+    ["by its shebang", "#!/usr/bin/env python3", "False"],
+    ["by a command line", "", "True"],
+  ])("sees in its working directory what a process does that starts %s", async (_how, head, seesData) => {
+    const check = `${head}\nimport os\nassert os.path.exists("data.txt") == ${seesData}\n`;
+    const folder = createProject({ "echo.py": check + ECHO, "data.txt": "" });
+    const { code, out } = await glomers(folder, "test", ...ONE_ECHO, "--module", "echo.py");
+    expect(code, out).toBe(exitCode.valid);
+  });
+
   it("moves to real time if its interpreter is unknown", async () => {
     const folder = createProject({ "echo.py": `#!/usr/bin/env -S python3 -I\n${WRONG_ECHO}` });
     expect(await challenge(folder)).toMatchObject({

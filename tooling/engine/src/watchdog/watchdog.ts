@@ -27,7 +27,7 @@ export interface Sample {
   /** Identifies the running call to a function of the workload. 0 if there is none. */
   readonly workloadCall: number;
   readonly externalMegabytes?: number;
-  /** The resident memory of the whole process. */
+  /** The resident memory of the whole process, and of a node's process for which the thread waits. */
   readonly residentMegabytes?: number;
   readonly isAborted?: boolean;
 }

@@ -1,6 +1,7 @@
 /** The simulator's connection to one process. The pipes of `spawn` cannot be read synchronously, so it uses FIFOs. */
 import { closeSync, writeSync } from "node:fs";
 import { type Keeper, TICKS_PER_SECOND } from "./keeper.ts";
+import { untrackMemory } from "./memory.ts";
 import { readProcessState } from "./process-state.ts";
 import { type Effect, parseReply, type Reply } from "./protocol.ts";
 
@@ -97,6 +98,7 @@ export class Channel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
+    untrackMemory(this.#pid);
     closeSync(this.#requestFd);
     this.#closePlaceholder();
   }

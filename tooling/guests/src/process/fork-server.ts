@@ -3,6 +3,7 @@ import { spawn } from "node:child_process";
 import { closeSync, constants, openSync, readFileSync } from "node:fs";
 import { Channel, ProcessLost } from "./channel.ts";
 import { type Keeper, openPlaceholder } from "./keeper.ts";
+import { trackMemory } from "./memory.ts";
 import { ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 export interface ServerCommand {
@@ -58,6 +59,7 @@ export class ForkServer {
       this.#channel ??= this.#connect();
       const requests = this.#keeper.createPath();
       const realPid = readPid(this.#channel.exchange(`fork ${seed} ${pid}`, requests));
+      trackMemory(realPid);
       const placeholder = openPlaceholder(requests);
       return new Channel(this.#keeper, realPid, openSync(requests, constants.O_WRONLY), placeholder);
     } catch (error) {

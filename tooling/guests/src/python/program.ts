@@ -20,6 +20,8 @@ export interface PythonProgram {
   readonly env?: Readonly<Record<string, string>>;
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
+  /** The nodes' working directory, if it is not `directory`. */
+  readonly workingDirectory?: string;
   /** The folder of the author's files. Only they are instrumented, and named in reports. */
   readonly root: string;
   /** The author's files, by their paths. A node runs these texts, even if a file is saved during the command. */

@@ -1,10 +1,12 @@
 /** The main thread's handle on a guest worker: gives it jobs, and ends it if a guest exceeds a limit. */
+
 import { Worker } from "node:worker_threads";
 import { InvalidValue, type RealTimeNeed, WorkloadError } from "@gossip-glomers/engine";
 import { explainStop, type StopCause, Watchdog } from "@gossip-glomers/engine/watchdog";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
+import { readProcessMegabytes } from "../process/memory.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "./thread-timer.ts";
@@ -224,16 +226,15 @@ export class GuestWorker {
       };
       // A busy worker sends no messages, so its progress is sampled from shared memory.
       const watchdogTimer = setInterval(() => {
+        const slowPid = Atomics.load(this.#status, SLOT.slowProcess);
+        const slowMegabytes = slowPid === 0 ? 0 : readProcessMegabytes(slowPid);
         const cause = watchdog.check({
-          usedMs: threadTimer.measure(
-            Atomics.load(this.#status, SLOT.threadId),
-            Atomics.load(this.#status, SLOT.slowProcess),
-          ),
+          usedMs: threadTimer.measure(Atomics.load(this.#status, SLOT.threadId), slowPid),
           step: Atomics.load(this.#status, SLOT.step),
           run: Atomics.load(this.#status, SLOT.run),
           workloadCall: Atomics.load(this.#status, SLOT.workloadCall),
           externalMegabytes: Atomics.load(this.#status, SLOT.externalMegabytes),
-          residentMegabytes: process.memoryUsage.rss() / 2 ** 20,
+          residentMegabytes: process.memoryUsage.rss() / 2 ** 20 + slowMegabytes,
           isAborted: signal?.aborted === true,
         });
         if (cause !== null) finish(cause);

@@ -8,7 +8,7 @@ export interface GuestLimits {
   readonly stepSeconds: number;
   /**
    * The limit for all nodes of a run together. It applies twice: to the JavaScript heap, and separately to
-   * the memory outside it (buffers and WebAssembly memories).
+   * the memory outside it (buffers, WebAssembly memories and processes).
    */
   readonly memoryMegabytes: number;
 }

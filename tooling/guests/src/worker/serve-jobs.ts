@@ -20,6 +20,7 @@ import {
 import type { Execution, TraceEvent } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
+import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
@@ -270,7 +271,7 @@ export function serveJobs<Job extends TestCase, Note, Summary>(
   Reflect.set(globalThis, LAST_WORDS_FUNCTION, sendLastWords);
   // The limit that V8 enforces covers only the heap.
   setInterval(() => {
-    status[SLOT.externalMegabytes] = process.memoryUsage().external / 2 ** 20;
+    status[SLOT.externalMegabytes] = process.memoryUsage().external / 2 ** 20 + sumTrackedMegabytes();
   }, REPORT_INTERVAL_MS).unref();
 
   let loading: Promise<GuestProgram> | null = null;

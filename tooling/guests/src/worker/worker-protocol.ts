@@ -35,7 +35,7 @@ export const SLOT = {
   node: 1,
   /** The number of the run that is being simulated, or 0 between runs and while one is judged. */
   run: 2,
-  /** The size of the worker's buffers and WebAssembly memories, as of its last measurement. */
+  /** The size of the worker's buffers, WebAssembly memories and processes, as of its last measurement. */
   externalMegabytes: 3,
   /** The id of the running call to a function of the workload, or 0. */
   workloadCall: 4,

@@ -7,6 +7,7 @@ import { describeEnd, describeOnPythons, load } from "./run-python.ts";
 /** A statement, and the action that it is reported as. Each is stopped before it has an effect. */
 const LACKS: readonly (readonly [statement: string, action: string])[] = [
   ["open('log.txt', 'a')", "writes the file log.txt"],
+  ["import logging; logging.FileHandler('log.txt')", "writes the file log.txt"],
   ["os.makedirs(os.environ['GLOMERS_DATA_DIR'], exist_ok=True)", "creates a folder"],
   ["os.listdir(os.environ['GLOMERS_DATA_DIR'])", "uses its data directory"],
   ["import sqlite3; sqlite3.connect('log.txt')", "opens a database"],
@@ -67,6 +68,17 @@ describeOnPythons("a node", (createProgram) => {
       serving.serve()`;
     expect(await load(createProgram(text))()).toMatchObject({
       realTimeNeed: { cause: "lack", reason: expect.stringContaining("polls at full speed") },
+    });
+  });
+
+  test("is not blamed for a timeout while a long loop is slowed, and the loop is named", async () => {
+    const text = `
+      import serving
+      count = 0
+      while count < 1_000_000: count += 1
+      serving.serve()`;
+    expect(await load(createProgram(text))()).toMatchObject({
+      realTimeNeed: { cause: "lack", reason: expect.stringContaining("polls at full speed at node.py:3") },
     });
   });
 

@@ -11,6 +11,12 @@ import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { createPythonNeed, findInterpreter, type Interpreter } from "./interpreter.ts";
 import { planPythonStart } from "./start.ts";
 
+/**
+ * Neither Maelstrom nor real time starts an executable script among the author's files, so a relative path must not find
+ * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
+ */
+const NEUTRAL_DIRECTORY = "/";
+
 export interface PythonBuildOptions {
   readonly directory: string;
   /** The variables that the program gets in addition to ours. They may select its interpreter. */
@@ -55,6 +61,7 @@ export function buildPythonProgram(
     entry: moduleName === null ? { kind: "script", path: script } : { kind: "module", name: moduleName },
     args,
     directory,
+    workingDirectory: planned.interpreter === null ? NEUTRAL_DIRECTORY : directory,
     root: folders.find(containsImports) ?? firstFolder,
     sources: readSources(paths, directory),
   };

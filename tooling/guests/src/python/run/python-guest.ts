@@ -54,7 +54,8 @@ function readHashSeed({ PYTHONHASHSEED: seed = "" }: NodeJS.ProcessEnv): string 
 
 /** `settings.py` reads the last argument. */
 function describeServer(program: PythonProgram, env: NodeJS.ProcessEnv, isRecording: boolean): ServerCommand {
-  const { interpreter, entry, args, root, directory } = program;
+  const { interpreter, entry, args, root } = program;
+  const directory = program.workingDirectory ?? program.directory;
   const target = entry.kind === "script" ? { script: entry.path } : { module: entry.name };
   const settings = JSON.stringify({ ...target, args, root, isRecording });
   return { executable: interpreter, args: [...RUNNER_ARGS, "serve", settings], directory, env };

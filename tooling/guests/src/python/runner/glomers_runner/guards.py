@@ -41,7 +41,9 @@ def _check_open(path: object, _mode: object, flags: int) -> None:
     if name == os.devnull:
         return
     if flags & WRITE_FLAGS:
-        give_up(f"writes the file {name}")
+        # `logging` makes its path absolute, with a working directory that the process will not have.
+        folder, base_name = os.path.split(name)
+        give_up(f"writes the file {base_name if folder == os.getcwd() else name}")
     # These have the machine's chance, clocks and processes.
     if name.startswith(("/dev/", "/proc/")):
         give_up(f"reads {name}")

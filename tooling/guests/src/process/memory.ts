@@ -1,0 +1,30 @@
+/** Measures the memory of the nodes' processes, for the watchdog. Only Linux shows it cheaply, so elsewhere it is 0. */
+import { readFileSync } from "node:fs";
+
+/** The size of each of this thread's nodes when it was forked, by its id. It shares that part with the fork server. */
+const initialMegabytes = new Map<number, number>();
+
+export function trackMemory(pid: number): void {
+  initialMegabytes.set(pid, readProcessMegabytes(pid));
+}
+
+export function untrackMemory(pid: number): void {
+  initialMegabytes.delete(pid);
+}
+
+/** Returns how much the nodes have allocated together. */
+export function sumTrackedMegabytes(): number {
+  let total = 0;
+  for (const [pid, initial] of initialMegabytes) total += Math.max(0, readProcessMegabytes(pid) - initial);
+  return total;
+}
+
+/** Returns the resident memory that no file backs, or 0 if there is no such process. */
+export function readProcessMegabytes(pid: number): number {
+  try {
+    const status = readFileSync(`/proc/${pid}/status`, "utf8");
+    return Number(/^RssAnon:\s*(\d+) kB/m.exec(status)?.[1] ?? 0) / 1024;
+  } catch {
+    return 0;
+  }
+}
