@@ -71,14 +71,16 @@ describeOnPythons("a node", (createProgram) => {
     });
   });
 
-  test("is not blamed for a timeout while a long loop is slowed, and the loop is named", async () => {
+  test("is not blamed for a timeout while its loops count as polls, after it has spun", async () => {
     const text = `
-      import serving
+      import time, serving
       count = 0
-      while count < 1_000_000: count += 1
+      while count < 200_000: count += 1
+      time.sleep(0.001)
+      while count < 400_000: count += 1
       serving.serve()`;
     expect(await load(createProgram(text))()).toMatchObject({
-      realTimeNeed: { cause: "lack", reason: expect.stringContaining("polls at full speed at node.py:3") },
+      realTimeNeed: { cause: "lack", reason: expect.stringContaining("polls at full speed at node.py:5") },
     });
   });
 

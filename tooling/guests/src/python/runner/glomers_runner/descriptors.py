@@ -44,7 +44,10 @@ class Pipe:
 
 
 def _write_stdout(data: bytes) -> None:
-    scheduler.current.polls = 0
+    me = scheduler.current
+    me.polls = 0
+    if me.has_spun:
+        me.rounds = 0
     channel.emit_write("out", data, *find_sender(data))
 
 

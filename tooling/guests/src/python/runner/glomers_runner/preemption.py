@@ -20,8 +20,9 @@ TRANSPARENT_PACKAGES = frozenset(
     (__package__, "copy", "json", "logging", "queue", "random", "secrets", "uuid")
 )
 
-#: A thread that runs this many rounds without waiting is taken to spin. From then on, each round is a poll.
-FREE_ROUNDS = 300_000
+#: A loop that runs this many rounds without waiting is taken to spin. From then on, its rounds take time.
+FREE_ROUNDS = 100_000
+ROUNDS_PER_MS = 1_000
 
 _hooks = vars(builtins)
 _steps_left = -1
@@ -107,14 +108,24 @@ def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
 
 
 def count_round() -> None:
-    """Lets time pass in a loop such as `while queue.empty(): pass`."""
+    """Lets time pass in a loop such as `while not done: pass`."""
     me = scheduler.current
     me.rounds += 1
-    if me.rounds > FREE_ROUNDS:
-        me.is_spinner = True
-    if not me.is_spinner or _is_collecting:
+    if _is_collecting:
         return
-    if me.polls <= polling.FREE_POLLS:
+    if me.has_spun and me.rounds < FREE_ROUNDS:
+        # The thread has gone on after a spin, so spinning is its way to wait. Polls are far cheaper than rounds.
+        _poll(me)
+    elif me.rounds == FREE_ROUNDS:
+        strands.get_current().spins_since = scheduler.now
+    elif me.rounds > FREE_ROUNDS + ROUNDS_PER_MS:
+        scheduler.wait(0.001)
+        me.rounds = FREE_ROUNDS
+        me.has_spun = True
+
+
+def _poll(me: scheduler.Thread) -> None:
+    if me.polls == 0:
         strands.get_current().spins_since = scheduler.now
     pause = polling.count_poll()
     if pause > 0:

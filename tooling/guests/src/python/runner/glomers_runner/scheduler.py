@@ -44,8 +44,7 @@ class Thread:
         #: The calls that could have waited and did not, and the rounds of `while` loops, since the thread last waited.
         self.polls = 0
         self.rounds = 0
-        #: It stays set, or a thread that spins between messages would get its free rounds for each of them.
-        self.is_spinner = False
+        self.has_spun = False
         self.on_end: list[Callable[[], None]] = []
 
 
