@@ -7,6 +7,7 @@ from collections import defaultdict
 from maelstrom import KEY_DOES_NOT_EXIST, PRECONDITION_FAILED, RpcError, lin_kv, serve, unknown
 
 next_offsets = defaultdict(itertools.count)  # For each key, no offset below the next of these is free.
+records = {}  # A record never changes. Without this cache, the final poll of the whole log would time out.
 
 
 async def read_if_exists(key):
@@ -24,6 +25,7 @@ async def append(key, msg):
         offset = next(next_offsets[key])
         try:
             await lin_kv.cas(f"record {key} {offset}", "free", msg, create_if_not_exists=True)
+            records[key, offset] = msg
             return offset
         except RpcError as error:
             if error.code != PRECONDITION_FAILED:
@@ -34,9 +36,12 @@ async def poll(offsets):
     msgs = defaultdict(list)
     for key, first in offsets.items():
         for offset in itertools.count(first):
-            msg = await read_if_exists(f"record {key} {offset}")
+            msg = records.get((key, offset))
+            if msg is None:
+                msg = await read_if_exists(f"record {key} {offset}")
             if msg is None:
                 break
+            records[key, offset] = msg
             msgs[key].append([offset, msg])
     return msgs
 
