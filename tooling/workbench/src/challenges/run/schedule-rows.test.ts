@@ -97,7 +97,11 @@ it("a repeat that fails in another way does not erase the first failure", async 
     (_, attempt) => (attempt === 1 ? delayed : crash),
     (attempt) => (attempt === 1 ? first : {}),
   );
-  const warning = { kind: "unrepeated-failure", cause: expect.stringContaining("n1 stopped answering.") };
+  const warning = {
+    kind: "unrepeated-failure",
+    headline: expect.stringMatching(/^An earlier attempt failed too/),
+    cause: "The failure: n1 stopped answering. The run is in store/1",
+  };
   expect(results.get("1")).toMatchObject({ verdict: { outcome: "failed" }, report: { findings: [warning] } });
 });
 

@@ -91,12 +91,17 @@ export function keepUnrepeated(
   });
   return unrepeated.map(({ run, cause, finding, keep }) => {
     const { circumstance, explanation } = describeCause(cause);
-    const headline = `The ${run} run had a failure that did not recur ${circumstance}.`;
+    // A repeat that fails may end before it reaches the earlier failure, so it casts no doubt on that.
+    const hasRepeatPassed = final === undefined;
+    const headline = hasRepeatPassed
+      ? `The ${run} run had a failure that did not recur ${circumstance}.`
+      : `An earlier attempt failed too, in the ${run} run.`;
+    const mayShareFiles = cause.kind === "overlap" || cause.kind === "files";
     const store = keep();
     const sentences = [
       ...(finding === undefined ? [] : [`The failure: ${finding.headline}`]),
-      `Either ${explanation}, or a bug shows only at times.`,
-      ...(cause.kind === "overlap" || cause.kind === "files" ? [DATA_DIR_ADVICE] : []),
+      ...(hasRepeatPassed ? [`Either ${explanation}, or a bug shows only at times.`] : []),
+      ...(mayShareFiles ? [DATA_DIR_ADVICE] : []),
       ...(store === null ? [] : [`The run is in ${store}`]),
     ];
     return {
