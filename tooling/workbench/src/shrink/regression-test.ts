@@ -7,8 +7,7 @@ export const REGRESSION_TEST_FILE = "bug.mjs";
 const MISS_PROBABILITY = 0.001;
 
 /** A shrunk run has so few operations that other seeds would seldom preempt the right line, either. */
-const PREEMPTION_CAVEAT =
-  "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
+const PREEMPTION_CAVEAT = "Any edit moves the pauses, so a pass proves little. Confirm a fix with a sweep.";
 
 /** @param isPreempted - whether the failure depends on where the program is preempted */
 export function describeRegressionTest(file: string, isPreempted: boolean): string {
