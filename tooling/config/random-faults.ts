@@ -12,7 +12,7 @@ const DEFAULT_RUNS = 100;
 const MAX_STEPS = 10;
 const MAX_PAUSE_MS = 4_000;
 
-/** What this file needs of a cluster of `protocol/testing`, which is built on this package. */
+/** The methods that this file needs of a cluster of `protocol/testing`, which is built on this package. */
 interface Cluster {
   node(id: string): { restart(): Promise<unknown> };
   advance(ms: number): Promise<void>;

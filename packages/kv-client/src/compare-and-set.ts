@@ -52,7 +52,7 @@ interface Conflict<Value> {
   readonly freshRead?: { readonly value: Value | undefined };
 }
 
-/** What the reply to a single request says, or its absence. */
+/** The outcome of a single request, according to its reply or the lack of one. */
 type Attempt = { readonly kind: "applied" } | FailedAttempt;
 
 interface FailedAttempt {

@@ -1,4 +1,4 @@
-/** What a learner adds to a template's folder changes neither the program that is tested nor the verdict. */
+/** A learner's additions to a template's folder change neither the program that is tested nor the verdict. */
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { extname, join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";

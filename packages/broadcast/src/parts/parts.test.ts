@@ -6,7 +6,7 @@ import { createServer, type options } from "../index.ts";
 
 type Part = (typeof options.part.choices)[number];
 
-/** What a part adds to the one before it. */
+/** A part, with the change that it makes to the part before it. */
 interface Step {
   readonly part: Part;
   readonly previous: Part;

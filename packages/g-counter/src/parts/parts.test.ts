@@ -1,4 +1,4 @@
-/** What each solution guarantees, and what it leaves to the next. */
+/** Tests the guarantees of each solution, and those that it leaves to the next. */
 import { attachService, seqKvInMemory } from "@gossip-glomers/kv-client/testing";
 import { gCounter, type NodeSetup } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";

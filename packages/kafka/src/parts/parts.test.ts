@@ -1,4 +1,4 @@
-/** What each solution guarantees, and what it leaves to the next. */
+/** Tests the guarantees of each solution, and those that it leaves to the next. */
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { kafka } from "@gossip-glomers/protocol";
 import { cluster, type SentMessage } from "@gossip-glomers/protocol/testing";

@@ -1,4 +1,4 @@
-/** What each solution guarantees, and what it leaves to the next. A later one keeps all earlier guarantees. */
+/** Tests the guarantees of each solution, and those that it leaves to the next. A later one keeps all earlier guarantees. */
 import { type TxnRwRegisterRequest, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";

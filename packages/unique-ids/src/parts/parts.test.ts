@@ -1,4 +1,4 @@
-/** What each solution guarantees, and what it leaves to the next. */
+/** Tests the guarantees of each solution, and those that it leaves to the next. */
 import { uniqueIds } from "@gossip-glomers/protocol";
 import { cluster, probe, type TestNode } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";

@@ -104,7 +104,7 @@ export interface OperationFacts {
 export type RecordedOperation<Op extends AnyOperation = ModelOperation> = Op & OperationFacts;
 
 export interface InvariantViolation {
-  /** What is wrong, such as "The balances add up to 98 instead of 100". */
+  /** The violation in words, such as "The balances add up to 98 instead of 100". */
   readonly message: string;
   /** Names the broken property, such as "total". Unlike the message, it does not vary between cases. */
   readonly name?: string;

@@ -70,8 +70,8 @@ export function explainMessageCost(run: Run, nodes: readonly string[]): readonly
 function describeCostPerValue(messages: readonly SendEvent[], valueCount: number): Phrase {
   const byType = groupBy(messages, ({ body }) => (isExactRecord(body) ? String(body.type) : "other"));
   const costs = [...byType]
-    .filter(([, ofType]) => ofType.length >= messages.length * MIN_LISTED_TYPE_SHARE)
-    .map(([type, ofType]) => ({ type, perValue: ofType.length / valueCount }))
+    .filter(([, sameType]) => sameType.length >= messages.length * MIN_LISTED_TYPE_SHARE)
+    .map(([type, sameType]) => ({ type, perValue: sameType.length / valueCount }))
     .sort((a, b) => b.perValue - a.perValue);
   return phrase("messages-per-value", { costs });
 }

@@ -76,12 +76,12 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
 function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
   const received = clientRequests(run).filter(({ node }) => node === reply.src);
   const request = Journal.of(run).requestOf(reply);
-  const ofType = received.filter(
+  const sameType = received.filter(
     (other) => request !== undefined && typeOf(other.request) === typeOf(request),
   );
-  const areAllRefused = ofType.every((other) => findOutcome(run, other.request).kind === "refused");
-  if (request === undefined || ofType.length < 2 || !areAllRefused) return [];
-  return [phrase("type-always-refused", { node: reply.src, type: typeOf(request), count: ofType.length })];
+  const areAllRefused = sameType.every((other) => findOutcome(run, other.request).kind === "refused");
+  if (request === undefined || sameType.length < 2 || !areAllRefused) return [];
+  return [phrase("type-always-refused", { node: reply.src, type: typeOf(request), count: sameType.length })];
 }
 
 function describeCode(reply: SendEvent): HeadlinePhrase {

@@ -56,8 +56,8 @@ export function explainRejectedTypes(run: Run): readonly Finding[] {
     .map(({ request }): Exchange => ({ request, reply: findOutcome(run, request).reply }));
   const byType = [...groupBy(exchanges, ({ request }) => typeOf(request))];
   // If no type works, the cause is not in one handler. See findings.ts.
-  if (!byType.some(([, ofType]) => mostlySucceed(ofType))) return [];
-  return byType.flatMap(([type, ofType]) => explainType(run, type, ofType));
+  if (!byType.some(([, sameType]) => mostlySucceed(sameType))) return [];
+  return byType.flatMap(([type, sameType]) => explainType(run, type, sameType));
 }
 
 function mostlySucceed(exchanges: readonly Exchange[]): boolean {

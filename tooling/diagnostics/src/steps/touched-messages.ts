@@ -79,10 +79,10 @@ export function quoteTouchedMessages(
   const quotes: Phrase[] = [];
   for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
     if (kind === undefined || (kind === "lost" && blamesLoss)) continue;
-    const groups = [...groupBy(messages, typeOf)].map(([type, ofType]) => ({
+    const groups = [...groupBy(messages, typeOf)].map(([type, sameType]) => ({
       type,
-      count: ofType.length,
-      links: [...new Set(ofType.map(({ src, dest }) => `${src}→${dest}`))],
+      count: sameType.length,
+      links: [...new Set(sameType.map(({ src, dest }) => `${src}→${dest}`))],
     }));
     // Heartbeats are the most frequent, and the least likely to matter.
     groups.sort((a, b) => a.count - b.count);

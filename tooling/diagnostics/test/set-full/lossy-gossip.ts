@@ -2,7 +2,7 @@
 import { randomFrom, Script } from "@gossip-glomers/checkers/testing";
 import { type Run, runOfEvents, type SendEvent } from "@gossip-glomers/history";
 
-/** What a sender may put into a message. */
+/** The facts that a sender may put into a message. */
 interface Gossip {
   readonly src: string;
   /** The values that the sender has not yet sent to this peer. */

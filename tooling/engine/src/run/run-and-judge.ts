@@ -38,7 +38,7 @@ interface Crash {
   readonly hasExceededLimit?: boolean;
 }
 
-/** What a simulation leaves behind. It can be judged in another thread. */
+/** The output of a simulation. It can be judged in another thread. */
 export interface Recording {
   readonly events: readonly TraceEvent[];
   /** Why the run could not be completed. Null if it was, or if it was interrupted. */

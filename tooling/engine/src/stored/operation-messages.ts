@@ -98,7 +98,7 @@ function matchAll(
 /** A request that is this far from an invocation belongs to another operation. */
 const MAX_SKEW_NS: Nanoseconds = 1e9;
 
-/** Of the clients that sent exactly these calls to `node`, returns the one that is closest in time. */
+/** Returns the client that is closest in time, among those that sent exactly these calls to `node`. */
 function findClosestClient(
   clients: RequestsByClient,
   calls: readonly Call[],

@@ -22,7 +22,7 @@ export interface HistoryProblem {
   readonly position: number;
   readonly field: string;
   readonly message: string;
-  /** What to do, if correcting that line is not the answer. */
+  /** The remedy, if correcting that line is not the answer. */
   readonly advice?: string;
 }
 

@@ -13,7 +13,7 @@ export interface ServerCommand {
   readonly env: NodeJS.ProcessEnv;
 }
 
-/** What makes one node differ from the others that are forked from the same server. */
+/** The values in which the nodes that are forked from one server differ. */
 export interface Identity {
   readonly seed: number;
   /** The id that the program sees for its process. */

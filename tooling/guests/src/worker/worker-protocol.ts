@@ -1,4 +1,4 @@
-/** What the main thread and a guest worker exchange. Everything here survives `structuredClone`. */
+/** The messages between the main thread and a guest worker. Everything here survives `structuredClone`. */
 import type { Recording, RunConfig } from "@gossip-glomers/engine";
 import {
   createSendEvent,

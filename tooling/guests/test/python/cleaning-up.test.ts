@@ -8,7 +8,7 @@ import { describeOnPythons, load } from "./run-python.ts";
 
 const COMMAND = join(import.meta.dirname, "fixtures/run-in-worker.ts");
 
-const PATIENCE = { timeout: 30_000 };
+const POLL_OPTIONS = { timeout: 30_000 };
 
 /** So long a log is sent ahead. The loop is in C, where no handler of a signal runs and no other thread. */
 const STUCK = `
@@ -44,13 +44,13 @@ describeOnPythons("a command", (createProgram) => {
     expect(readdirSync(temporary)).not.toEqual([]);
 
     end(command);
-    await expect.poll(() => listProcesses(program.root), PATIENCE).toEqual([]);
+    await expect.poll(() => listProcesses(program.root), POLL_OPTIONS).toEqual([]);
     expect(readdirSync(temporary)).toEqual([]);
   });
 
   test("keeps only its two fork servers between runs, also after kills", async () => {
     const program = createProgram("import serving; serving.serve()");
     await load(program)(["--node-count", "3", "--faults", "kill", "--nemesis-interval", "0.2"]);
-    await expect.poll(() => listProcesses(program.root), PATIENCE).toHaveLength(2);
+    await expect.poll(() => listProcesses(program.root), POLL_OPTIONS).toHaveLength(2);
   });
 });

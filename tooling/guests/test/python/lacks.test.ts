@@ -1,4 +1,4 @@
-/** What virtual time lacks is never the fault of a Python node. */
+/** A Python node is never blamed for a feature that virtual time lacks. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

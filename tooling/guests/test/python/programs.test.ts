@@ -1,4 +1,4 @@
-/** What an unchanged Python program sees in virtual time. */
+/** Tests the environment that an unchanged Python program sees in virtual time. */
 import { traceLine } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { describeEnd, describeOnPythons, load, readReports } from "./run-python.ts";

@@ -1,7 +1,7 @@
 /** A file of the store cannot be read or written. The message says which file, why, and what to do. */
 export class StoreError extends Error {
   override readonly name: string = "StoreError";
-  /** What failed and why. A caller that has better advice than `advice` can combine the two itself. */
+  /** The failed action and its cause. A caller that has better advice than `advice` can combine the two itself. */
   readonly problem: string;
   readonly advice: string;
 

@@ -131,7 +131,7 @@ function selectLastHandler(
   const stopped =
     executions.find(({ lines }) => lines.some(({ messages }) => messages.some((sent) => sent === lost))) ??
     executions.find(({ message, lines }) => cited.some((each) => each === message) && lines.some(hasFact));
-  // What such code did before the reply came is left out, unless it did nothing afterwards.
+  // The statements that ran before the reply came are left out, unless none ran afterwards.
   const statements = listStatements(handler);
   const sincePause = statements.slice(
     Math.max(

@@ -9,7 +9,7 @@ import type { Invocation } from "../generator/generator.ts";
 export interface OperationResult {
   readonly outcome: Outcome;
   readonly rpc: OperationRpc | null;
-  /** What the client threw, if that has decided the outcome. */
+  /** The client's exception, if that has decided the outcome. */
   readonly error?: unknown;
 }
 

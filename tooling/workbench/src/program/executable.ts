@@ -1,6 +1,6 @@
 import type { ProcessHost } from "@gossip-glomers/simulator/node";
 
-/** What is started for each node in real time. */
+/** The command that is started for each node in real time. */
 export interface Executable {
   /** The absolute path. */
   readonly file: string;

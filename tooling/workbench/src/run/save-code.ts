@@ -140,8 +140,8 @@ function listIgnoredRequests(run: Run): number[] {
     (message) => isNode(message.dest) && Journal.of(run).isRequest(message),
   );
   return [...groupBy(requests, typeOf).values()]
-    .filter((ofType) => ofType.every((request) => findOutcome(run, request).reply === undefined))
-    .flatMap((ofType) => ofType.find((request) => isUnanswered(run, request))?.id ?? []);
+    .filter((sameType) => sameType.every((request) => findOutcome(run, request).reply === undefined))
+    .flatMap((sameType) => sameType.find((request) => isUnanswered(run, request))?.id ?? []);
 }
 
 function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineFact | null {

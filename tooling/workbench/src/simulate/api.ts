@@ -51,7 +51,7 @@ export interface Violation {
 export type Invariants = { readonly [name: string]: () => (event: Observation) => Violation | undefined };
 
 export interface SimulateOptions<Workload extends AnyWorkload = WorkloadName> {
-  /** What clients do and what is checked. */
+  /** The clients' operations and their checker. */
   readonly workload: Workload;
   /** Number of nodes, or a list from which each seed picks one. Default: `[1, 2, 3, 5]`. */
   readonly nodes?: number | readonly number[];

@@ -8,7 +8,7 @@ import type { CompletedRun } from "../run/run-test.ts";
 import { measureService } from "../run/service.ts";
 import { type SweepWarning, Tally } from "./tally.ts";
 
-/** What the sweep does with a run. Every run that is printed is also stored. */
+/** The sweep's treatment of a run. Every run that is printed is also stored. */
 export type Disposition = "discard" | "store" | "print";
 
 /** Returns null unless the run is plainly valid. */

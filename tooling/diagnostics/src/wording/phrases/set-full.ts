@@ -59,7 +59,7 @@ interface UnexpectedValue {
   readonly reason: UnexpectedValueKind;
 }
 
-/** What a message has to do with a lost one: a field has its `msg_id`, or it acknowledges one of its type. */
+/** The relation of a message to a lost one: a field has its `msg_id`, or it acknowledges one of its type. */
 export type Relation = "in_reply_to" | "msg_id" | "same-value" | "other-value";
 
 interface StoppedResending {

@@ -251,7 +251,7 @@ function createSignalSource(existingSource: string): string {
 
 interface PatchedLibrary {
   readonly overlay: Overlay;
-  /** What cannot be checked or shown with this release of Go. */
+  /** The checks and details of reports that this release of Go does not support. */
   readonly losses: readonly string[];
 }
 

@@ -71,7 +71,7 @@ export interface Instrumentation {
   inspect?(): void;
 }
 
-/** What an `Instrumentation` may use of its process. */
+/** The parts of a process that its `Instrumentation` may use. */
 export interface GoProcess {
   readonly system: GuestSystem;
   readonly memory: GoMemory;

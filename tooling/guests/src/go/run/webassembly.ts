@@ -8,7 +8,7 @@ export interface WasmModule {
 /** Every import gets Go's stack pointer, and finds its arguments and results on that stack. */
 export type GoImports = Record<string, (stackPointer: number) => void>;
 
-/** What a program that was built with GOOS=js exports. */
+/** The exports of a program that was built with GOOS=js. */
 export interface GoExports {
   /** Starts the program, and returns when all goroutines wait. */
   run(argc: number, argv: number): void;

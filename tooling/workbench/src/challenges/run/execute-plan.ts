@@ -65,7 +65,7 @@ export interface ExecutedRun extends UnsavedRun {
   readonly realTimeNeed?: RealTimeNeed;
   /** Why it was made in real time, although the program was to run in virtual time. */
   readonly moved?: MoveReason;
-  /** Of a trial: whether a node has exited, has not started, or has fallen silent. */
+  /** Set for a trial: whether a node has exited, has not started, or has fallen silent. */
   readonly hasCrashed?: boolean;
 }
 

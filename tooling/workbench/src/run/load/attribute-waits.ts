@@ -7,7 +7,7 @@
 import type { LoadSample, NodeLoad } from "@gossip-glomers/history";
 import type { SchedulerReading, ThreadTimes, TreeReading } from "./scheduler.ts";
 
-/** What our own process has noticed in the time of one sample. */
+/** The measurements of our own process during one sample. */
 export interface Observation {
   readonly durationMs: number;
   /** The processor time of our process. */

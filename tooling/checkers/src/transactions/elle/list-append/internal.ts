@@ -7,7 +7,7 @@ import { hasValue, isWrite, type MicroOperation, readsOfKey, type Transaction } 
 import { type Anomalies, type AnomalyCase, addCases, ELLIPSIS, readCase } from "../witness.ts";
 import { isPrefix } from "./key-history.ts";
 
-/** What the earlier steps of a transaction imply about the next read of a key. */
+/** The value that the next read of a key must return, given the earlier steps of its transaction. */
 interface Expectation {
   /** Null after a read of nil, which Elle takes to mean that nothing is known. */
   readonly elements: readonly Datum[] | null;
