@@ -1,4 +1,4 @@
-/** Tests the effects of the options of `glomers test`. How they are parsed is in `src/commands/command-line.test.ts`. */
+/** Tests the effects of the options of `glomers test`. For parsing, see `src/commands/command-line.test.ts`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTestArguments, splitShellWords } from "@gossip-glomers/engine";

@@ -1,4 +1,4 @@
-/** Tests the guarantees of each solution, and those that it leaves to the next. A later one keeps all earlier guarantees. */
+/** Tests the guarantees of each solution, which include all earlier ones, and those that it leaves to the next. */
 import { type TxnRwRegisterRequest, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
