@@ -1,0 +1,24 @@
+/** Says where the shim's source is, and how to compile it. It is compiled on the user's machine, by their own rustc. */
+import { fileURLToPath } from "node:url";
+
+/** The build copies the folder beside this file. */
+export const SHIM_FOLDER: string = fileURLToPath(new URL("./shim/", import.meta.url));
+
+export const OLDEST_RUST = "1.70";
+
+/** Returns the arguments of rustc, which must run in `SHIM_FOLDER`. */
+export function listShimArguments(output: string): string[] {
+  const wrapped = ["_Unwind_Backtrace", "_Unwind_GetIP", "_Unwind_GetCFA"].map((name) => `--wrap=${name}`);
+  return [
+    "lib.rs",
+    "--crate-name=glomers_shim",
+    "--crate-type=cdylib",
+    "--edition=2021",
+    "--cap-lints=allow",
+    "-Copt-level=2",
+    "-Cpanic=abort",
+    `-Clink-arg=-Wl,${wrapped.join(",")}`,
+    "-o",
+    output,
+  ];
+}
