@@ -4,6 +4,7 @@ import { highlightLines } from "./highlight.ts";
 it.each([
   ["main.go", 'package main\r\n/* a\r\nfunc */\r\nfunc main() { print("<b>", 1) }\r\n', "func"],
   ["node.ts", 'let a: number;\n/* a\nfunction */\nfunction main() { print("<b>", 1) }\n', "function"],
+  ["main.rs", 'use std::io;\n/* a\nfn */\nfn main() { print("<b>", 1) }\n', "fn"],
 ])("keeps every line of %s, and tells a keyword from the same word in a comment", (file, text, keyword) => {
   const lines = highlightLines({ file, text });
   expect(lines.map((tokens) => tokens.map((token) => token.text).join(""))).toEqual(text.split(/\r?\n/));

@@ -4,6 +4,7 @@ import { parser as goParser } from "@lezer/go";
 import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser as javaScriptParser } from "@lezer/javascript";
 import { parser as pythonParser } from "@lezer/python";
+import { parser as rustParser } from "@lezer/rust";
 
 export interface Token {
   readonly text: string;
@@ -36,5 +37,6 @@ export function highlightLines({ file, text }: SourceFile): readonly (readonly T
 
 function chooseParser(file: string): typeof goParser {
   if (file.endsWith(".go")) return goParser;
+  if (file.endsWith(".rs")) return rustParser;
   return file.endsWith(".py") ? pythonParser : javaScriptParser.configure({ dialect: "ts" });
 }
