@@ -1,19 +1,13 @@
 /** Says where the goroutines of a node that stopped sending were blocked when the run ended. */
-import type { BlockedHandler, GoroutineWait, Run } from "@gossip-glomers/history";
+import type { GoroutineWait, Run } from "@gossip-glomers/history";
 import { type Cause, joinCauses } from "../finding/cause.ts";
-import { phrase } from "../wording/phrase.ts";
-import { describeWait, listStuckRequests } from "./blocked-handler.ts";
+import { describeWaiters, listStuckRequests, listWaits } from "./blocked-handler.ts";
 
 const BUSY_WAITS: readonly GoroutineWait["on"][] = ["send", "mutex", "call"];
 
 /** Returns the cause as it is if the hooks reported no such wait in the node. */
 export function addBlockedGoroutines(run: Run, node: string, cause: Cause): Cause {
-  const waits: BlockedHandler[] = [];
-  for (const event of run.nodeFaults) {
-    const { fault } = event;
-    if (event.node === node && fault.fault === "blocked-handler" && fault.wait.on !== "sleep")
-      waits.push(fault);
-  }
+  const waits = listWaits(run, node).filter(({ wait }) => wait.on !== "sleep");
   // The goroutines come in the order of their start, and handlers pile up behind a worker that is stuck.
   // A handler that has replied may also wait for work, so those waits come last.
   // In Python, a background loop has the message of the handler that has started it, so they are left out.
@@ -21,12 +15,5 @@ export function addBlockedGoroutines(run: Run, node: string, cause: Cause): Caus
     waits.find(({ wait }) => BUSY_WAITS.includes(wait.on)) ??
     waits.find((fault) => fault.wait.unit === undefined || listStuckRequests(run, fault).length > 0);
   if (first === undefined) return cause;
-  const { handlers, wait } = first;
-  const fact = phrase("goroutines-blocked", {
-    node,
-    count: handlers.length,
-    time: wait.age,
-    ...describeWait(wait),
-  });
-  return joinCauses(cause, { facts: [fact], lines: [wait.source] });
+  return joinCauses(cause, { facts: [describeWaiters(node, first)], lines: [first.wait.source] });
 }

@@ -93,6 +93,11 @@ export function explainBlockedHandler(
     );
     lines.push(holder.lock.source);
     if (holder.wait !== null) lines.push(holder.wait.source);
+  } else if (wait.on === "mutex") {
+    // The holder is unknown, as in Rust. In a deadlock, it is one of the others that wait for a lock.
+    const others = listWaits(run, node).filter((other) => other !== fault && other.wait.on === "mutex");
+    facts.push(...others.slice(0, 1).map((other) => describeWaiters(node, other)));
+    lines.push(...others.map((other) => other.wait.source));
   }
   if (rpc !== null) {
     facts.push(describeRpc(rpc));
@@ -113,10 +118,29 @@ export function explainBlockedHandler(
 }
 
 /** The hooks do not know which handlers have replied. One that has may wait forever by design. */
-export function listStuckRequests(run: Run, { handlers }: BlockedHandler): readonly StuckRequest[] {
-  return handlers.flatMap(({ message, age }) => {
-    const request = message === null ? undefined : run.messages.get(message);
-    return request !== undefined && isUnanswered(run, request) ? [{ request, age }] : [];
+export function listStuckRequests(
+  run: Run,
+  { handlers, wait, queued = [] }: BlockedHandler,
+): readonly StuckRequest[] {
+  return [...handlers, ...queued.map((message) => ({ message, age: wait.age }))].flatMap(
+    ({ message, age }) => {
+      const request = message === null ? undefined : run.messages.get(message);
+      return request !== undefined && isUnanswered(run, request) ? [{ request, age }] : [];
+    },
+  );
+}
+
+export function listWaits(run: Run, node: string): readonly BlockedHandler[] {
+  const faults = run.nodeFaults.filter((event) => event.node === node).map(({ fault }) => fault);
+  return faults.filter((fault) => fault.fault === "blocked-handler");
+}
+
+export function describeWaiters(node: string, { handlers, wait }: BlockedHandler): Phrase {
+  return phrase("goroutines-blocked", {
+    node,
+    count: handlers.length,
+    time: wait.age,
+    ...describeWait(wait),
   });
 }
 
@@ -153,7 +177,7 @@ function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {
     .some((message) => message?.src === node || message?.dest === node);
 }
 
-export function describeWait(wait: GoroutineWait): WaitParams {
+function describeWait(wait: GoroutineWait): WaitParams {
   const { on, callee, source } = wait;
   return { on, callee, line: formatLine(source), ...pickUnit(wait) };
 }

@@ -1,5 +1,6 @@
 import { checkUniqueIds } from "@gossip-glomers/checkers";
 import {
+  type BlockedHandler,
   type DataRace,
   type GoroutineWait,
   type LockCall,
@@ -253,6 +254,27 @@ describe("a blocked handler", () => {
       'warning blocked-handler: n0 did not answer "generate": its handler waits to send on a channel at main.go:30. ' +
         "It had waited 5.0 s when the run ended.",
     ]);
+  });
+
+  test("leads with the main loop behind which a request is queued, and lists the other threads that wait for a lock", () => {
+    const run = startRun();
+    const call = generate(run);
+    run.timeOut(call);
+    const waitAt = (number: number): BlockedHandler => ({
+      fault: "blocked-handler",
+      handlers: [{ message: null, age: 5_000 * NS_PER_MS }],
+      wait: { ...waitFor("mutex"), unit: "thread", source: line(number) },
+      holder: null,
+    });
+    run.fault("n0", waitAt(10));
+    run.fault("n0", { ...waitAt(20), queued: [call.request] });
+    run.fault("n0", waitAt(40));
+    const [finding] = run.diagnose(checkUniqueIds);
+    expect(finding?.story).toMatchObject({
+      headline: 'n0 did not answer "generate": its handler waits for a lock at main.go:20.',
+      because: expect.stringContaining("1 thread of n0 waited for a lock at main.go:10 until the end"),
+      failedAt: [{ line: 20 }, { line: 10 }, { line: 40 }],
+    });
   });
 
   test("is not mentioned if it has replied", () => {

@@ -1,4 +1,4 @@
-/** Explains what the hooks in a Go or Python program observed: data races, deadlocks and blocked handlers. */
+/** Explains what the hooks in a Go, Python or Rust program observed: data races, deadlocks and blocked handlers. */
 
 import type { NodeFaultsAnalysis } from "@gossip-glomers/checkers";
 import {

@@ -1,5 +1,5 @@
 /**
- * What the hooks in a program observe about its goroutines: data races, deadlocks and long waits. In a Python program,
+ * What the hooks in a program observe about its goroutines: data races, deadlocks and long waits. In Python or Rust,
  * a "goroutine" is a thread or a task of asyncio, and has a `unit` that says which.
  *
  * A `message` is the id of the message for which a goroutine was started, or null for any other goroutine. An
@@ -112,6 +112,8 @@ export type BlockedHandler = {
     readonly hasEnded: boolean;
     readonly wait: GoroutineWait | null;
   } | null;
+  /** The first few messages that came later, if one of the waiting threads is the node's main loop. */
+  readonly queued?: readonly number[];
 };
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;

@@ -86,7 +86,7 @@ const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: str
   join: "for another thread",
 };
 
-const PYTHON_WAIT_OBJECTS: typeof WAIT_OBJECTS = {
+const THREAD_WAIT_OBJECTS: typeof WAIT_OBJECTS = {
   ...WAIT_OBJECTS,
   mutex: "for a lock",
   cond: "for a Condition",
@@ -99,7 +99,7 @@ function formatWait(wait: WaitParams): string {
 }
 
 function formatAwaited({ on, callee, line, unit }: WaitParams): string {
-  const objects = unit === undefined ? WAIT_OBJECTS : PYTHON_WAIT_OBJECTS;
+  const objects = unit === undefined ? WAIT_OBJECTS : THREAD_WAIT_OBJECTS;
   return `${on === "call" ? `in ${callee}` : objects[on]} at ${line}`;
 }
 
