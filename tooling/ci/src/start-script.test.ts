@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { text } from "node:stream/consumers";
 import { afterAll, expect, test } from "vitest";
 import { runProgram } from "../test/run-program.ts";
 
@@ -18,42 +19,51 @@ const PNPM_PRELUDE = `trap 'if [ "$?" -eq 130 ]; then trap - INT; kill -s INT $$
 const folder = mkdtempSync(join(tmpdir(), "start-script-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function writeStub(name: string, text: string): void {
-  writeFileSync(join(folder, name), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+function writeStub(name: string, script: string): void {
+  writeFileSync(join(folder, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 }
 
 // Like Turborepo, this stub exits with 0 on Ctrl-C.
-writeStub("turbo", 'trap "exit 0" INT\necho building\nif [ "$SLOW" ]; then while :; do sleep 0.1; done; fi');
+writeStub(
+  "turbo",
+  `trap "exit 0" INT
+echo "Tasks: 20"
+case "$BUILD" in
+  fails) echo "error TS2322"; exit 2 ;;
+  "is interrupted") kill -s INT 0; while :; do sleep 0.1; done ;;
+esac`,
+);
 writeStub("node", 'echo "table $*"');
 
-function start(slow: string) {
+async function start(build: "succeeds" | "fails" | "is interrupted") {
   const scripts = typeof manifest === "object" && manifest !== null ? Reflect.get(manifest, "scripts") : {};
-  const env = { PATH: `${folder}:${process.env.PATH}`, SLOW: slow };
+  const env = { PATH: `${folder}:${process.env.PATH}`, BUILD: build };
   // A separate process group, because Ctrl-C signals the whole foreground group.
   const child = spawn("sh", ["-c", `${PNPM_PRELUDE}${scripts.start} 3d`], {
+    cwd: new URL("../../../", import.meta.url),
     env,
     detached: true,
     stdio: "pipe",
   });
-  let out = "";
-  child.stdout.setEncoding("utf8").on("data", (text: string) => {
-    out += text;
-    if (slow !== "" && text.includes("building") && child.pid !== undefined)
-      process.kill(-child.pid, "SIGINT");
-  });
-  return { exited: once(child, "close"), output: () => out };
+  const [out, err, [code]] = await Promise.all([
+    text(child.stdout),
+    text(child.stderr),
+    once(child, "close"),
+  ]);
+  return { code, out, err };
 }
 
-test("passes its arguments on after the build", async () => {
-  const { exited, output } = start("");
-  expect(await exited).toEqual([0, null]);
-  expect(output()).toMatch(/^building\ntable \S*start\.ts 3d\n$/);
+test("builds in one line, and passes its arguments on", async () => {
+  const out = "Building…\ntable tooling/ci/src/start.ts 3d\n";
+  expect(await start("succeeds")).toEqual({ code: 0, out, err: "" });
+});
+
+test("shows the errors of a failed build, and does not run the challenges", async () => {
+  expect(await start("fails")).toEqual({ code: 2, out: "Building…\n", err: "Tasks: 20\nerror TS2322\n" });
 });
 
 test("does not run the challenges after Ctrl-C during the build", async () => {
-  const { exited, output } = start("yes");
-  expect(await exited).toEqual([130, null]);
-  expect(output()).toBe("building\n");
+  expect(await start("is interrupted")).toMatchObject({ code: 130, out: "Building…\n" });
 });
 
 test.each([

@@ -9,10 +9,11 @@ import { delimiter } from "node:path";
 
 const NEXT_STEPS = `
 What next?
-  Run them in real time    npx -y pnpm@12 start --real
-  Run them on Maelstrom    ./glomers maelstrom install && ./glomers maelstrom challenges
-  Solve them yourself      npm install --global --ignore-scripts . && glomers new ~/glomers/echo --lang go --empty
-  Learn in the browser     ./glomers play
+  Solve them yourself     npm install --global --ignore-scripts .
+                          glomers new ~/glomers/echo --lang python --empty
+  Learn in the browser    ./glomers play
+  Run ours in real time   npx -y pnpm@12 start --real
+  Run ours on Maelstrom   ./glomers maelstrom install && ./glomers maelstrom challenges
 `;
 
 const BIN = "tooling/glomers/dist/bin.js";

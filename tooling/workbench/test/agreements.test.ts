@@ -66,7 +66,7 @@ describe.each([
     const watch = spawnGlomers(createProject(), listArguments("--watch"));
     onTestFinished(() => watch.kill("SIGKILL"));
     const out = await watch.waitForOutput("Waiting for a change");
-    expect(out).toContain(code === PASSED ? "1 row passed." : `Challenge ${row} failed`);
+    expect(out).toContain(code === PASSED ? "1 part passed." : `Challenge ${row} failed`);
   });
 });
 

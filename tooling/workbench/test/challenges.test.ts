@@ -40,10 +40,10 @@ describe("glomers challenges", () => {
       "1",
     );
     expect(err).toBe("");
-    expect(out).toMatch(/^1 +echo: pass, /m);
+    expect(out).toMatch(/^✓ 1 +echo +[\d.]+ s +0\.00$/m);
     expect(out).toMatch(/^5c .*: not yet, no packages\/kafka$/m);
     expect(out).toMatch(
-      /1 row passed, 4 not solved yet\.\nAgain {3}glomers challenges 1 5 --virtual --seed 1\n$/,
+      /1 part passed, 4 not solved yet\.\nAn operation (.*\n)+Again {3}glomers challenges 1 5 --virtual --seed 1\n$/,
     );
     expect(code).toBe(0);
   });
@@ -63,7 +63,7 @@ describe("glomers challenges", () => {
     const { code, out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual");
     expect(out).toMatch(/^3b .*: FAIL, /m);
     expect(out).toContain("✗ invalid");
-    expect(out).toContain("1 row passed, 1 failed.");
+    expect(out).toContain("1 part passed, 1 failed.");
     expect(code).toBe(1);
   });
 
@@ -106,7 +106,7 @@ it("runs a row on the user's program, with the arguments after --", async () => 
     "--",
     "--fast",
   );
-  expect(out).toMatch(/✗ 3d .*The test crashed: n\d+ exited with code 3.*told --fast/s);
+  expect(out).toMatch(/✗ 3d .*The test stopped: n\d+ exited with code 3.*told --fast/s);
   expect(out).toMatch(/^3d .*: FAIL, /m);
   expect(out).toMatch(/glomers test -w broadcast --bin node\.sh .* --seed \d+ -- --fast$/m);
   expect(code).toBe(1);
@@ -129,7 +129,7 @@ describe("a package's settings for a row", () => {
 
   it("are passed to its server in that row only", async () => {
     const { out } = await glomers(directory.path, "challenges", "3a", "3b", "--virtual");
-    expect(out).toMatch(/^3a .*: pass, /m);
+    expect(out).toMatch(/^✓ 3a /m);
     expect(out).toMatch(/^3b .*: FAIL, /m);
     expect(out).toMatch(/Again .* --seed \d+ -- --mode silent/);
   });
@@ -139,7 +139,7 @@ describe("a package's settings for a row", () => {
     const all = await glomers(directory.path, "challenges", "echo", "--virtual");
     const named = await glomers(directory.path, "challenges", "1", "--virtual");
     expect(all.out).toMatch(/^1 .*: not yet, it is too slow$/m);
-    expect(named.out).toMatch(/^1 .*: pass, /m);
+    expect(named.out).toMatch(/^✓ 1 /m);
   });
 
   it("are rejected if they name an unknown row", async () => {
@@ -205,8 +205,8 @@ describe("interrupting the challenges", () => {
       if (signal === "SIGINT") {
         expect(code).toBe(130);
         expect(out).toMatch(/^1 +echo: no verdict, interrupted while running$/m);
-        expect(out).toMatch(/– 1 +\d+\.\d s {3}interrupted/);
-        expect(out).toContain("0 rows passed, 2 not run.");
+        expect(out).toMatch(/– 1 +echo +\d+\.\d s {3}interrupted/);
+        expect(out).toContain("0 parts passed, 2 not run.");
         expect(out).not.toMatch(/FAIL|✗|Analysis|looks good/);
       }
       await waitFor(() => expect(nodes().filter(isAlive)).toEqual([]));

@@ -59,13 +59,13 @@ describe.concurrent("glomers maelstrom challenges", () => {
     );
     expect([code, err]).toEqual([1, ""]);
     expect(out).toMatch(
-      /✓ 1 {5}[\d.]+ s {3}msgs\/op 0 {3}store\/maelstrom\/1\/store\/echo\/\S+\n.* {2}warning: n0 sent nothing more after 1\./s,
+      /✓ 1 {5}[\d.]+ s {3}no messages between nodes {3}store\/maelstrom\/1\/store\/echo\/\S+\n.* {2}warning: n0 sent nothing more after 1\./s,
     );
     expect(out).toMatch(/✗ 2 {5}[\d.]+ s {3}invalid/);
     expect(out).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");
     expect(out).toContain("INVALID  No generate ever succeeded");
     expect(out).toContain("Output   store/maelstrom/2/output.log");
-    expect(out).toContain("1 row passed, 1 failed.");
+    expect(out).toContain("1 part passed, 1 failed.");
     for (const row of ["1", "2"]) {
       const folder = join(directory.path, "store/maelstrom", row);
       expect(readFileSync(join(folder, "output.log"), "utf8")).toContain("Command line:\nlein run test -w ");

@@ -126,7 +126,7 @@ test("--watch tests again when the workload changes, and outlives a mistake in i
   await watch.waitForOutput("Waiting for a change");
   const source = readFileSync(join(path, "lock.ts"), "utf8");
   writeFileSync(join(path, "lock.ts"), `${source} (`);
-  await watch.waitForOutput("Before  valid at ");
+  await watch.waitForOutput("Earlier runs: passed at ");
   writeFileSync(join(path, "lock.ts"), source.replace('"lock"', '"renamed"'));
   await watch.waitForOutput("renamed on 5 nodes");
   watch.kill("SIGINT");

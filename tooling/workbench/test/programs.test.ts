@@ -151,7 +151,7 @@ describe.concurrent("a Node that cannot run TypeScript gets advice to upgrade, f
     const { path } = createDirectory();
     writeFileSync(join(path, "bin.ts"), "#!/usr/bin/env node\nexport {};\n", { mode: 0o755 });
     const { code, err } = await glomersInChild(oldNode, path, ...echo, "--bin", "bin.ts");
-    expect(err).toMatch(new RegExp(`^The test crashed: n0 exited with code 1.*\n${advice}`));
+    expect(err).toMatch(new RegExp(`^The test stopped: n0 exited with code 1.*\n${advice}`));
     expect(code).toBe(255);
   });
 });
@@ -189,7 +189,7 @@ describe.concurrent("a node that cannot be initialised", () => {
     const { code, err } = await glomers(path, ...echo, "--bin", "/usr/bin/false");
     expect(code).toBe(255);
     expect(err).toMatch(
-      /^The test crashed: n0 exited with code 1.*^Store {7}store.*^Again {7}glomers test /ms,
+      /^The test stopped: n0 exited with code 1.*^Store {7}store.*^Again {7}glomers test /ms,
     );
     expect(readCurrentRun("results.edn")).toMatch(/:error "n0 exited with code 1.*:valid\? :unknown/s);
   });

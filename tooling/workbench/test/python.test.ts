@@ -60,7 +60,7 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
 
   it("is offered virtual time after a failure in real time", async () => {
     const { out } = await glomers(createProject({ "echo.py": WRONG_ECHO }), "test", ...ONE_ECHO);
-    expect(out).toMatch(/a seed repeats a run exactly: glomers test .*--module echo\.py/s);
+    expect(out).toMatch(/a run repeats exactly: glomers test .*--module echo\.py/s);
   });
 
   it("moves to real time for a lack, with one line that says why", async () => {
@@ -117,7 +117,7 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     const folder = createProject({ "echo.py": WRONG_ECHO, "broken/queue.py": "raise OSError" });
     const env = { PYTHONPATH: join(folder, "broken"), XDG_CACHE_HOME: join(folder, ".cache") };
     const { code, out } = await glomersInChild(env, folder, "challenges", "1");
-    expect(out).toContain("This row moves to real time. Virtual time has failed its self-test");
+    expect(out).toContain("This part moves to real time. Virtual time has failed its self-test");
     expect(code).toBe(exitCode.invalid);
     expect((await glomersInChild(env, folder, "doctor")).out).toContain("has failed its self-test");
     expect((await glomersInChild({}, folder, "doctor")).out).toContain("has passed the self-test");

@@ -37,7 +37,7 @@ it.each([
     expect(text.replace(/\s+/g, " ")).toContain(headline);
     expect(text).toMatch(step);
   }
-  expect(more.out).toMatch(new RegExp(`^FAILED .*^Row +Challenge ${row} failed: `, "ms"));
+  expect(more.out).toMatch(new RegExp(`^FAILED .*^Part +Challenge ${row} failed: `, "ms"));
   expect(more.code).toBe(0);
   const folder = join(directory, "store/latest");
   expect(readFileSync(join(folder, "page.html"), "utf8")).toContain(`Challenge ${row} failed`);
@@ -71,7 +71,7 @@ it("the row adds one field to check --json, and a damaged file only takes that a
 it("an invalid run keeps its own headline, and names its row", async () => {
   const { directory } = await runRow("3a", "unwritten");
   const { code, out } = await glomers(directory, "check", "store/latest");
-  expect(out).toMatch(/^INVALID .*^Row +Challenge 3a failed: invalid in the smoke run\.$/ms);
+  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a failed: invalid in the smoke run\.$/ms);
   expect(code).toBe(1);
 });
 

@@ -109,7 +109,7 @@ describe("a program that uses what virtual time lacks", () => {
       outcome: "passed",
       moves: ["smoke: lack", "official: lack"],
       notices: [
-        "This row moves to real time. n0 uses navigator at node.mjs:5, which cannot work in virtual time.",
+        "This part moves to real time. n0 uses navigator at node.mjs:5, which cannot work in virtual time.",
       ],
     });
   });
@@ -228,7 +228,7 @@ describe("a node that crashes in virtual time", () => {
     ).toMatchObject({
       outcome: "passed",
       moves: ["official: crash"],
-      notices: [expect.stringMatching(/^This row moves to real time\. Only in virtual time: n0 /)],
+      notices: [expect.stringMatching(/^This part moves to real time\. Only in virtual time: n0 /)],
     });
   });
 

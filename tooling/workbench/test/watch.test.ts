@@ -31,7 +31,7 @@ it("tests a module again after it is saved, and exits on Ctrl-C", async () => {
   await watch.waitForOutput("Waiting for a change in this folder");
   save("'something else'");
   await watch.waitForOutput("INVALID  ");
-  await watch.waitForOutput("Before  valid at ");
+  await watch.waitForOutput("Earlier runs: passed at ");
   watch.kill("SIGINT");
   const { code, out } = await watch.finished;
   expect(code).toBe(130);
@@ -91,5 +91,5 @@ it("a save cancels the shrinking of a failure, even within a run that hangs", as
   const { out, err } = await watch.finished;
   expect(out + err).toContain("exited with code 5");
   expect(out).not.toContain("Shrunk");
-  expect(out).not.toContain("Before  ");
+  expect(out).not.toContain("Earlier runs");
 });

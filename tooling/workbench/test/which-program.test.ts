@@ -361,7 +361,7 @@ describe("a command line and a build", () => {
     await watch.waitForOutput("Waiting for a change in this folder");
     writeFileSync(join(path, "node.sh"), "exit 5");
     await watch.waitForOutput("exited with code 5");
-    await watch.waitForOutput("Before  invalid");
+    await watch.waitForOutput("Earlier runs: failed");
     watch.kill("SIGINT");
     expect((await watch.finished).code).toBe(130);
   });

@@ -185,7 +185,7 @@ async function checkGlomers(project: string): Promise<void> {
     "Everything looks good!",
   );
   await followReadme(project);
-  await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 rows passed.");
+  await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 parts passed.");
   await expectOutput(project, "demo", "file://");
   if (hasGo) {
     cpSync(join(root, "tooling/guests/test/fixtures/go-node"), join(project, "go-node"), {

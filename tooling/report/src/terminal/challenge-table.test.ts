@@ -26,13 +26,13 @@ describe("renderResults", () => {
     ).toContain(`2     unique ids under partitions: pass, 31.3 s
   Limit     valid, available
   Target    valid, available, server messages ≤ 0
-  Result    msgs/op 0, server messages 0, availability 1
+  Result    no messages between nodes, 100 % available
 `);
   });
 
   it("shows each missed requirement", () => {
     const text = renderResults(createResults("2", [["server messages", 3]]), options);
-    expect(text).toMatch(/partitions: FAIL, .* server messages 3\n +✗ server messages ≤ 0, not 3\n/s);
+    expect(text).toMatch(/partitions: FAIL, .* 3 messages between nodes\n +✗ server messages ≤ 0, not 3\n/s);
   });
 
   it("does not mark a row as failed if the machine was too busy", () => {

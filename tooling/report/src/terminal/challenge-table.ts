@@ -4,12 +4,12 @@ import {
   formatMetric,
   formatRequirement,
   listRequirements,
-  type MetricName,
   type Metrics,
   type Requirement,
 } from "@gossip-glomers/engine/data";
 import type { ExactRecord } from "@gossip-glomers/history";
 import { formatSeconds, NS_PER_MS } from "../format.ts";
+import { describeMeasures, requiresAvailability, selectMeasures } from "./describe-measures.ts";
 import { escapeControls } from "./escape.ts";
 import { renderMarkdownTable } from "./markdown.ts";
 import { type CompletedRow, type RowResult, renderResultsSummary } from "./row-result.ts";
@@ -73,7 +73,9 @@ function renderResult(result: RowResult, { columns, palette }: Style): readonly 
   return [
     `${title}, ${formatSeconds(result.tookMs * NS_PER_MS)}`,
     ...renderRequirements(result.row, columns),
-    ...describeResult(result).map((line, index) => renderField(index === 0 ? "  Result" : "", line, columns)),
+    ...describeResult(result, describeMeasures).map((line, index) =>
+      renderField(index === 0 ? "  Result" : "", line, columns),
+    ),
   ];
 }
 
@@ -121,31 +123,23 @@ function renderLegend(rows: readonly Challenge[], columns: number): readonly str
 }
 
 /** Returns the measurements as the first line, then what was missed or not judged, then the notes. */
-function describeResult({ row, outcome, judgement, measures, notes }: CompletedRow): readonly string[] {
+function describeResult(
+  { row, outcome, judgement, measures, notes }: CompletedRow,
+  wordMeasures: typeof describeMeasures,
+): readonly string[] {
   const isInconclusive = outcome === "not judged";
-  const measured = formatMeasures(row, measures);
-  const lines = measured.length === 0 ? [] : [measured.join(", ")];
+  const measured = wordMeasures(row, measures);
+  const lines = measured === "" ? [] : [measured];
   for (const shortfall of judgement.shortfalls) lines.push(`${isInconclusive ? "?" : "✗"} ${shortfall}`);
   for (const reason of judgement.unjudged) lines.push(`not judged: ${reason}`);
   return [...lines, ...notes];
 }
 
-/** Formats the traffic, and the measures that the row has requirements on: `["msgs/op 1.04", …]`. */
-export function formatMeasures(row: Challenge, measures: Metrics): readonly string[] {
-  const names = new Set<MetricName>(["msgs/op"]);
-  if (measures.get("server bytes") !== 0) names.add("server bytes");
-  for (const { measure } of listRequirements(row)) names.add(measure);
-  if (requiresAvailability(row)) names.add("availability");
-  const formatted: string[] = [];
-  for (const name of names) {
-    const value = measures.get(name) ?? null;
-    if (value !== null) formatted.push(`${name} ${formatMetric(name, value)}`);
-  }
-  return formatted;
-}
-
-function requiresAvailability(row: Challenge): boolean {
-  return row.args.includes("--availability");
+/** Formats the measures under their metrics' names: `msgs/op 1.04, server bytes 40 kB`. */
+function formatMeasures(row: Challenge, measures: Metrics): string {
+  return selectMeasures(row, measures)
+    .map(([name, value]) => `${name} ${formatMetric(name, value)}`)
+    .join(", ");
 }
 
 function describeLimit(row: Challenge): string {
@@ -176,18 +170,18 @@ export function renderResultsMarkdown(
     if ("reason" in result) return [...challenge, result.reason, outcome, "", ""];
     return [
       ...challenge,
-      describeResult(result).join("\n"),
+      describeResult(result, formatMeasures).join("\n"),
       outcome,
       formatSeconds(result.tookMs * NS_PER_MS),
       programs[row.id] ?? "",
     ];
   });
-  return `### ${title}\n\n${renderMarkdownTable(header, rows)}\n\n${renderResultsSummary(results)}\n`;
+  return `### ${title}\n\n${renderMarkdownTable(header, rows)}\n\n${renderResultsSummary(results, "row")}\n`;
 }
 
 /** Returns what `--json` prints. Users depend on these fields. */
 export function resultsToJson(results: readonly RowResult[]): ExactRecord {
-  return { rows: results.map(resultToJson), summary: renderResultsSummary(results) };
+  return { rows: results.map(resultToJson), summary: renderResultsSummary(results, "row") };
 }
 
 function resultToJson(result: RowResult): ExactRecord {

@@ -78,7 +78,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
 
   const fields: string[] = [];
-  if (row !== null) fields.push(renderField("Row", describeRow(row), columns));
+  if (row !== null) fields.push(renderField("Part", describeRow(row), columns));
   if (objection !== null || leadsWithError(valid, findings))
     fields.push(renderField("Run", `${summary}.`, columns));
   fields.push(...renderStatistics(checked, latencies, columns));

@@ -39,7 +39,7 @@ function list(steps: readonly StoryStep[], executions: readonly Execution[], max
 
 it("lists a loop in the pass of the guilty step, and marks the gaps around it", () => {
   expect(list([createStep({ message: 11, isGuilty: true })], [summing])).toEqual([
-    "  n0 handles message 1",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "    a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
     "    a.go:4  read(key)",
@@ -51,7 +51,7 @@ it("lists a loop in the pass of the guilty step, and marks the gaps around it", 
 it("lists the pass that has a message of the story, if the wrong reply follows the loop", () => {
   const steps = [createStep({ message: 10 }), createStep({ role: "answer", message: 20, isWrong: true })];
   expect(list(steps, [summing])).toEqual([
-    "  n0 handles message 1",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "    a.go:2  sum := 0",
     "    a.go:3  for key {  // key = 0",
     "    a.go:4  read(key)",
@@ -70,7 +70,7 @@ it("lists a line with a fact in the same pass as the others", () => {
 it("lists the last assignments before a wrong reply, and keeps them when rows are short", () => {
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
   expect(list(steps, [summing], 3)).toEqual([
-    "  n0 handles message 1",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:5  sum += share  // sum = 3",
     "    a.go:6  reply(sum)",
   ]);
@@ -83,7 +83,7 @@ it("keeps an assignment to the replied value in place of a nearer line that has 
     createLine(6, { messages: [20] }),
   ]);
   expect(list([createStep({ role: "answer", message: 20, isWrong: true })], [execution], 3)).toEqual([
-    "  n0 handles message 1",
+    "  n0 handles message 1  (⋮ marks skipped lines)",
     "    a.go:5  sum += share  // sum = 3",
     "  ⋮ a.go:6  reply(sum)",
   ]);
@@ -93,7 +93,7 @@ it("lists only the sender of the guilty message", () => {
   const receiver = createExecution("n1", 11, [createLine(2)]);
   const steps = [createStep({ node: "n1", message: 11 }), createStep({ message: 11, isGuilty: true })];
   const titles = list(steps, [receiver, summing]).filter((row) => row.includes("handles"));
-  expect(titles).toEqual(["  n0 handles message 1"]);
+  expect(titles).toEqual(["  n0 handles message 1  (⋮ marks skipped lines)"]);
 });
 
 it("lists both handlers of a race, however few rows there are", () => {

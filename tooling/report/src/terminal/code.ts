@@ -20,6 +20,7 @@ const INDENT = "  ";
 const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
+const SKIP_LEGEND = "  (⋮ marks skipped lines)";
 const OTHER_PASS_NOTE = "perhaps for another call";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
@@ -101,10 +102,13 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
   const { columns, palette } = layout.style;
   const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
+  let isSkipExplained = false;
   for (const { execution, lines, ambiguousLines, concurrentLines } of excerpts) {
     const listed = lines.filter((line) => shown.has(line));
     if (listed.length === 0) continue;
     const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
+    const titleIndex = rows.length;
+    const hasRoomForLegend = (INDENT + title + SKIP_LEGEND).length <= columns;
     rows.push(INDENT + palette.bold(title));
     const statements = listStatements(execution);
     let valuesAbove: readonly string[] = [];
@@ -112,6 +116,10 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const earlier = statements.slice(0, statements.indexOf(line));
       const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
       const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
+      if (marker === SKIP_MARKER && hasRoomForLegend && !isSkipExplained) {
+        rows[titleIndex] += palette.dim(SKIP_LEGEND);
+        isSkipExplained = true;
+      }
       const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
       const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
       // A fact is about the values, so its line gives up only its messages.

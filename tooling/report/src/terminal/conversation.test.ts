@@ -20,7 +20,7 @@ function render(valid: boolean, type = "gossip", maxLines?: number): string {
 
 test("shows only the rows in which something always or never happens", () => {
   expect(render(false).split("\n")).toEqual([
-    "Always or never, in the whole run:",
+    "Patterns in the messages of the whole run:",
     "  type    route          sent  answered  refused",
     "  gossip  node → node    2     none      0",
     "  cas     node → lin-kv  1     0         all: 1 with code 22",
@@ -46,7 +46,7 @@ test("without room for the table, one line names the requests that got no reply 
 });
 
 test.each([
-  [9, /^Always or never, in the original run:/],
+  [9, /^Patterns in the messages of the original run:/],
   [0, /^Never answered in the original run: 1 "gossip"/],
 ])("beside a shrunk run, %d lines say that they count the original", (maxLines, title) => {
   const trace = new TraceBuilder();

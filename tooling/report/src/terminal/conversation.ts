@@ -96,7 +96,7 @@ function renderRegularities(
   const headings = CONVERSATION_HEADINGS.filter(isShown).map(palette.dim);
   const lines = alignColumns([headings, ...cells.map((row) => row.filter(isShown).map(format))]).split("\n");
   if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
-  const title = `Always or never, in the ${isBesideShrunkRun ? "original" : "whole"} run:`;
+  const title = `Patterns in the messages of the ${isBesideShrunkRun ? "original" : "whole"} run:`;
   return [title, ...lines.map((line) => `  ${line}`)];
 }
 

@@ -16,7 +16,6 @@ export type {
   TestResult,
 } from "../result/result.ts";
 export {
-  formatMeasures,
   renderResults,
   renderResultsMarkdown,
   renderRows,
@@ -31,10 +30,17 @@ export {
   renderCheckTable,
 } from "./check-report.ts";
 export { renderCode, renderSetupCode } from "./code.ts";
+export { describeMeasures } from "./describe-measures.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, escapeWorkflowCommands, quoteLine } from "./escape.ts";
 export { renderEvidence, renderLead } from "./findings.ts";
 export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts";
+export {
+  renderOverviewFigures,
+  renderOverviewHeading,
+  renderOverviewLegend,
+  renderOverviewLine,
+} from "./overview-table.ts";
 export { type RowResult, renderResultsSummary } from "./row-result.ts";
 export {
   hasBriefReport,

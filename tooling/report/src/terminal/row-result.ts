@@ -32,11 +32,15 @@ const OTHER_OUTCOMES: readonly (readonly [outcome: RowOutcome, label: string])[]
   ["not solved", "not solved yet"],
 ];
 
-/** `2 rows passed, 1 failed, 14 not solved yet.` */
-export function renderResultsSummary(results: readonly RowResult[]): string {
+/**
+ * `2 parts passed, 1 failed, 14 not solved yet.`
+ *
+ * @param noun - "row" in `--json` and Markdown, which scripts read
+ */
+export function renderResultsSummary(results: readonly RowResult[], noun: "part" | "row" = "part"): string {
   const count = (outcome: RowOutcome): number =>
     results.filter((result) => result.outcome === outcome).length;
-  const parts = [`${pluralize(count("passed"), "row")} passed`];
+  const parts = [`${pluralize(count("passed"), noun)} passed`];
   for (const [outcome, label] of OTHER_OUTCOMES) {
     if (count(outcome) > 0) parts.push(`${count(outcome)} ${label}`);
   }

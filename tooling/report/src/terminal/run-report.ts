@@ -164,7 +164,7 @@ export function renderCrash(
   { machineLoad, isBrief, code = null, columns }: CrashOptions,
 ): string {
   const style = createStyle(false, columns);
-  const lines = escapeControls(`The test crashed: ${isBrief ? briefReason : reason}`).split("\n");
+  const lines = escapeControls(`The test stopped: ${isBrief ? briefReason : reason}`).split("\n");
   const maxRows = isBrief ? BRIEF_SETUP_LISTING_ROWS : undefined;
   const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
   const isCrowded = isNodesFault !== true && overload.length === 0 && wasStartCrowded(machineLoad);

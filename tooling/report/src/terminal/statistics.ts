@@ -13,12 +13,12 @@ type Statistic = readonly [path: Path, describe: (value: number) => string];
 
 const round = (value: number): string => formatSignificant(value, 4);
 
-/** For broadcast and g-set. The terms are those of results.edn. */
+/** For broadcast and g-set. results.edn calls a value stable once every read has it, and stale if that took a while. */
 const SET_STATISTICS: readonly Statistic[] = [
-  [["workload", "stable-count"], (count) => `${count} stable`],
-  [["workload", "stale-count"], (count) => `${count} of these stale`],
+  [["workload", "stable-count"], (count) => `${count} reached every node`],
+  [["workload", "stale-count"], (count) => `${count} of these after a delay`],
   [["workload", "lost-count"], (count) => `${count} lost`],
-  [["workload", "stable-latencies", 0.5], (ms) => `stable latency ${round(ms)} ms (median)`],
+  [["workload", "stable-latencies", 0.5], (ms) => `latency ${round(ms)} ms (median)`],
   [["workload", "stable-latencies", 1], (ms) => `${round(ms)} ms (max)`],
 ];
 
@@ -68,7 +68,7 @@ function mayStillArrive(results: DatumRecord): boolean {
 function describeOutcomes(results: DatumRecord): readonly string[] {
   const { total, ok, fail, info, clientCrashes } = countOperations(results);
   if (ok === total) return [];
-  const parts = [`${ok} ok`, `${fail} fail`, `${info} info`];
+  const parts = [`${ok} succeeded`, `${fail} failed`, `${info} with unknown outcome`];
   const okFraction = lookupNumber(results, ["availability", "ok-fraction"]);
   if (okFraction !== undefined) {
     const decimals = Number.isInteger(okFraction) ? 0 : 3;
@@ -90,7 +90,7 @@ function describeClientCrashes(count: number): string {
 function describeLatencies({ median, p99, max }: Latencies, hasFailedOps: boolean): readonly string[] {
   const format = (ms: number): string => `${formatSignificant(ms, 3)} ms`;
   return [
-    `${hasFailedOps ? "with ok after" : "after"} ${format(median)} (median)`,
+    `${hasFailedOps ? "successful ones after" : "after"} ${format(median)} (median)`,
     `${format(p99)} (99 %)`,
     `${format(max)} (max)`,
   ];

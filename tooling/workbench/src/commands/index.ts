@@ -45,9 +45,9 @@ export const commands: readonly CommandEntry[] = [
   ]),
   ...underHeading("Search for bugs:", [
     entry("test", "test your nodes with one workload", "test"),
-    entry("sweep", "search for bugs with many seeds and random faults", "sweep"),
+    entry("sweep", "search for bugs in many runs with random faults", "sweep"),
     entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
-    entry("shrink", "shrink a failing run", "shrink"),
+    entry("shrink", "find a smaller run that fails in the same way", "shrink"),
     entry("failures", "summarise the failures of sweeps by cause", "failures"),
     entry("debug", "run one node of a stored run under a debugger", "debug"),
   ]),
@@ -103,10 +103,17 @@ Examples:
   glomers check store/latest                              judge a stored run again
   glomers sweep -w echo --module ./server.js --seeds 500  500 runs in virtual time, with random faults
   glomers explore -w broadcast --module ./server.js       try every message order of a small run
-  glomers shrink store/latest                             shrink a failing run
+  glomers shrink store/latest                             find a smaller run that fails too
   glomers debug store/latest                              debug the node that caused a failure
   glomers doctor                                          find missing dependencies
   glomers maelstrom install                               get the real Maelstrom
+
+Terms:
+  workload       what clients request, and the rules for the replies; for example echo or broadcast
+  run            one test of your nodes; it is valid if they kept the workload's rules
+  seed           the number from which a run draws its random choices
+  real time      the nodes are ordinary processes (--bin)
+  virtual time   the clock is simulated and skips waits; a seed repeats a run exactly (--module)
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`;

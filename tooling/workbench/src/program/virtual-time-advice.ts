@@ -13,7 +13,7 @@ import { isCommandLine, listNamedFiles } from "./command-line.ts";
 import { formatPythonProcess } from "./python-process.ts";
 
 export const REAL_TIME_NOTE =
-  "Nodes take no time in virtual time, so real time (--bin) decides the official limits.";
+  "Code takes no time on this simulated clock, so real time (--bin) decides the limits.";
 
 /** Go's linker puts a build id this close to the start of an executable. */
 const GO_HEADER_BYTES = 32_768;
@@ -38,7 +38,7 @@ export async function offerVirtualTime(
     return word === "--bin" || word.startsWith("--bin=") ? ["--module", module] : [word];
   });
   if (programArgs.length > 0) words.push("--", ...programArgs);
-  return `In virtual time, a seed repeats a run exactly: ${[getCliName(), ...words.map(shellQuote)].join(" ")}`;
+  return `On a simulated clock (virtual time), a run repeats exactly: ${[getCliName(), ...words.map(shellQuote)].join(" ")}`;
 }
 
 async function findSource(subject: Subject, directory: string): Promise<string | null> {

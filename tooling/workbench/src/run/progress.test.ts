@@ -10,13 +10,13 @@ function after(elapsed: number, ok: number, more: Partial<Progress> = {}): Progr
 describe("a line of progress", () => {
   it("shows the rate since the previous report", () => {
     expect(formatProgress(after(12, 11980, { info: 20 }), after(11, 11000), seconds(30))).toBe(
-      "12.0 s of 30 s   1000 ops/s   ok 11980   fail 0   info 20",
+      "12.0 s of 30 s   1000 ops/s   11980 succeeded   20 with unknown outcome",
     );
   });
 
   it("says whether a partition is on", () => {
     expect(formatProgress(after(2, 9, { partitioned: true }), null, seconds(10))).toBe(
-      "2.0 s of 10 s   4.5 ops/s   ok 9   fail 0   info 0   partition on",
+      "2.0 s of 10 s   4.5 ops/s   9 succeeded   network split",
     );
   });
 });
@@ -24,12 +24,12 @@ describe("a line of progress", () => {
 describe("a line of progress after the time limit", () => {
   it("shows how many operations are pending", () => {
     const line = formatProgress(after(12, 9, { inFlight: 2 }), after(11, 9), seconds(10));
-    expect(line).toBe("12.0 s   0.0 ops/s   ok 9   fail 0   info 0   waiting for 2");
+    expect(line).toBe("12.0 s   0.0 ops/s   9 succeeded   waiting for 2 replies");
   });
 
   it("mentions the recovery once no operation is pending", () => {
     const line = formatProgress(after(12, 9), after(11, 9), seconds(10));
-    expect(line).toBe("12.0 s   0.0 ops/s   ok 9   fail 0   info 0   waiting for recovery");
+    expect(line).toBe("12.0 s   0.0 ops/s   9 succeeded   letting the nodes catch up");
   });
 });
 

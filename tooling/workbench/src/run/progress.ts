@@ -14,7 +14,7 @@ const BAR_WIDTH = 20;
 /** The progress of a failed run in virtual time, between its verdict and its report. */
 export const SEEKING_CAUSE = "looking for the cause…";
 
-export const SHRINKING = "shrinking the run…";
+export const SHRINKING = "looking for a smaller run that fails too…";
 
 type ProgressOutput = Pick<Output, "interactive" | "status" | "print">;
 
@@ -54,7 +54,7 @@ export function createProgressObserver(output: ProgressOutput, timeLimit: Nanose
   };
 }
 
-/** For example: `12.0 s of 30 s   998 ops/s   ok 11980   fail 0   info 3   partition on`. */
+/** For example: `12.0 s of 30 s   998 ops/s   11980 succeeded   3 with unknown outcome   network split`. */
 export function formatProgress(
   progress: Progress,
   previous: Progress | null,
@@ -69,13 +69,18 @@ export function formatProgress(
   const fields = [
     isPastLimit ? time : `${time} of ${timeLimit / 1e9} s`,
     `${rate.toFixed(rate < 10 ? 1 : 0)} ops/s`,
-    `ok ${ok}`,
-    `fail ${fail}`,
-    `info ${info}`,
+    `${ok} succeeded`,
   ];
-  if (partitioned) fields.push("partition on");
-  if (isPastLimit) fields.push(inFlight > 0 ? `waiting for ${inFlight}` : "waiting for recovery");
+  if (fail > 0) fields.push(`${fail} failed`);
+  if (info > 0) fields.push(`${info} with unknown outcome`);
+  if (partitioned) fields.push("network split");
+  if (isPastLimit) fields.push(describeWait(inFlight));
   return fields.join("   ");
+}
+
+function describeWait(inFlight: number): string {
+  if (inFlight === 0) return "letting the nodes catch up";
+  return `waiting for ${inFlight} ${inFlight === 1 ? "reply" : "replies"}`;
 }
 
 /** @param fraction - is clamped, because a run goes on for a while after its time limit */

@@ -99,9 +99,11 @@ export async function watchAndRepeat(
       if (isCancelled) continue;
       if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
       expectedData ??= end.data;
-      if (earlierVerdicts.length > 0) output.print(`Before  ${earlierVerdicts.join(", ")}`);
+      const verdict = describeExitCode(code);
+      if (earlierVerdicts.length > 0)
+        output.print(`This run ${verdict}. Earlier runs: ${earlierVerdicts.join(", ")}`);
       output.print(`Waiting for a change in ${watched}. Press Ctrl-C to stop.`);
-      earlierVerdicts.unshift(`${describeExitCode(code)} at ${new Date().toLocaleTimeString()}`);
+      earlierVerdicts.unshift(`${verdict} at ${new Date().toLocaleTimeString()}`);
       earlierVerdicts.splice(MAX_EARLIER_VERDICTS);
       await change;
     }
@@ -124,7 +126,7 @@ function buildChildOptions(argv: readonly string[], hasRecovery: boolean): reado
 }
 
 function describeExitCode(code: number): string {
-  if (code === exitCode.valid) return "valid";
-  if (code === exitCode.invalid) return "invalid";
-  return code === exitCode.unknown ? "unknown" : "no verdict";
+  if (code === exitCode.valid) return "passed";
+  if (code === exitCode.invalid) return "failed";
+  return code === exitCode.unknown ? "had no verdict" : "ended with an error";
 }

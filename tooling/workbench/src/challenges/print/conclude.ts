@@ -122,7 +122,9 @@ export async function concludeFailure(
 }
 
 function stateVerdict({ id }: Challenge, { verdict: { run } }: DecidedRow): string {
-  return `Challenge ${id} failed${run === "official" ? "" : ` in the ${run} run`}.`;
+  if (run === "official") return `Challenge ${id} failed.`;
+  const when = run === "healthy cluster" ? "a test after" : "a short test before";
+  return `Challenge ${id} failed in the ${run} run, ${when} the official one.`;
 }
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {

@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { buildRepeatCommand, type Challenge, needsRealTime, OptionError } from "@gossip-glomers/engine";
 import {
   type RowResult,
+  renderOverviewLegend,
   renderResults,
   renderResultsSummary,
   type TestResult,
@@ -33,7 +34,7 @@ import { addUnsolvedRows, exitCodeForResults, sortByRow } from "../run/tabulate.
 import { concludeFailure, concludePass, describeBypassedProgram, renderAgain } from "./conclude.ts";
 import { describeChallenge } from "./describe-challenge.ts";
 import { findNextRow } from "./next-step.ts";
-import { type Headline, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
+import { type Headline, listNotes, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
 
@@ -78,7 +79,9 @@ function printForSolutions(
     rows.map(({ result }) => result),
     table,
   );
-  printResults(results, rows, context);
+  printResults(results, rows, options, context);
+  const ranRows = rows.map(({ row }) => row);
+  if (!options.verbose) context.output.print(renderOverviewLegend(ranRows, context.output.columns));
   const code = context.interruption.cause?.code ?? exitCodeForResults(results);
   if (code === exitCode.valid) notePartialPass(options, context);
   if (!options.virtual) return code;
@@ -113,7 +116,7 @@ async function printForOwnPrograms(
 
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
   const layout = chooseLayout(rows, isBrief, options);
-  if (layout === "table") printResults(results, started, context);
+  if (layout === "table") printResults(results, started, options, context);
   if (layout === "summary") {
     const unstartedIds = unstarted.map(({ row }) => row.id);
     const hasNotes = shown === undefined;
@@ -141,7 +144,7 @@ async function printForOwnPrograms(
 }
 
 /**
- * A summary lists the rows by their verdicts, and a table has each row's figures.
+ * A summary lists the rows by their verdicts, and a table has the figures and limits of those that did not pass.
  *
  * @param isBrief - whether the report of a failure has filled the screen
  */
@@ -161,14 +164,24 @@ function chooseLayout(
   return startedCount > 0 ? "table" : "none";
 }
 
-function printResults(results: readonly RowResult[], rows: readonly RowOutcome[], { output }: Context): void {
-  output.print(`\n${renderResults(results, output)}`);
+/** A row that has passed has printed its figures. Only `--verbose` repeats them, beside its limits. */
+function printResults(
+  results: readonly RowResult[],
+  rows: readonly RowOutcome[],
+  { verbose }: Options,
+  { output }: Context,
+): void {
+  const detailed = results.filter(({ outcome }) => verbose || outcome !== "passed");
+  const notes = listNotes(results.filter((result) => !detailed.includes(result)));
+  output.print("");
+  if (detailed.length > 0) output.print(renderResults(detailed, output));
+  for (const note of notes) output.print(wrapText(note, output.columns).join("\n"));
   output.print(renderResultsSummary(results));
   const excused = rows.find(isExcusedByLoad);
   if (excused === undefined) return;
   const isSolution = excused.outcome.program.origin === "solutions";
   const hint = isSolution ? " Or use --virtual: virtual time does not depend on the load." : "";
-  output.print(`Close other programs, and run the rows again that were not judged.${hint}`);
+  output.print(`Close other programs, and run the parts again that were not judged.${hint}`);
 }
 
 function isExcusedByLoad(row: RowOutcome): boolean {

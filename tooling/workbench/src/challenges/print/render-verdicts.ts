@@ -60,7 +60,7 @@ function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
 }
 
 /** Many rows have the same note. */
-function listNotes(results: readonly RowResult[]): readonly string[] {
+export function listNotes(results: readonly RowResult[]): readonly string[] {
   const idsByNote = new Map<string, readonly string[]>();
   for (const result of results) {
     if (!("notes" in result)) continue;

@@ -111,5 +111,8 @@ function summarizeHardRuns(hardRuns: readonly ExecutedRun[], isWatching: boolean
   const racing = hardRuns.find(({ evidence }) => evidence.isOnlyRace);
   if (racing !== undefined) return renderEarlyHeadline(racing.run.outcome);
   if (hardRuns.length === 0 || hardRuns.some(({ evidence }) => evidence.excuse === "too short")) return null;
-  return `✓ The hard runs have passed.${isWatching ? " Saving a file cancels the official run." : ""}`;
+  const next = isWatching
+    ? "Saving a file cancels the official one."
+    : "Now comes the challenge's official one.";
+  return `✓ The short tests have passed. ${next}`;
 }

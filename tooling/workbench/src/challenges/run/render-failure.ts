@@ -12,8 +12,8 @@ import {
 import {
   countRows,
   createStyle,
+  describeMeasures,
   escapeControls,
-  formatMeasures,
   renderBusyNote,
   renderCode,
   renderCommand,
@@ -129,7 +129,7 @@ function listFiguresBesideRace(
   presentation: Presentation,
 ): readonly string[] {
   if (!evidence.isOnlyRace || listRequirements(row).length === 0) return [];
-  const figures = `The official run: ${formatMeasures(row, new Map(verdict.metrics)).join(", ")}.`;
+  const figures = `The official run: ${describeMeasures(row, new Map(verdict.metrics))}.`;
   const lines = verdict.isOverBudget ? [] : [figures];
   if (objection !== null) lines.push(`✗ ${objection.story.headline} ${objection.story.because}`.trim());
   return lines.map((line) => wrap(line, presentation));

@@ -35,7 +35,7 @@ export function observeRun(
   function progress(latest: Progress): void {
     const { messages, operations } = counter;
     const hasCost = kind === "official" && messages > 0 && operations > 0;
-    const cost = hasCost ? `msgs/op ${formatMetric("msgs/op", messages / operations, 3)}` : undefined;
+    const cost = hasCost ? `${formatMetric("msgs/op", messages / operations, 3)} messages/op` : undefined;
     const text = joinFields([cost, formatProgress(latest, previous, timeLimit)]);
     previous = latest;
     onProgress({
@@ -57,8 +57,8 @@ export function renderForTerminal(label: string, progress: RowProgress, columns:
   return `${label}${known}\n${indented.slice(0, columns)}`;
 }
 
-export function renderForPipe(label: string, { known, stage, text }: RowProgress): string {
-  return `  ${label}${joinFields([known ?? undefined, stage, text])}`.trimEnd();
+export function renderForPipe(label: string, { stage, text }: Pick<RowProgress, "stage" | "text">): string {
+  return `  ${label}${joinFields([stage, text])}`.trimEnd();
 }
 
 function joinFields(fields: readonly (string | undefined)[]): string {

@@ -64,6 +64,7 @@ export async function runBatch(
     isSlow: storesPassingRuns,
     defersFailures,
     hasOtherRows: options.hasOtherRows,
+    isOverview: !isOwn && !options.verbose,
   };
   const postponed = new Map<string, Explain>();
 

@@ -65,7 +65,7 @@ async function run(
 it("challenges run in parallel, except those with many nodes", async () => {
   const { concurrentIds, out } = await run(["1", "3a", "3d", "3e"], () => passing);
   expect(concurrentIds).toEqual(["3d", "3e", "1", "1 3a"]);
-  expect(out).toMatch(/▶ 3d .*\n✓ 3d +0\.0 s {3}msgs\/op 0\.5, .* {3}store\/1\n/);
+  expect(out).toMatch(/▶ 3d .*\n✓ 3d +0\.0 s {3}0\.5 messages per operation, .* {3}store\/1\n/);
   expect(out).not.toContain("a note");
 });
 
@@ -81,7 +81,7 @@ it("a failure on a busy machine is repeated alone, and leaves a warning that nam
     id === "3d" && attempt === 1 ? delayed : passing,
   );
   expect(concurrentIds).toEqual(["3d", "4", "3d"]);
-  expect(out).toContain("↻ 3d  the machine was too busy; running this row again alone");
+  expect(out).toContain("↻ 3d  the machine was too busy; running this part again alone");
   const warning = { kind: "unrepeated-failure", cause: expect.stringMatching(/ store\/1$/) };
   expect(results.get("3d")).toMatchObject({
     verdict: { outcome: "passed" },

@@ -4,7 +4,12 @@
  * challenge, on our simulator or on Maelstrom.
  */
 import type { Challenge, Verdict } from "@gossip-glomers/engine";
-import { formatMeasures } from "@gossip-glomers/report/terminal";
+import {
+  describeMeasures,
+  renderOverviewFigures,
+  renderOverviewHeading,
+  renderOverviewLine,
+} from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
 import type { Context } from "../../cli/context.ts";
 import { forEachConcurrently } from "../../run/concurrency-limit.ts";
@@ -32,6 +37,8 @@ const LARGE_CLUSTER_NODES = 10;
 /** In a pipe every line of progress stays, so there are few. */
 const PIPE_INTERVAL_MS = 15_000;
 
+const OVERLAP_REASON = "other parts ran beside it";
+
 interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
   readonly jobs: number;
@@ -44,6 +51,8 @@ interface SchedulingOptions {
   readonly defersFailures?: boolean;
   /** Whether the command runs further rows, before or after these. */
   readonly hasOtherRows?: boolean;
+  /** Prints the verdicts as the lines of one table. */
+  readonly isOverview?: boolean;
 }
 
 export async function scheduleRows<Task extends { readonly row: Challenge }>(
@@ -55,6 +64,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     isSlow = isRealTime,
     defersFailures = false,
     hasOtherRows = false,
+    isOverview = false,
   }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
   run: (task: Task, onProgress: ProgressListener, overlapsWith: Overlap) => Promise<ChallengeResult>,
@@ -68,7 +78,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     const lines = [...progressById].map(([id, progress]) =>
       renderForTerminal(id.padEnd(ID_COLUMN_WIDTH), progress, output.columns),
     );
-    if (tasks.length > 1) lines.push(`${results.size} of ${tasks.length} rows finished`);
+    if (tasks.length > 1) lines.push(`${results.size} of ${tasks.length} parts finished`);
     output.status(lines.join("\n"));
   }
 
@@ -77,10 +87,14 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     const label = row.id.padEnd(ID_COLUMN_WIDTH);
     const start = performance.now();
     let lastPrintedAt = start;
+    let printedKnown: string | null = null;
     const isOnlyReport = defersFailures && tasks.length === 1 && !hasOtherRows;
 
     function printLine(mark: string, text: string): void {
-      output.print(`${mark} ${label}${((performance.now() - start) / 1000).toFixed(1)} s   ${text}`);
+      const time = `${((performance.now() - start) / 1000).toFixed(1)} s`;
+      output.print(
+        isOverview ? renderOverviewLine(mark, row, time, text) : `${mark} ${label}${time}   ${text}`,
+      );
     }
 
     function printShortfalls({ verdict, falseStart }: Decision): void {
@@ -103,12 +117,15 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
       showStatus();
       if (output.interactive || !isSlow || performance.now() - lastPrintedAt < PIPE_INTERVAL_MS) return;
       lastPrintedAt = performance.now();
+      const { known = null } = progress;
+      if (known !== null && known !== printedKnown) output.print(renderForPipe(label, { text: known }));
+      printedKnown = known;
       output.print(renderForPipe(label, progress));
     }
 
     onProgress({ text: "starting nodes" });
     // A pipe shows no status, and half a minute without output would look like a hang.
-    if (!output.interactive && isSlow) output.print(`▶ ${label}${row.what}`);
+    if (!output.interactive && isSlow && !isOverview) output.print(`▶ ${label}${row.what}`);
     const result = { ...(await run(task, onProgress, overlapsWith)), tookMs: performance.now() - start };
     progressById.delete(row.id);
     results.set(row.id, result);
@@ -117,7 +134,12 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
       printLine(yellow("–"), `interrupted   ${result.store ?? ""}`.trimEnd());
     if (result.kind === "decided") {
       const { verdict, report } = result;
-      if (verdict.outcome === "passed") printLine(green("✓"), describePass(row, result));
+      if (verdict.outcome === "passed") {
+        const text = isOverview
+          ? renderOverviewFigures(row, new Map(verdict.metrics))
+          : describePass(row, result);
+        printLine(green("✓"), text);
+      }
       if (!defersFailures && report.text !== "" && verdict.doubt?.kind !== "overlap")
         output.print(`\n${report.text}\n`);
     }
@@ -133,6 +155,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     });
   }
 
+  if (isOverview) output.print(`\n${renderOverviewHeading(tasks.map(({ row }) => row))}`);
   const soloTasks = tasks.filter(({ row }) => isRealTime && listNodes(row).length >= LARGE_CLUSTER_NODES);
   const parallelTasks = tasks.filter((task) => !soloTasks.includes(task));
   await runGroup(soloTasks, 1);
@@ -143,8 +166,8 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     if (first?.kind !== "decided" || isInterrupted()) continue;
     const { doubt } = first.verdict;
     if (doubt?.kind !== "overlap" && doubt?.kind !== "load") continue;
-    const reason = doubt.kind === "load" ? "the machine was too busy" : doubt.reason;
-    output.print(`↻ ${task.row.id}  ${reason}; running this row again alone`);
+    const reason = doubt.kind === "load" ? "the machine was too busy" : OVERLAP_REASON;
+    output.print(`↻ ${task.row.id}  ${reason}; running this part again alone`);
     const second = await runAttempt(task, "none");
     if (second.kind === "decided") results.set(task.row.id, withFirstAttempt(second, first, doubt.kind));
   }
@@ -181,11 +204,12 @@ function describeShortfalls({ shortfalls, doubt }: Verdict): string {
   const text = shortfalls.join("; ");
   if (doubt === null) return text;
   if (doubt.kind === "virtual time") return doubt.reason;
+  if (doubt.kind === "overlap") return `${text}, but ${OVERLAP_REASON}`;
   return doubt.kind === "load" ? `${text}, on a busy machine` : `${text}, but ${doubt.reason}`;
 }
 
-/** The notes stand in the table of results. */
+/** The notes follow when all rows have ended. The page's address names the run's folder, too. */
 function describePass(row: Challenge, { verdict, report: { store, pageUrl } }: DecidedRow): string {
-  const line = `${formatMeasures(row, new Map(verdict.metrics)).join(", ")}   ${store ?? ""}`.trimEnd();
-  return pageUrl === null ? line : `${line}\n  Page  ${pageUrl}`;
+  const measures = describeMeasures(row, new Map(verdict.metrics));
+  return pageUrl === null ? `${measures}   ${store ?? ""}`.trimEnd() : `${measures}\n  Page  ${pageUrl}`;
 }

@@ -49,8 +49,8 @@ it.each([
 });
 
 it("the summary counts each outcome separately", () => {
-  expect(renderResultsSummary([passed])).toBe("1 row passed.");
+  expect(renderResultsSummary([passed])).toBe("1 part passed.");
   expect(renderResultsSummary([passed, passed, failed, inconclusive, notRun, open])).toBe(
-    "2 rows passed, 1 failed, 1 not judged, 1 not run, 1 not solved yet.",
+    "2 parts passed, 1 failed, 1 not judged, 1 not run, 1 not solved yet.",
   );
 });

@@ -24,7 +24,7 @@ interface Clocks {
   readonly notify: (line: string) => void;
 }
 
-const WHOLE_ROW = "This row";
+const WHOLE_ROW = "This part";
 
 export function createTwoClockRunner({ virtual, openRealTime, directory, signal, notify }: Clocks): Runner {
   let realTime: Runner | null = null;

@@ -40,7 +40,7 @@ export const maelstromChallenges = defineCommand({
   description:
     "Runs the official Gossip Glomers challenges on the real Maelstrom, with the solutions in this workspace, and " +
     "checks the results against the official limits and this project's own targets.",
-  operands: [["[rows...]", "rows of the table (2, 3d), or a package (broadcast); all by default"]],
+  operands: [["[parts...]", "parts of the challenges (2, 3d), or a package (broadcast); all by default"]],
   options: {
     list: flag({ flags: "--list", description: "print the table without running anything" }),
     solutions: flag({
@@ -51,26 +51,26 @@ export const maelstromChallenges = defineCommand({
       flags: "--jobs <n>",
       fallback: "1",
       parse: integerFrom(1),
-      description: "maximum number of rows in parallel; each needs about two cores",
+      description: "maximum number of parts in parallel; each needs about two cores",
     }),
     store: textOption(
       "--store <dir>",
-      "folder for stored runs, with a subfolder for each row",
+      "folder for stored runs, with a subfolder for each part",
       "store/maelstrom",
     ),
     json: textOption("--json <file>", "write the results to this file, as JSON"),
     summary: textOption("--summary <file>", "write the table to this file, as Markdown"),
   },
   help: `Examples:
-  glomers maelstrom challenges                    every row that is solved
-  glomers maelstrom challenges 3d broadcast       one row; all rows of a package
+  glomers maelstrom challenges                    every part that is solved
+  glomers maelstrom challenges 3d broadcast       one part; all parts of a package
   glomers maelstrom challenges 2 --summary summary.md --json results.json
 
-Each row has a folder in the store, with Maelstrom's output in output.log and the run in store/latest.
+Each part has a folder in the store, with Maelstrom's output in output.log and the run in store/latest.
 
 Exit codes:
-  0 every row met its limits and targets   1 a row failed
-  2 a row was not judged, because the machine was too busy for it twice
+  0 every part met its limits and targets   1 a part failed
+  2 a part was not judged, because the machine was too busy for it twice
   254 bad arguments, or Maelstrom or Java is missing   130, 143 interrupted`,
   read: ({ operands, values }) => ({
     ...selectChallenges(operands),

@@ -1,0 +1,64 @@
+/** Words the measures of a challenge for the screen. `--json` and Markdown have the metrics' own names. */
+import {
+  type Challenge,
+  formatMetric,
+  listRequirements,
+  type MetricName,
+  type Metrics,
+} from "@gossip-glomers/engine/data";
+
+type Measure = readonly [name: MetricName, value: number];
+
+/** Returns the traffic, and the measures that the row has requirements on. */
+export function selectMeasures(row: Challenge, measures: Metrics): readonly Measure[] {
+  const names = new Set<MetricName>(["msgs/op"]);
+  if (measures.get("server bytes") !== 0) names.add("server bytes");
+  for (const { measure } of listRequirements(row)) names.add(measure);
+  if (requiresAvailability(row)) names.add("availability");
+  const selected: Measure[] = [];
+  for (const name of names) {
+    const value = measures.get(name) ?? null;
+    if (value !== null) selected.push([name, value]);
+  }
+  return selected;
+}
+
+export function requiresAvailability(row: Challenge): boolean {
+  return row.args.includes("--availability");
+}
+
+/** `1.65 messages per operation, 901.8 kB between nodes, max latency 299 ms` */
+export function describeMeasures(row: Challenge, measures: Metrics): string {
+  // Two measures say that there were no messages.
+  return [...new Set(selectMeasures(row, measures).map(describeMeasure))].join(", ");
+}
+
+const NO_MESSAGES = "no messages between nodes";
+
+function describeMeasure([name, value]: Measure): string {
+  const amount = formatMetric(name, value);
+  switch (name) {
+    case "msgs/op":
+      return value === 0 ? NO_MESSAGES : `${amount} messages per operation`;
+    case "server messages":
+      return value === 0 ? NO_MESSAGES : `${amount} messages between nodes`;
+    case "server bytes":
+      return `${amount} between nodes`;
+    case "availability":
+      // Rounding to the nearest would turn a few failures into 100 %.
+      return `${Math.floor(value * 10_000) / 100} % available`;
+    case "median latency":
+    case "max latency":
+      return `${name} ${amount}`;
+    case "max side latency":
+      return `max latency ${amount} within a side of a partition`;
+    case "worst lag":
+      return `polls at most ${amount} behind`;
+    case "failed sends while cut":
+      return `${amount} sends failed during partitions`;
+    case "unstored adds":
+      return `${amount} adds acknowledged before they were stored`;
+    case "anomalies vs. causal":
+      return `${amount} violations of causal consistency`;
+  }
+}
