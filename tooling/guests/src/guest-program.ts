@@ -1,6 +1,6 @@
 /**
- * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, and a module that exports
- * `server`. Each has two steps:
+ * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, Rust, and a module that
+ * exports `server`. Each has two steps:
  *
  * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
  * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
@@ -14,6 +14,7 @@ import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
 import { isPythonProgram } from "./python/build/start.ts";
 import type { PythonProgram } from "./python/program.ts";
+import type { RustProgram } from "./rust/program.ts";
 import type { ServerProgram } from "./server/program.ts";
 
 /**
@@ -21,7 +22,7 @@ import type { ServerProgram } from "./server/program.ts";
  * functions and instances of classes do not.
  */
 export type GuestProgram =
-  ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | ServerProgram;
+  ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | RustProgram | ServerProgram;
 
 interface BuildOptions {
   /** The user's working directory. Source locations are paths from there. */
@@ -69,7 +70,7 @@ export async function buildGuestProgram(
   }
 }
 
-async function detectLanguage(path: string): Promise<GuestProgram["language"]> {
+async function detectLanguage(path: string): Promise<Exclude<GuestProgram["language"], "rust">> {
   if (isGoProgram(path)) return "go";
   if (isPythonProgram(path)) return "python";
   return (await isJavaScriptProgram(path)) ? "javascript" : "server";

@@ -303,13 +303,15 @@ class GuestNode implements HostedNode, GuestSystem {
     if (flood !== null) this.#abortForFlood("stderr", this.#stderr.output, flood);
   }
 
-  exit(code: number): void {
+  exit(status: number | string): void {
     if (this.#state !== "running") return;
     this.#stdout.end();
     this.#stderr.output.end();
     this.#state = "ended";
     const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.output.tail };
-    this.#context.faults.report({ fault: "exited", code, signal: null, ...tails });
+    const cause =
+      typeof status === "number" ? { code: status, signal: null } : { code: null, signal: status };
+    this.#context.faults.report({ fault: "exited", ...cause, ...tails });
   }
 
   reportFault(fault: NodeFault): void {

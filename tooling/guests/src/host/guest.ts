@@ -43,8 +43,11 @@ export interface GuestSystem {
   writeStdout(text: string, source?: SourceLocation): void;
   /** @throws {RunAborted} if the node floods its output */
   writeStderr(text: string): void;
-  /** Ends the process, which is a node fault. This returns, but the host ignores the guest from then on. */
-  exit(code: number): void;
+  /**
+   * Ends the process, which is a node fault. This returns, but the host ignores the guest from then on.
+   * @param status - the exit code, or the name of the signal that has killed it
+   */
+  exit(status: number | string): void;
   reportFault(fault: NodeFault): void;
   reportPreemption(preemption: Preemption): void;
   /**

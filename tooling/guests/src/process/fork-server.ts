@@ -4,7 +4,7 @@ import { closeSync, constants, openSync, readFileSync } from "node:fs";
 import { Channel, ProcessLost } from "./channel.ts";
 import { type Keeper, openPlaceholder } from "./keeper.ts";
 import { trackMemory } from "./memory.ts";
-import { ProtocolError, type Reply, readNumber } from "./protocol.ts";
+import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 export interface ServerCommand {
   readonly executable: string;
@@ -55,24 +55,38 @@ export class ForkServer {
 
   /** @throws {ServerFailed} */
   fork({ seed, pid }: Identity): Channel {
-    try {
-      this.#channel ??= this.#connect();
+    return this.#use((channel) => {
       const requests = this.#keeper.createPath();
-      const realPid = readPid(this.#channel.exchange(`fork ${seed} ${pid}`, requests));
+      const realPid = readPid(channel.exchange(`fork ${seed} ${pid}`, requests));
       trackMemory(realPid);
       const placeholder = openPlaceholder(requests);
       return new Channel(this.#keeper, realPid, openSync(requests, constants.O_WRONLY), placeholder);
+    });
+  }
+
+  /**
+   * Sends a request that only this language's server knows. No node may be about to reply.
+   * @throws {ServerFailed}
+   */
+  ask(head: string): readonly Effect[] {
+    return this.#use((channel) => channel.exchange(head).effects);
+  }
+
+  close(): void {
+    closeSync(this.#requestFd);
+    closeSync(this.#logFd);
+  }
+
+  #use<Result>(action: (channel: Channel) => Result): Result {
+    try {
+      this.#channel ??= this.#connect();
+      return action(this.#channel);
     } catch (error) {
       if (!(error instanceof ProcessLost || error instanceof ProtocolError)) throw error;
       this.#keeper.close();
       const lastLine = readFileSync(this.#logFd, "utf8").trim().split("\n").at(-1);
       throw new ServerFailed(lastLine || error.message);
     }
-  }
-
-  close(): void {
-    closeSync(this.#requestFd);
-    closeSync(this.#logFd);
   }
 
   #connect(): Channel {

@@ -14,6 +14,9 @@ import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";
 import { type Effect, ProtocolError, type Reply, readNumber, readString } from "./protocol.ts";
 
+/** No such folder exists. A node that uses it needs real time, and one that only logs its name repeats its trace. */
+export const DATA_DIRECTORY = "/glomers-data";
+
 const BIN_ADVICE = "Run the program in real time, with --bin.";
 
 const MAX_PRINTED_FRAMES = 10;
@@ -115,6 +118,9 @@ export class ProcessGuest implements Guest {
         // As on Unix, only the lowest byte of the code survives.
         system.exit(readNumber(effect, 1) & 0xff);
         break;
+      case "signal":
+        system.exit(readString(effect, 1));
+        break;
       case "lack":
         this.#abortForLack(readString(effect, 1) + this.#describePlace(effect));
         break;
@@ -143,7 +149,11 @@ export class ProcessGuest implements Guest {
   }
 
   #describePlace(effect: Effect): string {
-    return effect[2] === undefined ? "" : ` at ${describeLine(effect, this.#options.directory)}`;
+    const { instrumentation, directory } = this.#options;
+    if (effect[2] === undefined) return "";
+    if (instrumentation.locateLack === undefined) return ` at ${describeLine(effect, directory)}`;
+    const source = instrumentation.locateLack(effect);
+    return source === undefined ? "" : ` at ${source.file}:${source.line}`;
   }
 }
 

@@ -12,6 +12,7 @@ import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
 import { loadPython } from "../python/run/python-guest.ts";
 import type { Recorder } from "../record/recorder.ts";
+import { loadRust } from "../rust/run/rust-guest.ts";
 import { describeServerStack, loadServer } from "../server/load-server.ts";
 
 /** The bundle has this entry point beside the worker's. */
@@ -33,7 +34,7 @@ export type CreateNodes = (onStep: (node: string) => void) => Nodes;
 export interface LoadedProgram {
   /** Called once per run. */
   prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateNodes;
-  /** Absent if each process has a thread of its own, which a recorder cannot follow. */
+  /** Absent if no recorder can follow the program: it is native code, or each process has a thread of its own. */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
@@ -42,7 +43,7 @@ export interface LoadedProgram {
 }
 
 /**
- * A Go or Python program, or a server, can replace another of its kind. A JavaScript program takes over its thread for good.
+ * A JavaScript program takes over its thread for good. Any other can be replaced by one of its kind.
  *
  * @throws {InvalidValue} if a server's module throws, or lacks an export
  */
@@ -77,6 +78,15 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
         prepareRecording: async ({ preemptMs }, recorder) =>
           asProcesses(prepareRun(preemptMs ?? 0, recorder)),
         describeStack,
+        close,
+      };
+    }
+    case "rust": {
+      const { prepareRun, close } = loadRust(program);
+      return {
+        prepareRun: ({ preemptMs }, omitsSourceLines = false) =>
+          asProcesses(prepareRun(preemptMs ?? 0, omitsSourceLines)),
+        describeStack: () => [],
         close,
       };
     }

@@ -2,7 +2,7 @@
 import type { CreateGuest } from "../../host/guest.ts";
 import type { ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
-import { describeProcessStack, ProcessGuest } from "../../process/process-guest.ts";
+import { DATA_DIRECTORY, describeProcessStack, ProcessGuest } from "../../process/process-guest.ts";
 import { ServerPool } from "../../process/server-pool.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import type { PythonProgram } from "../program.ts";
@@ -10,9 +10,6 @@ import { Compiler } from "../record/compiler.ts";
 import { PythonInstrumentation } from "../record/instrumentation.ts";
 import { RUNNER_ARGS } from "../runner.ts";
 import { createHashSeeds } from "./hash-seeds.ts";
-
-/** No such folder exists. A node that uses it needs real time, and one that only logs its name repeats its trace. */
-const DATA_DIRECTORY = "/glomers-data";
 
 export interface LoadedPython {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is preempted. */

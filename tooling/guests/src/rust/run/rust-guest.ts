@@ -1,0 +1,63 @@
+/** Runs an unchanged Rust program as a guest: each node is a process, forked from one that has loaded the shim. */
+import { getOrAdd } from "@gossip-glomers/history";
+import type { CreateGuest } from "../../host/guest.ts";
+import type { ForkServer, ServerCommand } from "../../process/fork-server.ts";
+import { createIdentities } from "../../process/identities.ts";
+import { DATA_DIRECTORY, ProcessGuest } from "../../process/process-guest.ts";
+import { ProtocolError, readString } from "../../process/protocol.ts";
+import { ServerPool } from "../../process/server-pool.ts";
+import type { RustProgram } from "../program.ts";
+import { RustInstrumentation } from "../record/instrumentation.ts";
+
+export interface LoadedRust {
+  /** Called once per run. With a `maxPauseMs` of 0, no thread is paused. */
+  prepareRun(maxPauseMs: number, omitsSourceLines: boolean): CreateGuest;
+  /** Ends the fork servers. The end of the thread does that too. */
+  close(): void;
+}
+
+export function loadRust(program: RustProgram): LoadedRust {
+  const { directory } = program;
+  const servers = new ServerPool();
+  const descriptions = new Map<number, string>();
+
+  function getServer(notesSenders: boolean): ForkServer {
+    return servers.get(String(notesSenders), () => describeServer(program, notesSenders));
+  }
+
+  function prepareRun(maxPauseMs: number, omitsSourceLines: boolean): CreateGuest {
+    const chooseIdentity = createIdentities();
+    return (system) => {
+      const server = getServer(!omitsSourceLines);
+      const identity = chooseIdentity(system);
+      const describe = (offset: number): string =>
+        getOrAdd(descriptions, offset, () => describeOffset(server, offset));
+      const instrumentation = new RustInstrumentation(system, { program, describe, maxPauseMs });
+      return new ProcessGuest(system, { fork: () => server.fork(identity), instrumentation, directory });
+    };
+  }
+
+  return { prepareRun, close: () => servers.close() };
+}
+
+/** The shim's `settings.rs` reads its variables, and hides them from the program. */
+function describeServer(program: RustProgram, notesSenders: boolean): ServerCommand {
+  const { executable, args, lockHook } = program;
+  const env = {
+    TZ: "UTC",
+    ...program.environment,
+    ...program.env,
+    GLOMERS_DATA_DIR: DATA_DIRECTORY,
+    LD_PRELOAD: program.shim,
+    GLOMERS_SHIM_SENDERS: notesSenders ? "1" : "0",
+    GLOMERS_SHIM_LOCK_HOOK: lockHook === null ? "" : `${lockHook.panicCount} ${lockHook.slowPath}`,
+  };
+  return { executable, args, directory: program.workingDirectory ?? program.directory, env };
+}
+
+/** Returns std's backtrace for one return address in the executable. */
+function describeOffset(server: ForkServer, offset: number): string {
+  const [effect] = server.ask(`describe ${offset}`);
+  if (effect?.[0] !== "symbols") throw new ProtocolError("the server has not described an address");
+  return Buffer.from(readString(effect, 1), "latin1").toString("utf8");
+}

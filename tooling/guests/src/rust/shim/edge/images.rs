@@ -1,0 +1,91 @@
+//! Finds where the executable and the shim are in memory.
+
+use std::ffi::{c_char, c_int};
+use std::ops::Range;
+use std::slice;
+use std::sync::OnceLock;
+
+const PT_LOAD: u32 = 1;
+const PT_GNU_RELRO: u32 = 0x6474_e552;
+
+/// `Elf64_Phdr`.
+#[repr(C)]
+struct Segment {
+    kind: u32,
+    flags: u32,
+    file_offset: usize,
+    address: usize,
+    physical_address: usize,
+    file_size: usize,
+    size: usize,
+    alignment: usize,
+}
+
+/// The start of `struct dl_phdr_info`.
+#[repr(C)]
+struct LoadedObject {
+    base: usize,
+    name: *const c_char,
+    segments: *const Segment,
+    segment_count: u16,
+}
+
+#[allow(improper_ctypes)] // libc only passes the vector on.
+extern "C" {
+    fn dl_iterate_phdr(
+        visit: extern "C" fn(&LoadedObject, usize, &mut Vec<Image>) -> c_int,
+        images: &mut Vec<Image>,
+    ) -> c_int;
+}
+
+/// A loaded ELF file.
+pub struct Image {
+    /// An address in memory is this plus the address in the file.
+    pub base: usize,
+    loaded: Vec<Range<usize>>,
+    /// The tables that the loader has filled with addresses, and then made read-only.
+    pub relocated: Option<Range<usize>>,
+}
+
+impl Image {
+    pub fn contains(&self, address: usize) -> bool {
+        self.loaded.iter().any(|range| range.contains(&address))
+    }
+}
+
+pub fn executable() -> &'static Image {
+    &list()[0]
+}
+
+pub fn shim() -> &'static Image {
+    let own_address = shim as *const () as usize;
+    list().iter().find(|image| image.contains(own_address)).expect("the shim is loaded")
+}
+
+/// The executable comes first.
+fn list() -> &'static [Image] {
+    static IMAGES: OnceLock<Vec<Image>> = OnceLock::new();
+    IMAGES.get_or_init(|| {
+        let mut images = Vec::new();
+        // SAFETY: libc passes the vector on to `add_image`, and does not keep it.
+        unsafe { dl_iterate_phdr(add_image, &mut images) };
+        images
+    })
+}
+
+extern "C" fn add_image(object: &LoadedObject, _size: usize, images: &mut Vec<Image>) -> c_int {
+    // SAFETY: The loader has mapped this many program headers.
+    let segments = unsafe { slice::from_raw_parts(object.segments, object.segment_count.into()) };
+    let find_ranges = |kind| {
+        segments.iter().filter(move |segment| segment.kind == kind).map(|segment| {
+            let start = object.base + segment.address;
+            start..start + segment.size
+        })
+    };
+    images.push(Image {
+        base: object.base,
+        loaded: find_ranges(PT_LOAD).collect(),
+        relocated: find_ranges(PT_GNU_RELRO).next(),
+    });
+    0
+}

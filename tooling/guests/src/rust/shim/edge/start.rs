@@ -1,0 +1,39 @@
+//! The shim's entry point, which the loader calls before any code of the executable.
+
+use std::ffi::{c_char, c_int};
+
+use super::{allocator, gate, kernel, lock_hook, process, signals};
+use crate::settings::Settings;
+use crate::{fork_server, lacks, node, turns};
+
+#[used]
+#[link_section = ".init_array"]
+static CONSTRUCTOR: unsafe extern "C" fn(c_int, *const *const c_char) = start;
+
+/// Returns only in a node, at the start of its first turn.
+unsafe extern "C" fn start(_count: c_int, arguments: *const *const c_char) {
+    let Some(settings) = Settings::read() else { return };
+    // SAFETY: glibc passes `argv` to each constructor.
+    unsafe { process::restart_at_fixed_addresses(arguments) };
+    Settings::hide();
+    // The simulator quotes the last line of a server that has failed.
+    std::panic::set_hook(Box::new(|panic| eprintln!("the shim {}", panic.to_string().replace('\n', " "))));
+    if let Err(error) = allocator::map_heap() {
+        eprintln!("the addresses for its heap cannot be reserved: {error}");
+        kernel::exit();
+    }
+    if let Some(hook) = &settings.lock_hook {
+        // SAFETY: The build has read the offsets from this executable.
+        unsafe { lock_hook::install(hook) };
+    }
+
+    let identity = fork_server::serve();
+
+    node::create(identity, &settings);
+    node::with(turns::await_turn);
+    signals::install();
+    if let Err(error) = process::confine() {
+        lacks::give_up(&format!("runs on a kernel that refuses a seccomp filter ({error})"));
+    }
+    gate::set_in_program(true);
+}

@@ -1,0 +1,38 @@
+//! Finds the functions and source lines of an address, with the reader of debug information in the shim's own std.
+//!
+//! That reader is reachable only through `Backtrace`. So the linker redirects the calls with which std walks the stack
+//! (see `shim.ts`), and std sees a stack that consists of the one address.
+
+use std::backtrace::Backtrace;
+use std::ffi::{c_int, c_void};
+use std::ptr::NonNull;
+use std::sync::atomic::{AtomicUsize, Ordering};
+
+use super::images;
+
+static ADDRESS: AtomicUsize = AtomicUsize::new(0);
+
+/// Returns a backtrace in its full form. It has several frames if calls were inlined at this return address.
+pub fn describe(offset: usize) -> String {
+    ADDRESS.store(images::executable().base + offset, Ordering::Relaxed);
+    format!("{:#}", Backtrace::force_capture())
+}
+
+#[no_mangle]
+unsafe extern "C" fn __wrap__Unwind_Backtrace(
+    visit: unsafe extern "C" fn(*mut c_void, *mut c_void) -> c_int,
+    argument: *mut c_void,
+) -> c_int {
+    // SAFETY: std passes the frame only to the two functions below, which ignore it.
+    unsafe { visit(NonNull::dangling().as_ptr(), argument) }
+}
+
+#[no_mangle]
+extern "C" fn __wrap__Unwind_GetIP(_frame: *mut c_void) -> usize {
+    ADDRESS.load(Ordering::Relaxed)
+}
+
+#[no_mangle]
+extern "C" fn __wrap__Unwind_GetCFA(_frame: *mut c_void) -> usize {
+    0
+}

@@ -1,0 +1,60 @@
+//! The process that the simulator starts. It stops before the program's `main`, and forks the nodes.
+
+use std::ffi::OsStr;
+use std::fs::{self, File};
+use std::os::fd::AsRawFd;
+use std::os::unix::ffi::OsStrExt;
+use std::path::Path;
+
+use crate::channel::{self, REQUESTS_FD};
+use crate::edge::{kernel, process, symbols};
+use crate::protocol::{Effects, Identity, Item, Request};
+
+/// Returns only in a node.
+pub fn serve() -> Identity {
+    loop {
+        let (request, payload) = channel::receive();
+        match request {
+            Request::Start => {
+                if !fork() {
+                    kernel::exit();
+                }
+                process::reap_children_automatically();
+            }
+            Request::Fork(identity) => {
+                let requests = Path::new(OsStr::from_bytes(&payload));
+                process::create_fifo(requests).expect("the keeper's folder is writable");
+                if fork() {
+                    read_requests_from(requests);
+                    return identity;
+                }
+            }
+            // The nodes have this process's addresses, so the debug information is read only once.
+            Request::Describe(offset) => reply("symbols", Item::Bytes(symbols::describe(offset).as_bytes())),
+            _ => panic!("the fork server has got a request for a node"),
+        }
+    }
+}
+
+/// Returns true in the child.
+fn fork() -> bool {
+    let pid = process::fork().expect("the machine has room for another process");
+    if pid != 0 {
+        reply("forked", Item::Number(pid.into()));
+    }
+    pid == 0
+}
+
+fn reply(kind: &str, item: Item) {
+    let mut effects = Effects::default();
+    effects.add(kind, &[item]);
+    channel::send(&effects.take_reply(0, None));
+}
+
+fn read_requests_from(fifo: &Path) {
+    // The FIFO is gone if the simulator has ended meanwhile.
+    let Ok(file) = File::open(fifo) else { kernel::exit() };
+    kernel::duplicate(file.as_raw_fd(), REQUESTS_FD).expect("both descriptors are open");
+    // The keeper removes whatever is left.
+    let _ = fs::remove_file(fifo);
+}

@@ -1,0 +1,59 @@
+//! Chooses the addresses of the program's allocations, so that they are the same in every run. A program's behaviour
+//! may depend on them: parking_lot, and so tokio, hashes the address of each lock.
+//!
+//! This is segregated storage. Each *class*, a power of two, has a region of its own. So a block needs no header, and
+//! is aligned to its size.
+
+/// Far from where Linux puts executables, libraries and stacks.
+pub const HEAP_START: usize = 0x20_0000_0000;
+pub const HEAP_BYTES: usize = CLASS_COUNT * REGION_BYTES;
+
+const REGION_BYTES: usize = 1 << 31;
+const MIN_BLOCK_BYTES: usize = 16;
+/// Blocks of more than 1 MiB are left to libc, which gives their memory back to the kernel.
+const CLASS_COUNT: usize = 17;
+
+#[derive(Default)]
+struct Region {
+    used_bytes: usize,
+    free_blocks: Vec<usize>,
+}
+
+#[derive(Default)]
+pub struct Heap {
+    regions: [Region; CLASS_COUNT],
+}
+
+impl Heap {
+    /// Returns `None` if the block is too large, or its region is full.
+    pub fn allocate(&mut self, size: usize) -> Option<usize> {
+        let block_bytes = size.max(MIN_BLOCK_BYTES).checked_next_power_of_two()?;
+        let class = (block_bytes / MIN_BLOCK_BYTES).ilog2() as usize;
+        let region = self.regions.get_mut(class)?;
+        if let Some(block) = region.free_blocks.pop() {
+            return Some(block);
+        }
+        if region.used_bytes == REGION_BYTES {
+            return None;
+        }
+        let block = HEAP_START + class * REGION_BYTES + region.used_bytes;
+        region.used_bytes += block_bytes;
+        Some(block)
+    }
+
+    pub fn free(&mut self, block: usize) {
+        if let Some(class) = find_class(block) {
+            self.regions[class].free_blocks.push(block);
+        }
+    }
+}
+
+/// Returns `None` if the block is not in this heap.
+pub fn measure_block(block: usize) -> Option<usize> {
+    find_class(block).map(|class| MIN_BLOCK_BYTES << class)
+}
+
+fn find_class(block: usize) -> Option<usize> {
+    let class = block.checked_sub(HEAP_START)? / REGION_BYTES;
+    (class < CLASS_COUNT).then_some(class)
+}

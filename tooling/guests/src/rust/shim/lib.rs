@@ -1,0 +1,35 @@
+//! Runs an unchanged Rust program in virtual time. This library is preloaded into it, and emulates the system calls
+//! that wait, read a clock, draw random bytes or use a standard stream.
+//!
+//! The program's threads are real, but only the one that holds the *baton* runs. When all of them wait, the node's
+//! *turn* ends, and the simulator goes on. The seed chooses among the ready threads, so a run is a function of it.
+//!
+//! `README.md` has the design, and `process/protocol.ts` the protocol. Start reading at `turns.rs`.
+#![deny(unsafe_code, unsafe_op_in_unsafe_fn)]
+
+#[cfg(not(all(target_arch = "x86_64", target_os = "linux", target_env = "gnu")))]
+compile_error!("the shim supports only Linux with glibc on x86-64");
+
+#[allow(unsafe_code)]
+mod edge;
+
+mod baton;
+mod channel;
+mod clocks;
+mod filter;
+mod fork_server;
+mod heap;
+mod inspection;
+mod lacks;
+mod node;
+mod numbers;
+mod pauses;
+mod polling;
+mod protocol;
+mod random;
+mod scheduler;
+mod senders;
+mod settings;
+mod stacks;
+mod streams;
+mod turns;

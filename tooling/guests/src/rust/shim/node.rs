@@ -1,0 +1,95 @@
+//! All state of a node. Only the thread that holds the baton uses it.
+
+use std::collections::BTreeMap;
+use std::sync::{Arc, Mutex};
+
+use crate::baton::Baton;
+use crate::channel;
+use crate::clocks::{Clocks, Nanoseconds};
+use crate::edge::kernel;
+use crate::heap::Heap;
+use crate::pauses::Pauses;
+use crate::polling::Effort;
+use crate::protocol::{Effects, Identity, Item};
+use crate::random::Random;
+use crate::scheduler::{Scheduler, ThreadId, MAIN_THREAD};
+use crate::senders::Senders;
+use crate::settings::Settings;
+use crate::stacks::Stacks;
+use crate::streams::Stdin;
+
+/// The baton already excludes other threads, so nobody ever waits for this lock.
+static NODE: Mutex<Option<Node>> = Mutex::new(None);
+
+#[derive(Default)]
+pub struct Thread {
+    pub baton: Arc<Baton>,
+    /// Its `pthread_t`.
+    pub handle: usize,
+    /// Whether the deadline has ended its latest wait.
+    pub has_timed_out: bool,
+    pub effort: Effort,
+}
+
+pub struct Node {
+    pub identity: Identity,
+    /// The threads that have not ended.
+    pub threads: BTreeMap<ThreadId, Thread>,
+    pub last_thread: ThreadId,
+    pub scheduler: Scheduler,
+    pub turn_count: u64,
+    /// Whether the run is over, and the threads only tell where they wait.
+    pub is_inspected: bool,
+    pub clocks: Clocks,
+    /// The source of the program's random bytes.
+    pub entropy: Random,
+    pub heap: Heap,
+    pub stdin: Stdin,
+    pub pauses: Pauses,
+    pub effects: Effects,
+    pub stacks: Stacks,
+    pub senders: Senders,
+}
+
+impl Node {
+    pub fn running_thread(&mut self) -> &mut Thread {
+        self.threads.get_mut(&self.scheduler.running()).expect("the running thread has not ended")
+    }
+
+    pub fn reply(&mut self, wake_at: Option<Nanoseconds>) {
+        channel::send(&self.effects.take_reply(self.clocks.now(), wake_at));
+    }
+
+    /// Ends the process with a last effect.
+    pub fn finish(&mut self, kind: &str, items: &[Item]) -> ! {
+        self.effects.add(kind, items);
+        self.reply(None);
+        kernel::exit()
+    }
+}
+
+pub fn create(identity: Identity, settings: &Settings) {
+    let node = Node {
+        entropy: Random::new(!identity.seed),
+        identity,
+        threads: BTreeMap::from([(MAIN_THREAD, Thread::default())]),
+        last_thread: MAIN_THREAD,
+        scheduler: Scheduler::new(),
+        turn_count: 0,
+        is_inspected: false,
+        clocks: Clocks::default(),
+        heap: Heap::default(),
+        stdin: Stdin::default(),
+        pauses: Pauses::default(),
+        effects: Effects::default(),
+        stacks: Stacks::default(),
+        senders: Senders::new(settings.notes_senders),
+    };
+    *NODE.lock().expect("a panic ends the process") = Some(node);
+}
+
+/// Lends the state to `action`, which must neither call this again nor switch threads.
+pub fn with<T>(action: impl FnOnce(&mut Node) -> T) -> T {
+    let mut node = NODE.try_lock().expect("only one thread runs");
+    action(node.as_mut().expect("the process is a node"))
+}

@@ -1,0 +1,134 @@
+//! Keeps track of which threads are ready, and what the others wait for. It only decides: `turns.rs` switches.
+
+use std::collections::BTreeMap;
+
+use crate::clocks::Nanoseconds;
+use crate::random::Random;
+
+/// Threads are numbered in the order of their creation.
+pub type ThreadId = u32;
+
+pub const MAIN_THREAD: ThreadId = 0;
+
+/// The event that ends a wait, unless its deadline comes first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Event {
+    /// Only the deadline ends this wait.
+    Deadline,
+    NextTurn,
+    Input,
+    /// A write to one of the process's own descriptors, such as the eventfd that wakes tokio.
+    Descriptors,
+    /// A wake of the futex at this address.
+    Futex(usize),
+    EndOf(ThreadId),
+}
+
+#[derive(Clone, Copy)]
+pub struct Wait {
+    pub event: Event,
+    pub since: Nanoseconds,
+    pub deadline: Option<Nanoseconds>,
+}
+
+/// Orders the waits by when they began.
+type Ticket = u64;
+
+/// Invariant: a thread is running, or in `ready`, or in `waits`. Each wait is also in `queues`, and is in `timers` if
+/// it has a deadline.
+pub struct Scheduler {
+    running: ThreadId,
+    ready: Vec<ThreadId>,
+    waits: BTreeMap<ThreadId, (Wait, Ticket)>,
+    queues: BTreeMap<(Event, Ticket), ThreadId>,
+    timers: BTreeMap<(Nanoseconds, Ticket), ThreadId>,
+    next_ticket: Ticket,
+    choices: Random,
+}
+
+impl Scheduler {
+    pub fn new() -> Self {
+        Self {
+            running: MAIN_THREAD,
+            ready: Vec::new(),
+            waits: BTreeMap::new(),
+            queues: BTreeMap::new(),
+            timers: BTreeMap::new(),
+            next_ticket: 0,
+            choices: Random::new(0),
+        }
+    }
+
+    pub fn running(&self) -> ThreadId {
+        self.running
+    }
+
+    pub fn reseed(&mut self, seed: u64) {
+        self.choices = Random::new(seed);
+    }
+
+    pub fn add_ready(&mut self, thread: ThreadId) {
+        self.ready.push(thread);
+    }
+
+    /// Whether the running thread should let the scheduler choose again, as it does at every other opportunity.
+    pub fn draw_switch(&mut self) -> bool {
+        !self.ready.is_empty() && self.choices.draw_below(2) == 0
+    }
+
+    /// Makes one of the ready threads the running one.
+    pub fn choose(&mut self) -> Option<ThreadId> {
+        if self.ready.is_empty() {
+            return None;
+        }
+        let index = self.choices.draw_below(self.ready.len());
+        self.running = self.ready.swap_remove(index);
+        Some(self.running)
+    }
+
+    /// Makes the running thread wait.
+    pub fn suspend(&mut self, wait: Wait) {
+        let ticket = self.next_ticket;
+        self.next_ticket += 1;
+        self.waits.insert(self.running, (wait, ticket));
+        self.queues.insert((wait.event, ticket), self.running);
+        if let Some(deadline) = wait.deadline {
+            self.timers.insert((deadline, ticket), self.running);
+        }
+    }
+
+    /// Wakes the thread that has waited longest for the event.
+    pub fn wake_one(&mut self, event: Event) -> Option<ThreadId> {
+        let (_, &thread) = self.queues.range((event, 0)..=(event, Ticket::MAX)).next()?;
+        self.wake(thread);
+        Some(thread)
+    }
+
+    pub fn wake_all(&mut self, event: Event) {
+        while self.wake_one(event).is_some() {}
+    }
+
+    /// Wakes the thread with the earliest deadline, if that has come.
+    pub fn wake_overdue(&mut self, now: Nanoseconds) -> Option<ThreadId> {
+        let (_, &thread) = self.timers.range(..=(now, Ticket::MAX)).next()?;
+        self.wake(thread);
+        Some(thread)
+    }
+
+    pub fn wake(&mut self, thread: ThreadId) {
+        let Some((wait, ticket)) = self.waits.remove(&thread) else { return };
+        self.queues.remove(&(wait.event, ticket));
+        if let Some(deadline) = wait.deadline {
+            self.timers.remove(&(deadline, ticket));
+        }
+        self.ready.push(thread);
+    }
+
+    pub fn find_next_deadline(&self) -> Option<Nanoseconds> {
+        self.timers.keys().next().map(|&(deadline, _)| deadline)
+    }
+
+    pub fn list_waits(&self) -> impl Iterator<Item = (ThreadId, Wait)> + '_ {
+        self.waits.iter().map(|(&thread, &(wait, _))| (thread, wait))
+    }
+}
