@@ -1,6 +1,14 @@
-import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
-import { relative, sep } from "node:path";
+import { isUtf8 } from "node:buffer";
+import { createHash } from "node:crypto";
+import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
+import { join, relative, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
+
+/**
+ * Neither Maelstrom nor real time starts an executable file among the author's files, so a relative path must not find
+ * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
+ */
+export const NEUTRAL_DIRECTORY = "/";
 
 /** Reads the first bytes of a file, as UTF-8. */
 export function readHead(path: string, maxBytes: number): string {
@@ -29,4 +37,24 @@ export function toUserPath(path: string, directory: string): string {
 
 export function readSource(path: string, directory: string): SourceFile {
   return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
+}
+
+/** A file in another encoding is left to the nodes, which read it from the disk. */
+export function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
+  const sources = new Map<string, SourceFile>();
+  for (const path of paths) {
+    const bytes = readFileSync(path);
+    if (isUtf8(bytes)) sources.set(path, { file: toUserPath(path, directory), text: bytes.toString() });
+  }
+  return sources;
+}
+
+/** Hashes the contents of all files in and below a folder. */
+export function hashFolder(folder: string): string {
+  const hash = createHash("sha256");
+  for (const name of readdirSync(folder).sort()) {
+    const path = join(folder, name);
+    hash.update(isFolder(path) ? hashFolder(path) : readFileSync(path));
+  }
+  return hash.digest("hex");
 }

@@ -96,6 +96,11 @@ export function loadPythonSelfTest(): Promise<typeof import("./python/build/self
   return import("./python/build/self-test.ts");
 }
 
+/** Only a command that runs Rust loads this code. */
+export function loadRustBuild(): Promise<typeof import("./rust/build/build.ts")> {
+  return import("./rust/build/build.ts");
+}
+
 /** Lists the folders and files in which an edit can change a Go program. */
 export async function listGoWatchPaths(path: string): Promise<string[]> {
   const watch = await import("./go/build/watch.ts");
@@ -109,7 +114,7 @@ export async function listGoWatchPaths(path: string): Promise<string[]> {
 export async function isJavaScriptProgram(path: string): Promise<boolean> {
   if (!mayBeJavaScript(path)) {
     throw new InvalidValue(
-      "Must be source code in Go, JavaScript, TypeScript or Python. Any other program runs in real time, with --bin",
+      "Must be source code in Go, JavaScript, TypeScript, Python or Rust. Any other program runs in real time, with --bin",
     );
   }
   const { exportsServer } = await import("./javascript/build/exports-server.ts");

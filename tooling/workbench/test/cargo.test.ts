@@ -21,7 +21,7 @@ describe.runIf(canTest("cargo"))("a crate", () => {
       "echo/target/release/echo": "#!/bin/sh\necho old build >&2",
     });
     const { out } = await glomers(path, "challenges", "1");
-    expect(out).toMatch(/^Program {2}--bin echo\/src\/main\.rs {3}\(by its name; built with cargo\)$/m);
+    expect(out).toMatch(/^Program {2}--module echo\/src\/main\.rs {3}\(by its name\)$/m);
     expect(out).toContain("fresh build");
     const named = await glomers(path, "test", "-w", "echo", "--bin", "echo/src/main.rs");
     expect(named.err).toMatch(
@@ -29,7 +29,7 @@ describe.runIf(canTest("cargo"))("a crate", () => {
     );
   });
 
-  it("reuses the dependencies that its owner has compiled", async () => {
+  it("reuses in real time the dependencies that its owner has compiled", async () => {
     const path = createProject({
       "Cargo.toml": `${MANIFEST}[dependencies]\nhelper = { path = "helper" }`,
       "src/main.rs": TELLTALE,
@@ -37,7 +37,7 @@ describe.runIf(canTest("cargo"))("a crate", () => {
       "helper/src/lib.rs": "",
     });
     execFileSync("cargo", ["build", "--release", "--quiet"], { cwd: path, env: environment });
-    expect((await glomers(path, "challenges", "1")).out).toContain("fresh build");
+    expect((await glomers(path, "challenges", "1", "--bin", "src/main.rs")).out).toContain("fresh build");
     const libraries = readdirSync(join(path, "target/release/deps")).filter((name) => name.endsWith(".rlib"));
     expect(libraries).toHaveLength(1);
   });

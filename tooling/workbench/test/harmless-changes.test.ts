@@ -80,7 +80,8 @@ for (const template of TEMPLATES) {
       // This mistake ends a run at once, also in real time.
       writeFiles(folder, { [source]: solved.replaceAll("topology", "topolgy") });
       change(folder, template, solved);
-      const env = { CARGO_TARGET_DIR: join(path, "target") };
+      // The copies share the build of serde_json.
+      const env = { CARGO_TARGET_DIR: join(path, "target"), CARGO_BUILD_BUILD_DIR: join(path, "build") };
       const { code, out } = await glomersWithEnv(env, folder, "challenges", "3a", "--seed", "1", "--json");
       return { code, program: JSON.parse(out).tests[0]?.program };
     }

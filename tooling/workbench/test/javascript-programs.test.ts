@@ -108,7 +108,7 @@ describe("modules", () => {
     ["a syntax error", "a.mjs", "process.stdin;\nlet = = 1;", /a\.mjs:2 is not/],
     ["a missing import", "a.mjs", 'import "left-pad"; process.stdin;', /imports "left-pad".*install it/],
     ["Deno's API", "a.ts", "Deno.stdin.readable;", /uses Deno\.stdin.*--bin/s],
-    ["another language", "a.rb", "require 'json'", /Go, JavaScript, TypeScript or Python.*--bin/],
+    ["another language", "a.rb", "require 'json'", /Go, JavaScript, TypeScript, Python or Rust.*--bin/],
     ["no input, which is not run to find out,", "a.cjs", "process.exit(9);", /reads messages from stdin/],
   ])("a program with %s is rejected", async (_, name, text, message) => {
     const { code, err } = await runEcho(writeFiles({ [name]: text }), name);

@@ -130,7 +130,7 @@ export function assertFaultsPossibleInRealTime(faults: readonly string[]): void 
 
 function createVirtualTimeError(feature: string): OptionError {
   return new OptionError(
-    `${feature} needs virtual time. Instead of --bin, use --module with the source of a program in Go, JavaScript, TypeScript or Python`,
+    `${feature} needs virtual time. Instead of --bin, use --module with the source of a program in Go, JavaScript, TypeScript, Python or Rust`,
   );
 }
 

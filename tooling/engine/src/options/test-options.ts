@@ -127,7 +127,7 @@ export const clusterOptions = {
     flags: "--module <file>",
     parse: nonEmpty,
     description:
-      "source of a program in Go, JavaScript, TypeScript or Python, or a module that exports `server`; runs in virtual time",
+      "source of a program in Go, JavaScript, TypeScript, Python or Rust, or a module that exports `server`; runs in virtual time",
   }),
   build: option({
     ...OWN_GROUP,
@@ -268,7 +268,7 @@ export const runOptions = {
       (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
       `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
     ),
-    description: `preempt the goroutines or threads of a Go or Python --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
+    description: `preempt the goroutines or threads of a Go, Python or Rust --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,

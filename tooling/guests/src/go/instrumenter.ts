@@ -11,7 +11,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Instrumenter } from "./build/build.ts";
-import { BuildCache, findGoCacheFolder } from "./build/build-cache.ts";
+import { BuildCache, findCacheFolder } from "./build/build-cache.ts";
 import { type Overlay, writeOverlay } from "./build/overlay.ts";
 import { type GoPackage, type GoProject, isOwnPackage, mapOwnFiles } from "./build/project.ts";
 import { GoCommandError, runGo } from "./build/toolchain.ts";
@@ -79,7 +79,7 @@ async function buildTool(
   const folder = join(scratchFolder, "instrument");
   const executable = join(folder, "instrument.exe");
   mkdirSync(folder);
-  const cache = new BuildCache(findGoCacheFolder());
+  const cache = new BuildCache(findCacheFolder("go"));
   const key = `${hash([toolchain.version, GOHOSTOS, GOHOSTARCH, GOEXPERIMENT, sources])}.exe`;
   const cached = cache.read(key);
   if (cached !== null) {

@@ -1,4 +1,5 @@
 /** Says where the shim's source is, and how to compile it. It is compiled on the user's machine, by their own rustc. */
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
 /** The build copies the folder beside this file. */
@@ -6,11 +7,11 @@ export const SHIM_FOLDER: string = fileURLToPath(new URL("./shim/", import.meta.
 
 export const OLDEST_RUST = "1.70";
 
-/** Returns the arguments of rustc, which must run in `SHIM_FOLDER`. */
+/** Returns the arguments of rustc. */
 export function listShimArguments(output: string): string[] {
   const wrapped = ["_Unwind_Backtrace", "_Unwind_GetIP", "_Unwind_GetCFA"].map((name) => `--wrap=${name}`);
   return [
-    "lib.rs",
+    join(SHIM_FOLDER, "lib.rs"),
     "--crate-name=glomers_shim",
     "--crate-type=cdylib",
     "--edition=2021",

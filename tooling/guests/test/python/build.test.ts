@@ -7,7 +7,8 @@ import { describe, expect, it, vi } from "vitest";
 import { BuildCache } from "../../src/go/build/build-cache.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
 import { assertSupported } from "../../src/python/build/interpreter.ts";
-import { assertRunnerWorks, type RunSelfTest } from "../../src/python/build/self-test.ts";
+import { assertRunnerWorks } from "../../src/python/build/self-test.ts";
+import type { RunSelfTest } from "../../src/self-test.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 
 const createDirectory = useTempDirectories();

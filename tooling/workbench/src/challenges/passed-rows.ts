@@ -14,7 +14,7 @@ import { writeOutputFile } from "../files.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
 import type { InputSnapshot } from "../program/inputs/snapshot.ts";
-import { toPythonProcess } from "../program/python-process.ts";
+import { toProcess } from "../program/process-form.ts";
 
 const FILE_NAME = "passed.json";
 
@@ -50,7 +50,7 @@ export function listPasses(place: ProgramPlace): readonly Pass[] {
 }
 
 function getKey({ subject, directory, store }: ProgramPlace): string {
-  return relative(store, resolve(directory, toPythonProcess(subject, directory).file));
+  return relative(store, resolve(directory, toProcess(subject, directory).file));
 }
 
 /** Makes a snapshot comparable with those of the passes that an earlier release has stored. */

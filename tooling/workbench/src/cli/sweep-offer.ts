@@ -1,4 +1,4 @@
-/** Points the author of a Go program to `sweep`, because one passing run says little about races. */
+/** Points the author of a program in Go or Rust to `sweep`, because one passing run says little about races. */
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 
 export const SWEEP_OFFER = "Search for races and deadlocks, with many seeds and random faults";

@@ -86,7 +86,7 @@ export const challenges = defineCommand({
     ),
     module: textOption(
       "--module <file>",
-      "the same in virtual time, for a program in Go, JavaScript, TypeScript or Python, or a module that exports `server`",
+      "the same in virtual time, for a program in Go, JavaScript, TypeScript, Python or Rust, or a module that exports `server`",
     ),
     build: textOption(clusterOptions.build.flags, clusterOptions.build.description),
     env: envOption,
@@ -241,7 +241,7 @@ function assertOptionsApply(
   const executable = subjects.find(({ kind }) => kind === "bin");
   if (virtual && executable !== undefined) {
     throw new OptionError(
-      `${formatSubject(executable)} runs in real time. Only Go, JavaScript, TypeScript and Python run in virtual time: ` +
+      `${formatSubject(executable)} runs in real time. Only Go, JavaScript, TypeScript, Python and Rust run in virtual time: ` +
         "leave out --virtual, or name the source with --module",
     );
   }

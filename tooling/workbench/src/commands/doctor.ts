@@ -14,8 +14,8 @@ import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { examineCommandLine, examineFolder } from "../doctor/program.ts";
-import { examinePython } from "../doctor/python.ts";
 import { examineGo, examineWorkbench } from "../doctor/requirements.ts";
+import { examinePython, examineRust } from "../doctor/self-tests.ts";
 import { getHostEnvironment } from "../maelstrom/requirements.ts";
 import { isCommandLine } from "../program/command-line.ts";
 
@@ -49,6 +49,7 @@ Exit codes:
       ...(await examineWorkbench(machine)),
       await examineGo(machine),
       await examinePython(context.directory),
+      await examineRust(context.directory),
       ...(options.bin === null ? examineFolder(context) : []),
       ...(command === null ? [] : [await examineCommandLine(command, context.directory)]),
       ...(await examineRuns(machine, command === null ? options.bin : null)),

@@ -26,7 +26,7 @@ export const explore = defineCommand({
     workload: workloadOption,
     module: textOption(
       "--module <file>",
-      "source of a program in Go, JavaScript, TypeScript or Python, or a module that exports `server`",
+      "source of a program in Go, JavaScript, TypeScript, Python or Rust, or a module that exports `server`",
     ),
     nodeCount: option({
       flags: "--node-count <n>",

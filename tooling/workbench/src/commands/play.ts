@@ -23,7 +23,7 @@ export const play = defineCommand({
     bin: textOption("--bin <file>", "run this program instead of code that is written in the page"),
     module: textOption(
       "--module <file>",
-      "the same in virtual time, for a program in Go, JavaScript, TypeScript or Python",
+      "the same in virtual time, for a program in Go, JavaScript, TypeScript, Python or Rust",
     ),
     port: portOption("8081"),
   },

@@ -63,7 +63,7 @@ export const sweep = defineCommand({
     workload: workloadOption,
     module: textOption(
       "--module <file>",
-      "source of a program in Go, JavaScript, TypeScript or Python, or a module that exports `server`; runs in virtual time",
+      "source of a program in Go, JavaScript, TypeScript, Python or Rust, or a module that exports `server`; runs in virtual time",
     ),
     bin: textOption(
       "--bin <file>",

@@ -31,6 +31,7 @@ import { announceProgram, toResultProgram } from "../program/describe-program.ts
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/find/wrong-guess.ts";
+import { toProcess } from "../program/process-form.ts";
 import { resolveProgram } from "../program/program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { describeTest } from "../result/describe-run.ts";
@@ -141,7 +142,8 @@ async function testSeeds(
   }
   const resolving = resolveProgram(program, null, context);
   // A failed build is a mistake in the user's code, whoever chose the program.
-  const built = await (program.subject.build === undefined ? resolving.catch(addAdvice) : resolving);
+  const hasBuild = toProcess(program.subject, directory).build !== undefined;
+  const built = await (hasBuild ? resolving : resolving.catch(addAdvice));
   const options = { ...given, subject: built.subject };
   const subject = await built.load().catch(addAdvice);
   const workload = selectWorkload(options.workload, loadedWorkload);

@@ -92,7 +92,7 @@ export const LANGUAGES: { readonly [name in LanguageName]: Language } = {
     program: "target/release/node",
     buildCommand: "cargo build --release",
     unitTestCommand: "cargo test",
-    module: null,
+    module: "",
   },
 };
 
@@ -143,7 +143,7 @@ export interface Project {
   readonly challengeCommand: string | null;
   /** The same test in virtual time. Null if the language cannot run there. */
   readonly virtualTestCommand: string | null;
-  /** Searches for races and deadlocks. Null unless the language is Go. */
+  /** Searches for races and deadlocks. Null unless the language is Go or Rust. */
   readonly sweepCommand: string | null;
 }
 
@@ -173,7 +173,7 @@ export function planProject(
       : `${cliName} test -w ${workload} --module ${shellQuote(folderWithSlash + language.module)} ${exercises[workload].options}`;
   const isSingleNode = exercises[workload].options.includes("--node-count 1 ");
   const sweepCommand =
-    name === "go"
+    name === "go" || name === "rust"
       ? buildSweepCommand(workload, isSingleNode, { file: folderWithSlash, args: [] }, cliName)
       : null;
   const row = CHALLENGES.find((challenge) => getOfficialOptions(challenge).workload === workload);

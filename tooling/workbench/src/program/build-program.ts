@@ -1,21 +1,10 @@
 /** Builds a program. Only the user's own `--build` goes through a shell. */
-import { type ChildProcessByStdio, type SpawnOptionsWithStdioTuple, spawn } from "node:child_process";
-import { once } from "node:events";
-import { resolve } from "node:path";
-import type { Readable } from "node:stream";
-import { OptionError, type Subject } from "@gossip-glomers/engine";
+import type { Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { findPathError } from "./find/config/entry-path.ts";
-import type { Build } from "./find/discovery/candidate.ts";
-import { findCargoExecutable } from "./find/discovery/cargo.ts";
-
-/** A compiler prints its first error, which matters most, at the start. */
-const MAX_BUILD_OUTPUT_LENGTH = 20_000;
-
-/** Cargo's lines of progress would push its errors off the screen. */
-const CARGO_PROGRESS = /^ +(Compiling|Download(ed|ing)|Updating|Locking|Adding|Blocking) .*\n/gm;
+import { type BuildControls, runBuild, runCargoBuild } from "./run-build.ts";
 
 const TERMINAL_INTERVAL_MS = 1_000;
 
@@ -28,9 +17,9 @@ const PIPE_INTERVAL_MS = 15_000;
  * @param isLogged - whether a pipe gets the notice at once, and not only after a long wait
  */
 export async function showBuild<Result>(
-  build: (report: (line: string) => void) => Promise<Result>,
+  build: (controls: BuildControls) => Promise<Result>,
   isLogged: boolean,
-  { output }: Context,
+  { output, directory, env, interruption }: Context,
 ): Promise<Result> {
   const notice = "Building your program…";
   const show = (text: string): void => (output.interactive ? output.status(text) : output.printError(text));
@@ -42,10 +31,11 @@ export async function showBuild<Result>(
     show(`${notice} ${seconds} s   ${lastLine}`.slice(0, output.columns).trimEnd());
   }
   const timer = setInterval(showProgress, output.interactive ? TERMINAL_INTERVAL_MS : PIPE_INTERVAL_MS);
+  function report(line: string): void {
+    lastLine = line;
+  }
   try {
-    return await build((line) => {
-      lastLine = line;
-    });
+    return await build({ directory, env, signal: interruption.signal, report });
   } finally {
     clearInterval(timer);
     output.status(null);
@@ -67,70 +57,10 @@ export async function buildProgram(program: ChosenProgram, context: Context): Pr
 async function buildSubject({ subject, build }: ChosenProgram, context: Context): Promise<Subject> {
   const command = subject.build;
   if (command === undefined) return subject;
-  const stdout = await showBuild((report) => runBuild(command, build, report, context), true, context);
-  if (build?.cargoBinary === undefined) return subject;
-  const executable = findCargoExecutable(stdout, build.cargoBinary);
-  if (executable === null) throw new OptionError(`The build made no executable: ${command}`);
+  if (build?.cargoBinary === undefined) {
+    await showBuild((controls) => runBuild(command, build, controls), true, context);
+    return subject;
+  }
+  const executable = await showBuild((controls) => runCargoBuild(command, build, controls), true, context);
   return { ...subject, file: displayPath(executable, context.directory) };
-}
-
-function startBuild(
-  command: string,
-  build: Build | null,
-  { directory, env }: Context,
-): ChildProcessByStdio<null, Readable, Readable> {
-  // In a group of its own, the build can be stopped together with the compilers that it has started.
-  const options: SpawnOptionsWithStdioTuple<"ignore", "pipe", "pipe"> = {
-    env,
-    detached: true,
-    stdio: ["ignore", "pipe", "pipe"],
-  };
-  if (build === null) return spawn(command, { ...options, shell: true, cwd: directory });
-  const [tool = "", ...args] = build.words;
-  if (build.cargoBinary !== undefined) args.push("--message-format=json-render-diagnostics");
-  return spawn(tool, args, { ...options, cwd: resolve(directory, build.folder) });
-}
-
-/** Returns Cargo's messages, or nothing for any other tool. */
-async function runBuild(
-  command: string,
-  build: Build | null,
-  report: (line: string) => void,
-  context: Context,
-): Promise<string> {
-  const { signal: interruption } = context.interruption;
-  const child = startBuild(command, build, context);
-  const isCargo = build?.cargoBinary !== undefined;
-  let messages = "";
-  let text = "";
-  let unfinishedLine = "";
-  function addText(chunk: string): void {
-    const lines = (unfinishedLine + chunk).split("\n");
-    unfinishedLine = lines.pop()?.slice(0, MAX_BUILD_OUTPUT_LENGTH) ?? "";
-    if (lines.length > 0) report(lines.at(-1)?.trim() ?? "");
-    text = (text + chunk).replace(CARGO_PROGRESS, "").slice(0, MAX_BUILD_OUTPUT_LENGTH);
-  }
-  child.stderr.setEncoding("utf8").on("data", addText);
-  child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
-    if (isCargo) messages += chunk;
-    else addText(chunk);
-  });
-  function stop(): void {
-    try {
-      if (child.pid !== undefined) process.kill(-child.pid, "SIGTERM");
-    } catch {
-      // The build has just ended.
-    }
-  }
-  interruption.addEventListener("abort", stop);
-  const [code, signal] = await once(child, "close")
-    .catch(() => {
-      throw new OptionError(`The build needs ${child.spawnfile}, which cannot be started: ${command}`);
-    })
-    .finally(() => interruption.removeEventListener("abort", stop));
-  if (interruption.aborted) throw new Error("the build was interrupted");
-  if (code === 0) return messages;
-  throw new OptionError(
-    `The build failed with ${signal ?? `exit code ${code}`}: ${command}\n${text}`.trimEnd(),
-  );
 }

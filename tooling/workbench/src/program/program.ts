@@ -7,12 +7,15 @@
  * 4. **Run.** `run/run-test.ts` takes what was loaded, and makes any number of runs.
  */
 import { resolve } from "node:path";
+import { needsRealTime } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
-import { buildProgram } from "./build-program.ts";
+import { buildProgram, showBuild } from "./build-program.ts";
+import { isRustProgram } from "./cargo/find-binary.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
 import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
+import type { BuildControls } from "./run-build.ts";
 
 /** A program whose build has succeeded. */
 export interface Program extends ChosenProgram {
@@ -44,20 +47,29 @@ export async function resolveProgram(
 
   const beforeBuild = await takeSnapshot();
   const subject = await buildProgram(chosen, context);
+
+  // A solution that cannot be started fails its own rows, when it is loaded.
+  const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
+  let loading: Promise<ResolvedSubject> | undefined;
+  function load(controls?: BuildControls): Promise<ResolvedSubject> {
+    loading ??= resolveSubject(subject, directory, watch, controls);
+    return loading;
+  }
+  // Cargo may take minutes, and writes a lockfile, so it counts as a build.
+  const isCargo = subject.kind === "module" && isRustProgram(path);
+  if (isCargo) await showBuild(load, true, context).catch(ignoreRealTimeNeed);
+
   let inputs = beforeBuild;
-  if (beforeBuild !== null && subject.build !== undefined) {
+  if (beforeBuild !== null && (subject.build !== undefined || isCargo)) {
     // A build may add inputs, such as a lockfile. After an edit during it, nobody knows which version was built.
     const wasEdited = !isUnedited(beforeBuild);
     inputs = await takeSnapshot();
     if (inputs !== null && wasEdited) inputs = { ...inputs, digest: null };
   }
+  return { ...chosen, subject, path, inputs, load: () => load() };
+}
 
-  // A solution that cannot be started fails its own rows, when it is loaded.
-  const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
-  let loading: Promise<ResolvedSubject> | undefined;
-  function load(): Promise<ResolvedSubject> {
-    loading ??= resolveSubject(subject, directory, watch);
-    return loading;
-  }
-  return { ...chosen, subject, path, inputs, load };
+/** `load` fails in the same way for its next caller, who may move to real time. */
+function ignoreRealTimeNeed(error: unknown): void {
+  if (!needsRealTime(error)) throw error;
 }

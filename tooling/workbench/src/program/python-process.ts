@@ -15,9 +15,3 @@ export function formatPythonProcess(file: string, directory: string): string {
   if (interpreter === null) return path;
   return joinWords([interpreter, ...(moduleName === null ? [toOperand(path)] : ["-m", moduleName])]);
 }
-
-/** Returns a Python guest as a process, and any other subject as it is. */
-export function toPythonProcess(subject: Subject, directory: string): Subject {
-  if (!isPythonGuest(subject, directory)) return subject;
-  return { ...subject, kind: "bin", file: formatPythonProcess(subject.file, directory) };
-}

@@ -11,6 +11,8 @@ import {
   isPythonProgram,
 } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../files.ts";
+import { findCargoBinary, isRustProgram } from "./cargo/find-binary.ts";
+import { buildCargoProcess } from "./cargo/run-cargo.ts";
 import { findOnPath } from "./command-line.ts";
 import { hasExecuteBit } from "./files/source-tree.ts";
 import { joinWords, toOperand } from "./find/discovery/candidate.ts";
@@ -32,6 +34,7 @@ export async function buildForRealTime(subject: Subject, directory: string): Pro
   const path = await resolveSubjectPath(subject, directory);
   if (isGoProgram(path)) return buildGo(subject, path, directory);
   if (isPythonProgram(path)) return findPythonProcess(subject, path, directory);
+  if (isRustProgram(path)) return buildRust(subject, path, directory);
   const node = nameRunningNode(directory);
   const file = toOperand(displayPath(path, directory));
   const startWith = (words: readonly string[]): Subject => ({
@@ -66,6 +69,12 @@ async function buildGo(subject: Subject, path: string, directory: string): Promi
   const changeFolder = folder === "" ? undefined : joinWords(["cd", toOperand(folder)]);
   const steps = [subject.build, changeFolder, joinWords(built.words)].filter((step) => step !== undefined);
   return { ...subject, kind: "bin", file: executable, build: steps.join(" && ") };
+}
+
+async function buildRust(subject: Subject, path: string, directory: string): Promise<Subject> {
+  const { file, build } = await buildCargoProcess(findCargoBinary(path, directory), directory);
+  const steps = [subject.build, build].filter((step) => step !== undefined);
+  return { ...subject, kind: "bin", file: displayPath(file, directory), build: steps.join(" && ") };
 }
 
 /** Virtual time stands in for the Node that runs this command, which need not be the one on the PATH. */

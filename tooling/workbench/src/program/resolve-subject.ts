@@ -12,9 +12,12 @@ import {
   buildGuestProgram,
   findMainModule,
   GuestPool,
+  type GuestProgram,
   GuestWorker,
   isGoProgram,
   isPythonProgram,
+  loadPythonSelfTest,
+  loadRustBuild,
   readGuestLimits,
   takeServerWorker,
   type WorkerOptions,
@@ -22,14 +25,14 @@ import {
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
 import type { WatchSession } from "../cli/watch-session.ts";
+import { findCargoBinary, isRustProgram } from "./cargo/find-binary.ts";
+import { buildCargoGuest } from "./cargo/run-cargo.ts";
 import { findOnPath, isCommandLine, listNamedFiles, parseCommandLine } from "./command-line.ts";
 import type { Executable } from "./executable.ts";
-import { findBin } from "./find/package-manifest.ts";
-import { selfTestPython } from "./python-self-test.ts";
+import { findBin, GENERATED_NODES } from "./find/package-manifest.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
-
-/** The JavaScript and TypeScript nodes that `glomers new` writes. */
-const GENERATED_NODES = ["node.mjs", "node.ts", "server.ts"];
+import type { BuildControls } from "./run-build.ts";
+import { createSelfTestRunner } from "./self-test.ts";
 
 /** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */
 const WORKER_URL = new URL(
@@ -49,14 +52,16 @@ export async function resolveSubject(
   subject: Subject,
   directory: string,
   watch?: WatchSession,
+  controls: BuildControls = { directory, env: process.env },
 ): Promise<ResolvedSubject> {
   const { kind, file, args, env = {} } = subject;
   if (kind === "bin") return { kind, ...(await resolveExecutable(subject, directory)) };
   const path = await resolveModule(file, directory);
   const workerOptions = getWorkerOptions(directory);
   const isGo = isGoProgram(path);
-  // Go and Python load no module into a thread, so a watch keeps its process and its worker, also through an error.
-  const keepsWorker = watch !== undefined && (isGo || isPythonProgram(path));
+  const isRust = isRustProgram(path);
+  // Only JavaScript loads modules into a thread. For the others, a watch keeps its process and its worker, also through an error.
+  const keepsWorker = watch !== undefined && (isGo || isRust || isPythonProgram(path));
   if (watch !== undefined && !keepsWorker) watch.hasStaleModules = true;
   // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
   let spareWorker: GuestWorker | undefined;
@@ -70,14 +75,23 @@ export async function resolveSubject(
       printNotice("still building; the first build also compiles Go's standard library");
     }
   }, SLOW_BUILD_MS);
+  const options = { directory, env, notify: printNotice, runSelfTest: createSelfTestRunner(workerOptions) };
+
+  async function buildRust(): Promise<GuestProgram> {
+    const binary = findCargoBinary(path, directory);
+    startWorker("rust");
+    const { buildRustProgram } = await loadRustBuild();
+    return buildRustProgram(binary.folder, () => buildCargoGuest(binary, controls), args, options);
+  }
+
   try {
-    const program = await buildGuestProgram(path, args, {
-      directory,
-      env,
-      notify: printNotice,
-      onStart: startWorker,
-    });
-    if (program.language === "python") await selfTestPython(program, workerOptions);
+    const program = await (isRust
+      ? buildRust()
+      : buildGuestProgram(path, args, { ...options, onStart: startWorker }));
+    if (program.language === "python") {
+      const { assertRunnerWorks } = await loadPythonSelfTest();
+      await assertRunnerWorks(program, options.runSelfTest);
+    }
     const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, spareWorker);
     watch?.lendWorker(pool);
     return { kind: "guest", pool };
@@ -157,14 +171,20 @@ function adviseOnCommandLine(file: string, directory: string): string | null {
 }
 
 /**
- * @param file - a source file, or a folder. That of a Go package stands for itself. Any other stands for its
- *   package's main module, or else for its bin or the node that `glomers new` has written.
+ * @param file - a source file, or a folder. That of a Go package stands for itself, and a Cargo project for the main
+ *   file of its binary. Any other stands for its package's main module, or else for its bin or the node that
+ *   `glomers new` has written.
  */
 async function resolveModule(file: string, directory: string): Promise<string> {
   const invalid = (reason: string): OptionError => invalidOptionError("--module", file, reason);
   const path = resolve(directory, file);
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw invalid(`Must be a module that exists, and ${path} does not`);
+  try {
+    if (isRustProgram(path)) return findCargoBinary(path, directory).entry;
+  } catch (error) {
+    throw error instanceof InvalidValue ? invalid(error.message) : error;
+  }
   if (!stats.isDirectory() || isGoProgram(path)) return path;
 
   const manifestPath = join(path, "package.json");
@@ -176,7 +196,8 @@ async function resolveModule(file: string, directory: string): Promise<string> {
   const candidates = [findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
   const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
   if (found !== undefined) return found;
-  if (manifest === null) throw invalid("Must be a module, or a directory with a package.json or Go files");
+  if (manifest === null)
+    throw invalid("Must be a module, or a directory with a package.json, a Cargo.toml or Go files");
   if (main === null) throw invalid('Must be a package whose "exports" offer "." to an import');
   throw invalid(`Must be a built package: ${main.path} does not exist`);
 }

@@ -9,6 +9,9 @@ import { isJavaScriptProgram, isPythonProgram, mayBeJavaScript } from "@gossip-g
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { readHead } from "../files.ts";
+import type { CargoBinary } from "./cargo/crate.ts";
+import { listBinariesBelow } from "./cargo/find-binary.ts";
+import { findToolchainNeed } from "./cargo/run-cargo.ts";
 import { isCommandLine, listNamedFiles } from "./command-line.ts";
 import { formatPythonProcess } from "./python-process.ts";
 
@@ -21,7 +24,7 @@ const GO_BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 
 /**
  * Returns a line that offers the current command with `--module` in place of `--bin`. Returns null if the subject is no executable,
- * or if its source in Go, JavaScript, TypeScript or Python is not at hand.
+ * or if its source in Go, JavaScript, TypeScript, Python or Rust is not at hand.
  */
 export async function offerVirtualTime(
   subject: Subject,
@@ -37,6 +40,7 @@ export async function offerVirtualTime(
     if (argv[index - 1] === "--bin") return [];
     return word === "--bin" || word.startsWith("--bin=") ? ["--module", module] : [word];
   });
+  if (!words.includes("--module")) words.push("--module", module);
   if (programArgs.length > 0) words.push("--", ...programArgs);
   return `On a simulated clock (virtual time), a run repeats exactly: ${[getCliName(), ...words.map(shellQuote)].join(" ")}`;
 }
@@ -49,10 +53,19 @@ async function findSource(subject: Subject, directory: string): Promise<string |
   }
   const program = resolve(directory, subject.file);
   if (isPythonProgram(program)) return program;
+  const binary = findCargoSource(program, directory);
+  if (binary !== null) return (await findToolchainNeed(binary)) === null ? binary.entry : null;
   const head = readHead(program, GO_HEADER_BYTES);
   if (GO_BUILD_ID.test(head)) return findGoPackage(program, directory);
   if (!mayBeJavaScript(program) || /^#!.*\b(deno|bun)\b/.test(head)) return null;
   return (await isJavaScriptProgram(program)) ? program : null;
+}
+
+/** Recognises an executable in its usual place, such as `target/release/echo`. */
+function findCargoSource(program: string, directory: string): CargoBinary | null {
+  const target = dirname(dirname(program));
+  if (basename(target) !== "target") return null;
+  return listBinariesBelow(dirname(target), directory).find(({ name }) => name === basename(program)) ?? null;
 }
 
 /**

@@ -43,10 +43,11 @@ async function listGuesses(folder: string, ...rows: readonly string[]): Promise<
   return lines.map((line) => line.split(/ {3,}/, 2).join(": "));
 }
 
-/** The answers are from when Python ran in real time. A challenge now gives the same script to virtual time. */
+/** The answers are from when Python and Rust ran in real time. A challenge now gives the same source to virtual time. */
 function withPresentClock(answer: string, files: Files): string {
   const isPython = (path: string): boolean => path.endsWith(".py") || /^#!.*python/.test(files[path] ?? "");
   return answer
+    .replace(/--bin (\S+\.rs)\b/, "--module $1")
     .replace(/--bin '\S*python3? (\S+\.py)'/, "--module $1")
     .replace(/--bin (\S+)/, (flag, path: string) => (isPython(path) ? `--module ${path}` : flag));
 }

@@ -21,10 +21,10 @@ import { cacheFolder, homeFolder } from "@gossip-glomers/maelstrom";
 /** Enough for about 50 builds. */
 const DEFAULT_CAPACITY_BYTES = 256 * 2 ** 20;
 
-/** Returns the folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
-export function findGoCacheFolder(): string {
+/** Returns a folder beside Maelstrom's in the user's cache, such as `~/.cache/glomers/go`. */
+export function findCacheFolder(language: "go" | "python" | "rust"): string {
   const maelstromFolder = cacheFolder({ env: process.env, platform: process.platform, home: homeFolder() });
-  return join(dirname(maelstromFolder), "go");
+  return join(dirname(maelstromFolder), language);
 }
 
 export class BuildCache {

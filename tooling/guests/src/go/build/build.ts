@@ -10,7 +10,7 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readSource } from "../../files.ts";
 import type { GoProgram } from "../run/go-guest.ts";
 import { compileWasm, type WasmModule } from "../run/webassembly.ts";
-import { BuildCache, findGoCacheFolder } from "./build-cache.ts";
+import { BuildCache, findCacheFolder } from "./build-cache.ts";
 import {
   describeGoFailure,
   explainBuildFailure,
@@ -121,7 +121,7 @@ export async function withProject<Result>(
 }
 
 async function loadOrCompile(build: Build): Promise<{ module: WasmModule; binary: Uint8Array }> {
-  const cache = new BuildCache(findGoCacheFolder());
+  const cache = new BuildCache(findCacheFolder("go"));
   const key = hashInputs(build);
   const cached = cache.read(key);
   try {

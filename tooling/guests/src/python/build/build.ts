@@ -1,21 +1,14 @@
 /** Finds the interpreter and the author's files of a Python program, and checks their syntax. */
-import { isUtf8 } from "node:buffer";
 import { spawnSync } from "node:child_process";
-import { readFileSync, realpathSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import type { SourceFile } from "@gossip-glomers/history";
-import { toUserPath } from "../../files.ts";
+import { NEUTRAL_DIRECTORY, readSources, toUserPath } from "../../files.ts";
+import { createLackError } from "../../lack.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
-import { createPythonNeed, findInterpreter, type Interpreter } from "./interpreter.ts";
+import { findInterpreter, type Interpreter } from "./interpreter.ts";
 import { planPythonStart } from "./start.ts";
-
-/**
- * Neither Maelstrom nor real time starts an executable script among the author's files, so a relative path must not find
- * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
- */
-const NEUTRAL_DIRECTORY = "/";
 
 export interface PythonBuildOptions {
   readonly directory: string;
@@ -87,7 +80,7 @@ function listSources(
 ): readonly string[] {
   const args = ["-I", "-S", "-B", join(BUILD_STEPS_FOLDER, "list_sources.py"), script, ...folders];
   const { status, stdout } = spawnSync(executable, args, { encoding: "utf8" });
-  if (status !== 0) throw createPythonNeed(`Virtual time cannot read the program with ${executable}.`);
+  if (status !== 0) throw createLackError(`Virtual time cannot read the program with ${executable}.`);
   const list: SourceList = JSON.parse(stdout);
   if ("paths" in list) return list.paths;
   const { path, line, message, text } = list.error;
@@ -97,14 +90,4 @@ function listSources(
   ];
   if (text !== "") lines.push(`    ${text}`);
   throw new InvalidValue(lines.join("\n"));
-}
-
-/** A file in another encoding is left to the nodes, which read it from the disk. */
-function readSources(paths: readonly string[], directory: string): ReadonlyMap<string, SourceFile> {
-  const sources = new Map<string, SourceFile>();
-  for (const path of paths) {
-    const bytes = readFileSync(path);
-    if (isUtf8(bytes)) sources.set(path, { file: toUserPath(path, directory), text: bytes.toString() });
-  }
-  return sources;
 }

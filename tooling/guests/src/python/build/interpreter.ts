@@ -7,7 +7,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter } from "node:path";
-import { NeedsRealTime } from "@gossip-glomers/engine/data";
+import { createLackError } from "../../lack.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { type PythonStart, readShebang } from "./start.ts";
 
@@ -57,7 +57,7 @@ export function findInterpreter(
   const description = probe(path, start, directory, inherited);
   if (description === null || !existsSync(description.executable)) {
     const launcher = start.interpreter ?? readShebang(path);
-    throw createPythonNeed(`Virtual time cannot find the Python behind "${launcher}".`);
+    throw createLackError(`Virtual time cannot find the Python behind "${launcher}".`);
   }
   assertSupported(description);
   return {
@@ -103,7 +103,7 @@ export function assertSupported({
   if (implementation === "CPython" && isKnown && !isFreeThreaded) return;
   const supported = `CPython 3.${OLDEST_MINOR_VERSION} to 3.${NEWEST_MINOR_VERSION}`;
   const found = `${isFreeThreaded ? "free-threaded " : ""}${implementation} ${major}.${minor}`;
-  throw createPythonNeed(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
+  throw createLackError(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
 }
 
 /** Keeps what the launcher has set, such as `VIRTUAL_ENV`, and takes back what the probe has. */
@@ -123,9 +123,4 @@ function restoreEnvironment(description: Description, inherited: NodeJS.ProcessE
     ...(description.isUnbuffered && { PYTHONUNBUFFERED: "1" }),
     ...(description.optimization > 0 && { PYTHONOPTIMIZE: String(description.optimization) }),
   };
-}
-
-/** @param reason - one sentence */
-export function createPythonNeed(reason: string): NeedsRealTime {
-  return new NeedsRealTime({ cause: "lack", reason }, "Run the program in real time, with --bin.");
 }

@@ -9,6 +9,7 @@ import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
 import { displayPath, readHead } from "../../files.ts";
+import { isRustProgram } from "../../program/cargo/find-binary.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import { formatCommand } from "../../program/find/ask-for-program.ts";
 import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
@@ -39,7 +40,7 @@ export function concludePass(
   if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
     lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
   }
-  if (subject.kind === "module" && isGoProgram(path)) {
+  if (subject.kind === "module" && (isGoProgram(path) || isRustProgram(path))) {
     const isSingleNode = listNodes(last).length === 1;
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
@@ -61,6 +62,7 @@ function listRealTimeCommand(
   const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
     `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
   if (isPythonProgram(path)) return [formatRun({ ...subject, file: formatPythonProcess(path, directory) })];
+  if (isRustProgram(path)) return [formatRun({ ...subject, file: displayPath(path, directory) })];
   if (statSync(path).isFile())
     return readHead(path, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(path, directory) })] : [];
   if (!isGoProgram(path)) return [];

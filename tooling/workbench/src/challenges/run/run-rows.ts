@@ -16,6 +16,7 @@ import { createStoredLookup } from "../stored-baseline.ts";
 import { prepareProgram } from "./prepare-program.ts";
 import { runBatch } from "./run-batch.ts";
 import { sortByRow, tabulateRows } from "./tabulate.ts";
+import { moveUnsupportedRust } from "./unsupported-rust.ts";
 
 export interface TestedProgram extends Assignment {
   readonly program: Program;
@@ -40,7 +41,8 @@ export async function runRows(
   options: ChallengesOptions & { readonly seed: number },
   context: Context,
 ): Promise<readonly ProgramOutcome[]> {
-  const assignments = listAssignments(table).map(omitTargets);
+  const chosen = listAssignments(table).map(omitTargets);
+  const assignments = options.virtual ? chosen : await moveUnsupportedRust(chosen, context);
   const outcomes: ProgramOutcome[] = [];
   for (const batch of planBatches(assignments)) {
     if (context.interruption.cause !== null) break;

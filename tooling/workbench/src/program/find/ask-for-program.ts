@@ -13,6 +13,7 @@ import {
 } from "./choose-program.ts";
 import { CONFIG_FILE } from "./config/config.ts";
 import { formatEntry } from "./config/write-config.ts";
+import { selectLaunch } from "./discovery/candidate.ts";
 import { isNamedForGoal, type RankedProgram } from "./discovery/rank-programs.ts";
 
 const MAX_LISTED_PROGRAMS = 20;
@@ -31,7 +32,9 @@ export async function pickProgram(
 ): Promise<ChosenProgram | null> {
   const offered = listOffers(choice).slice(0, MAX_LISTED_PROGRAMS);
   if (select === undefined || offered.length === 0) return null;
-  const programs = offered.map(({ candidate, args }) => applyFlags(candidate.launch, args, flags));
+  const programs = offered.map(({ candidate, args }) =>
+    applyFlags(selectLaunch(candidate, flags.build), args, flags),
+  );
   const labels = programs.map(({ entry }, index) => {
     const evidence = offered[index]?.evidence ?? null;
     return escapeControls(

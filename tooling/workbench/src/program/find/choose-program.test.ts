@@ -161,7 +161,7 @@ describe("without a command", () => {
       "src/bin/first.rs": "use answers::EchoOk;",
       "src/bin/second.rs": "use answers::AddOk;",
     };
-    expect([choose("1", files), choose("2", files)]).toEqual(["--bin src/bin/first.rs", []]);
+    expect([choose("1", files), choose("2", files)]).toEqual(["--module src/bin/first.rs", []]);
   });
 
   it("a file with a template's name does not hide the node beside it", () => {

@@ -19,10 +19,10 @@ import { type ConfigEntry, findEntry, listGoalRows } from "./config/config.ts";
 import {
   type Build,
   type Candidate,
-  joinWords,
+  formatBuild,
   type Launch,
   type ProgramOptions,
-  toOperand,
+  selectLaunch,
   withEnv,
 } from "./discovery/candidate.ts";
 import type { FolderContents } from "./discovery/find-programs.ts";
@@ -129,7 +129,7 @@ export function guessProgram(flags: ProgramFlags, goal: Goal, folder: Folder): C
   if (winner === undefined || isStranger(winner.candidate, folder.contents)) return { ranked, contenders };
   const { candidate, args, evidence } = winner;
   const guess = { candidate, evidence, isTemplate: templates.has(candidate.entry) };
-  return { ...applyFlags(candidate.launch, args, flags), origin: "guessed", guess };
+  return { ...applyFlags(selectLaunch(candidate, flags.build), args, flags), origin: "guessed", guess };
 }
 
 /** The folders in a home hold downloads and other people's projects. */
@@ -240,10 +240,4 @@ export function applyFlags(
   const build = launch.build === null ? launch.options.build : formatBuild(launch.build);
   const subject = { ...launch.start, ...settings, ...(build !== undefined && { build }) };
   return { subject, entry: { ...launch.options, ...settings }, build: launch.build };
-}
-
-/** Returns the build as a user would type it. */
-function formatBuild({ words, folder }: Build): string {
-  const command = joinWords(words);
-  return folder === "." ? command : `${joinWords(["cd", toOperand(folder)])} && ${command}`;
 }

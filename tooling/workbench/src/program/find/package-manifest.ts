@@ -1,5 +1,29 @@
 /** Reads a solution's package.json: its bin, and its settings for single challenges. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine";
+import { readSource } from "../files/source-tree.ts";
+
+/** The JavaScript and TypeScript nodes that `glomers new` writes. */
+export const GENERATED_NODES: readonly string[] = ["node.mjs", "node.ts", "server.ts"];
+
+/** A package.json may only install tools, such as `glomers`, for a project in another language. */
+export function hasJavaScriptNode(folder: string): boolean {
+  const manifest = parseOrNull(readSource({ root: folder }, "package.json"));
+  if (getField(manifest, "exports") !== undefined) return true;
+  const main = getField(manifest, "main");
+  const mainFiles = typeof main === "string" ? [main, `${main}.js`] : [];
+  const files = [...mainFiles, "index.js", findBin(manifest), ...GENERATED_NODES];
+  return files.some((file) => file !== null && existsSync(join(folder, file)));
+}
+
+function parseOrNull(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}
 
 /** Like npx, chooses the only bin, or else the one named like the package. The path is relative. */
 export function findBin(manifest: unknown): string | null {

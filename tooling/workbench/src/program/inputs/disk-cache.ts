@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readFileSync, type Stats, statSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
@@ -92,13 +92,5 @@ export function hashFile(path: string): string {
     return hash.update(isRead ? readFileSync(path) : "").digest("hex");
   } catch {
     return "unreadable";
-  }
-}
-
-export function statIfPresent(path: string): Stats | undefined {
-  try {
-    return statSync(path, { throwIfNoEntry: false });
-  } catch {
-    return undefined;
   }
 }

@@ -7,7 +7,8 @@
 import { dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { isWithin } from "../files/project-files.ts";
-import { DiskCache, statIfPresent } from "./disk-cache.ts";
+import { statIfPresent } from "../files/stat.ts";
+import { DiskCache } from "./disk-cache.ts";
 import { listInputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
 import { selectOwnInputs } from "./select-inputs.ts";

@@ -12,8 +12,9 @@ import { splitShellWords } from "@gossip-glomers/engine";
 import { listAncestors } from "../../files.ts";
 import { isWithin } from "../files/project-files.ts";
 import { isSource } from "../files/source-tree.ts";
+import { statIfPresent } from "../files/stat.ts";
 import { CONFIG_FILE } from "../find/config/config.ts";
-import { type DiskCache, statIfPresent } from "./disk-cache.ts";
+import type { DiskCache } from "./disk-cache.ts";
 import {
   isCompiled,
   KERNEL_FOLDERS,

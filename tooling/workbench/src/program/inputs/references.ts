@@ -3,7 +3,8 @@ import { realpathSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { listAncestors } from "../../files.ts";
 import { findRepository, isWithin } from "../files/project-files.ts";
-import { type DiskCache, statIfPresent } from "./disk-cache.ts";
+import { statIfPresent } from "../files/stat.ts";
+import type { DiskCache } from "./disk-cache.ts";
 import { getStem, NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { type InputScope, isInProject } from "./scope.ts";
 

@@ -12,12 +12,12 @@ import { readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { identifyTemplate } from "../find/discovery/template.ts";
-import { toPythonProcess } from "../python-process.ts";
+import { findRustGuest, toProcess } from "../process-form.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
-  /** A Python guest reads the real disk, so it stands here as its process. */
+  /** A guest in Python or Rust reads the real disk, so it stands here as its process. */
   readonly subject: Subject;
   /** The working directory, which may hold several projects. */
   readonly directory: string;
@@ -32,10 +32,13 @@ export interface InputScope {
 
 /** @throws {OptionError} if the program has no build, and does not exist */
 export async function findInputScope(given: Subject, store: string, directory: string): Promise<InputScope> {
-  const subject = toPythonProcess(given, directory);
+  const subject = toProcess(given, directory);
   const place = { subject, store, directory };
   if (subject.build !== undefined) {
-    return { ...place, path: resolve(directory, subject.file), root: directory, codeRoot: directory };
+    // `--module` may name a Cargo project elsewhere.
+    const workspace = findRustGuest(given, directory)?.workspace ?? directory;
+    const root = isWithin(workspace, directory) ? directory : workspace;
+    return { ...place, path: resolve(directory, subject.file), root, codeRoot: root };
   }
   const path = await resolveSubjectPath(subject, directory);
   const codeRoot = await findCodeRoot(subject, path, directory);

@@ -24,7 +24,7 @@ export interface InputSnapshot {
   readonly scope: InputScope;
   /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
   readonly digest: string | null;
-  /** The `digest` of `scope.subject`. A pass of a Python program as a process also counts for it as a guest. */
+  /** The `digest` of `scope.subject`. A pass of a program in Python or Rust as a process also counts for it as a guest. */
   readonly processDigest: string | null;
   /** Covers the program's own code. With `namedDigest`, it decides whether `--list` marks a pass as outdated. */
   readonly codeDigest: string;
@@ -66,11 +66,11 @@ export async function snapshotInputs(
   const files = [...hashes].map(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
-  const listFacts = (kind: Subject["kind"]) => [
+  const listFacts = ({ kind, build }: Subject) => [
     // Another version of glomers may judge more strictly.
     context.version,
     kind,
-    subject.build,
+    build,
     subject.args,
     Object.entries(subject.env ?? {}).sort(),
     selectUsedVariables(context.env, inputs).sort(),
@@ -79,8 +79,8 @@ export async function snapshotInputs(
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
   return {
     ...snapshot,
-    digest: hashJson(listFacts(subject.kind)),
-    processDigest: hashJson(listFacts(scope.subject.kind)),
+    digest: hashJson(listFacts(subject)),
+    processDigest: hashJson(listFacts(scope.subject)),
     namedDigest: hashJson(namedHashes),
     hashes,
   };

@@ -33,7 +33,7 @@ export interface Candidate extends CodeSigns {
   readonly fallback: Launch | null;
   /**
    * Takes the place of `launch` for a challenge, whose runs can move to real time. Those of `test` and `sweep` cannot,
-   * so without a flag they keep a Python program, which may need files or sockets, in real time.
+   * so without a flag they keep a program in Python or Rust, which may need files or sockets, in real time.
    */
   readonly challengeLaunch?: Launch;
   /** The names that its owner's build may give the executable. */
@@ -58,6 +58,11 @@ export function forChallenge(candidate: Candidate): Candidate {
   const { launch, challengeLaunch } = candidate;
   if (challengeLaunch === undefined) return candidate;
   return { ...candidate, launch: withEnv(challengeLaunch, launch.options.env), fallback: launch };
+}
+
+/** The user's `--build` takes the place of Cargo's, so it is their executable that runs, and not a guest of our making. */
+export function selectLaunch({ launch, fallback }: Candidate, ownBuild: string | null): Launch {
+  return ownBuild !== null && fallback?.build?.cargoBinary !== undefined ? fallback : launch;
 }
 
 /** Lists the folders at and above a file, from the nearest to the root. */
@@ -89,4 +94,10 @@ export function joinWords(words: readonly string[]): string {
 /** A command would take a path with a leading hyphen for an option. */
 export function toOperand(path: string): string {
   return path.startsWith("-") ? `./${path}` : path;
+}
+
+/** Returns the build as a user would type it. */
+export function formatBuild({ words, folder }: Build): string {
+  const command = joinWords(words);
+  return folder === "." ? command : `${joinWords(["cd", toOperand(folder)])} && ${command}`;
 }

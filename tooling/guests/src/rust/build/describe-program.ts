@@ -1,0 +1,43 @@
+import { readFileSync, realpathSync } from "node:fs";
+import { NEUTRAL_DIRECTORY, readSources } from "../../files.ts";
+import type { RustProgram } from "../program.ts";
+import { examineExecutable } from "./examine-executable.ts";
+
+/** The result of a build with symbols and line tables. All paths are absolute. */
+export interface RustBuild {
+  readonly executable: string;
+  /** The folder in which rustc ran. */
+  readonly root: string;
+  /** The author's files. */
+  readonly sourcePaths: readonly string[];
+}
+
+export interface ProgramPlace {
+  readonly directory: string;
+  /** The variables that the program gets in addition to ours. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
+}
+
+/** @throws {NeedsRealTime} if the shim cannot control the executable */
+export function describeProgram(
+  { executable, root, sourcePaths }: RustBuild,
+  shim: string,
+  args: readonly string[],
+  place: ProgramPlace,
+): RustProgram {
+  // Cargo resolves the links in its paths.
+  const directory = realpathSync(place.directory);
+  const variables = Object.entries({ ...process.env, ...place.env });
+  return {
+    language: "rust",
+    executable,
+    shim,
+    lockHook: examineExecutable(readFileSync(executable)),
+    environment: Object.fromEntries(variables.map(([name, value = ""]) => [name, value])),
+    args,
+    directory,
+    workingDirectory: NEUTRAL_DIRECTORY,
+    root,
+    sources: readSources(sourcePaths, directory),
+  };
+}

@@ -1,0 +1,92 @@
+/** Reads the little that we need of a 64-bit, little-endian executable, by the System V ABI and its AMD64 supplement. */
+
+const MAGIC = "\x7fELF\x02\x01";
+const EM_X86_64 = 62;
+const PT_INTERP = 3;
+const SHT_SYMTAB = 2;
+const SHT_RELA = 4;
+const R_X86_64_RELATIVE = 8;
+
+/** The size of both `Elf64_Sym` and `Elf64_Rela`. */
+const ENTRY_BYTES = 24;
+
+interface Section {
+  readonly type: number;
+  readonly bytes: Buffer;
+  /** For a symbol table, the index of the section with its names. */
+  readonly link: number;
+}
+
+export function isElfForX86(file: Buffer): boolean {
+  return file.toString("latin1", 0, MAGIC.length) === MAGIC && file.readUInt16LE(18) === EM_X86_64;
+}
+
+export class Elf {
+  readonly #file: Buffer;
+  readonly #sections: readonly Section[];
+  /** Empty if the executable is stripped. */
+  readonly #symbols: Buffer;
+  readonly #names: Buffer;
+
+  constructor(file: Buffer) {
+    this.#file = file;
+    this.#sections = this.#listHeaders(40, 58).map((header) => ({
+      type: header.readUInt32LE(4),
+      bytes: this.#slice(readAddress(header, 24), readAddress(header, 32)),
+      link: header.readUInt32LE(40),
+    }));
+    const table = this.#sections.find(({ type }) => type === SHT_SYMTAB);
+    this.#symbols = table?.bytes ?? Buffer.alloc(0);
+    this.#names = (table && this.#sections[table.link]?.bytes) ?? Buffer.alloc(0);
+  }
+
+  /** The path of the dynamic loader, or null for a static executable. */
+  get interpreter(): string | null {
+    const header = this.#listHeaders(32, 54).find((segment) => segment.readUInt32LE(0) === PT_INTERP);
+    if (header === undefined) return null;
+    return this.#slice(readAddress(header, 8), readAddress(header, 32) - 1).toString();
+  }
+
+  /** Whether the name of any symbol contains this text. */
+  hasSymbol(part: string): boolean {
+    return this.#names.includes(part);
+  }
+
+  /** Returns the value of the first symbol whose name contains this text, or null. */
+  findSymbol(part: string): number | null {
+    const found = this.#names.indexOf(part);
+    if (found === -1) return null;
+    const nameOffset = this.#names.lastIndexOf(0, found) + 1;
+    for (let offset = 0; offset < this.#symbols.length; offset += ENTRY_BYTES) {
+      if (this.#symbols.readUInt32LE(offset) === nameOffset) return readAddress(this.#symbols, offset + 8);
+    }
+    return null;
+  }
+
+  /** Whether the loader writes this address into some table, such as the global offset table. */
+  hasPointerTo(address: number): boolean {
+    for (const { bytes } of this.#sections.filter(({ type }) => type === SHT_RELA)) {
+      for (let offset = 0; offset < bytes.length; offset += ENTRY_BYTES) {
+        const isRelative = bytes.readUInt32LE(offset + 8) === R_X86_64_RELATIVE;
+        if (isRelative && readAddress(bytes, offset + 16) === address) return true;
+      }
+    }
+    return false;
+  }
+
+  /** The file's header has the start of a table at `startField`, and its entries' size and number at `sizeField`. */
+  #listHeaders(startField: number, sizeField: number): Buffer[] {
+    const start = readAddress(this.#file, startField);
+    const size = this.#file.readUInt16LE(sizeField);
+    const length = this.#file.readUInt16LE(sizeField + 2);
+    return Array.from({ length }, (_, index) => this.#slice(start + index * size, size));
+  }
+
+  #slice(start: number, size: number): Buffer {
+    return this.#file.subarray(start, start + size);
+  }
+}
+
+function readAddress(bytes: Buffer, offset: number): number {
+  return Number(bytes.readBigUInt64LE(offset));
+}

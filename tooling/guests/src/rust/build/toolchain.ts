@@ -1,0 +1,67 @@
+/** Checks that this machine and a project's compiler can run Rust in virtual time, and compiles with that compiler. */
+import { execFile } from "node:child_process";
+import { accessSync, constants, mkdirSync } from "node:fs";
+import { promisify } from "node:util";
+import { findCacheFolder } from "../../go/build/build-cache.ts";
+import { createLackError } from "../../lack.ts";
+import { OLDEST_RUST } from "../shim.ts";
+
+const SUPPORTED_HOST = "x86_64-unknown-linux-gnu";
+
+export interface Toolchain {
+  /** Where rustc runs. rustup chooses a toolchain by the `rust-toolchain.toml` in or above that folder. */
+  readonly folder: string;
+  /** Such as `1.85.0`. */
+  readonly version: string;
+  /** The output of `rustc -vV`, which also has the commit. */
+  readonly description: string;
+}
+
+/** @throws {NeedsRealTime} with the first requirement that is not met */
+export async function findToolchain(folder: string): Promise<Toolchain> {
+  const description = await runRustc(["-vV"], folder).catch(() => {
+    throw createLackError("Virtual time cannot start rustc.");
+  });
+  const version = assertSupported(description);
+  assertUsableCache(findCacheFolder("rust"));
+  return { folder, version, description };
+}
+
+/**
+ * Returns the version.
+ *
+ * @param description - the output of `rustc -vV`
+ * @throws {NeedsRealTime}
+ */
+export function assertSupported(description: string): string {
+  const host = /^host: (\S+)/m.exec(description)?.[1] ?? "unknown";
+  // A distribution may put its own name in place of `unknown`.
+  if (host.replace(/-\w+-linux-/, "-unknown-linux-") !== SUPPORTED_HOST)
+    throw createLackError(`Virtual time runs Rust only on x86-64 Linux with glibc, and this is ${host}.`);
+  const version = /^release: (\S+)/m.exec(description)?.[1] ?? "0";
+  if (version.localeCompare(OLDEST_RUST, "en", { numeric: true }) < 0)
+    throw createLackError(`Virtual time needs Rust ${OLDEST_RUST} or newer, and this is ${version}.`);
+  return version;
+}
+
+function assertUsableCache(folder: string): void {
+  const advice = "set XDG_CACHE_HOME to another folder";
+  // These characters separate the paths in `LD_PRELOAD`, which has no way to escape them.
+  if (/[ :]/.test(folder))
+    throw createLackError(
+      `Virtual time cannot preload a library from a path with a space or colon: ${advice}.`,
+    );
+  try {
+    mkdirSync(folder, { recursive: true });
+    accessSync(folder, constants.W_OK);
+  } catch {
+    throw createLackError(`Virtual time cannot write to ${folder}: ${advice}.`);
+  }
+}
+
+/** Returns stdout. An error has rustc's `stderr`. */
+export async function runRustc(args: readonly string[], folder: string): Promise<string> {
+  // Cargo takes its compiler from this variable too.
+  const { stdout } = await promisify(execFile)(process.env.RUSTC || "rustc", args, { cwd: folder });
+  return stdout;
+}

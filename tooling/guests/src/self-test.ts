@@ -1,0 +1,43 @@
+/**
+ * Python's runner and Rust's shim depend on details of the language and of the system. So before one is trusted with a
+ * user's program, it runs one of ours. A pass is cached. A failure is not, because an interruption or a full disk may
+ * have caused it.
+ */
+import { createHash } from "node:crypto";
+import { release } from "node:os";
+import type { TraceEvent } from "@gossip-glomers/history";
+import type { BuildCache } from "./go/build/build-cache.ts";
+import type { GuestProgram } from "./guest-program.ts";
+
+/** The options of `glomers test` for a self-test. */
+export const SELF_TEST_ARGUMENTS: readonly string[] =
+  "-w echo --module self_test --node-count 1 --time-limit 1 --rate 10 --preempt 20".split(" ");
+
+/** The node waits for 0.4 s before each reply. Were those waits real, no virtual time would pass. */
+const MIN_REPLY_NS = 390_000_000;
+
+/** Runs a program with `SELF_TEST_ARGUMENTS`, and returns its events. */
+export type RunSelfTest = (program: GuestProgram) => Promise<readonly TraceEvent[]>;
+
+/** @param setup - all that the result depends on, apart from the system */
+export async function passesSelfTest(
+  setup: readonly unknown[],
+  run: () => Promise<readonly TraceEvent[]>,
+  cache: BuildCache,
+): Promise<boolean> {
+  const description = JSON.stringify([...setup, release()]);
+  const key = createHash("sha256").update(description).digest("hex");
+  if (cache.read(key) !== null) return true;
+  if (!hasPassed(await run().catch(() => []))) return false;
+  cache.write(key, Buffer.from(`${description}\n`));
+  return true;
+}
+
+function hasPassed(events: readonly TraceEvent[]): boolean {
+  const findSend = (type: string) =>
+    events.find((event) => event.kind === "send" && Object(event.body).type === type);
+  const request = findSend("echo");
+  const reply = findSend("echo_ok");
+  const hasFault = events.some((event) => "fault" in event);
+  return !hasFault && request !== undefined && reply !== undefined && reply.at - request.at >= MIN_REPLY_NS;
+}

@@ -1,0 +1,49 @@
+/**
+ * Checks the default Python and Rust. A project's shebang, environment or toolchain file may name its own code, which
+ * `doctor` never runs.
+ */
+import { findRealTimeNeed } from "@gossip-glomers/engine";
+import { loadPythonSelfTest, loadRustBuild } from "@gossip-glomers/guests/node";
+import { type Finding, ok, warning } from "@gossip-glomers/maelstrom";
+import { getWorkerOptions } from "../program/resolve-subject.ts";
+import { createSelfTestRunner } from "../program/self-test.ts";
+
+export function examinePython(directory: string): Promise<Finding> {
+  return examineLanguage("Python", "a node that uses python3 cannot run in virtual time", async () => {
+    const { assertRunnerWorks, buildSelfTest } = await loadPythonSelfTest();
+    const program = buildSelfTest(directory);
+    await assertRunnerWorks(program, createSelfTestRunner(getWorkerOptions(directory)));
+    return program.version;
+  });
+}
+
+export function examineRust(directory: string): Promise<Finding> {
+  return examineLanguage("Rust", "a node in Rust cannot run in virtual time", async () => {
+    const { findToolchain, prepareShim } = await loadRustBuild();
+    const toolchain = await findToolchain("/");
+    await prepareShim(toolchain, createSelfTestRunner(getWorkerOptions(directory)));
+    return toolchain.version;
+  });
+}
+
+/**
+ * Only nodes in that language need it, so a failure is a warning.
+ *
+ * @param selfTest - returns the version that has passed
+ */
+async function examineLanguage(
+  name: string,
+  consequence: string,
+  selfTest: () => Promise<string>,
+): Promise<Finding> {
+  try {
+    return ok(name, `${await selfTest()}, which has passed the self-test of virtual time`);
+  } catch (error) {
+    const need = findRealTimeNeed(error);
+    if (need === undefined) throw error;
+    return warning(name, {
+      what: need.reason.replace(/^Virtual/, "virtual").replace(/\.$/, ""),
+      consequence,
+    });
+  }
+}

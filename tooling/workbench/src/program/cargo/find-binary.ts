@@ -1,0 +1,75 @@
+/** Finds the binary that `--module` means by a folder, a `Cargo.toml` or a source file. */
+import { basename, dirname, join } from "node:path";
+import { InvalidValue, shellQuote } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
+import { displayPath, listAncestors } from "../../files.ts";
+import { isWithin, listEntries, listProjectFiles } from "../files/project-files.ts";
+import { statIfPresent } from "../files/stat.ts";
+import { hasJavaScriptNode } from "../find/package-manifest.ts";
+import { type CargoBinary, hasManifest, listBinaries, MANIFEST } from "./crate.ts";
+
+/** A folder that also has a node in Go or JavaScript stands for that. */
+export function isRustProgram(path: string): boolean {
+  if (!isFolder(path)) return path.endsWith(".rs") || basename(path) === MANIFEST;
+  const hasRust = hasManifest(path) || listEntries(path).some(({ name }) => name.endsWith(".rs"));
+  return hasRust && !isGoProgram(path) && !hasJavaScriptNode(path);
+}
+
+/**
+ * @param path - absolute
+ * @throws {InvalidValue} unless the path stands for exactly one binary
+ */
+export function findCargoBinary(path: string, directory: string): CargoBinary {
+  const place = basename(path) === MANIFEST ? dirname(path) : path;
+  const listIn = (folder: string) => listCrateBinaries(folder, directory);
+  const crates = listAncestors(place).filter(hasManifest);
+  if (crates.length === 0)
+    throw new InvalidValue(`Must belong to a Cargo project, and no ${MANIFEST} is beside or above it`);
+
+  // The nearest crate that has any binary there decides. Only a root without binaries stands for its members.
+  const isInPlace = ({ entry, folder }: CargoBinary): boolean => folder === place || isWithin(entry, place);
+  const own = crates.map((folder) => listIn(folder).filter(isInPlace)).find((found) => found.length > 0);
+  const binaries = own ?? listBinariesBelow(place, directory);
+  const [only] = binaries.length === 1 ? binaries : (own ?? []).filter(({ isDefault }) => isDefault);
+  if (only !== undefined) return only;
+
+  const choices = binaries.length > 0 ? binaries : crates.flatMap(listIn);
+  if (choices.length === 0)
+    throw new InvalidValue("Must be a Cargo project with a binary, such as src/main.rs");
+  const problem = binaries.length > 0 ? "It has several binaries" : "It is not the main file of a binary";
+  const options = choices.map(({ entry }) => `  --module ${shellQuote(displayPath(entry, directory))}`);
+  throw new InvalidValue([`${problem}. Choose one:`, ...options].join("\n"));
+}
+
+/** Returns null if the path is no Rust program, or does not stand for exactly one binary. */
+export function tryCargoBinary(path: string, directory: string): CargoBinary | null {
+  try {
+    return isRustProgram(path) ? findCargoBinary(path, directory) : null;
+  } catch (error) {
+    if (error instanceof InvalidValue) return null;
+    throw error;
+  }
+}
+
+/** Lists the binaries of all crates in and below a folder. */
+export function listBinariesBelow(path: string, directory: string): readonly CargoBinary[] {
+  if (!isFolder(path)) return [];
+  const manifests = listProjectFiles(path).filter((file) => basename(file) === MANIFEST);
+  return manifests.flatMap((manifest) => listCrateBinaries(join(path, dirname(manifest)), directory));
+}
+
+function listCrateBinaries(folder: string, directory: string): readonly CargoBinary[] {
+  const binFolder = join(folder, "src/bin");
+  const inBinFolder = listEntries(binFolder).map(({ name }) =>
+    name.endsWith(".rs") ? join(binFolder, name) : join(binFolder, name, "main.rs"),
+  );
+  return listBinaries(folder, [join(folder, "src/main.rs"), ...inBinFolder].filter(isFile), directory);
+}
+
+function isFolder(path: string): boolean {
+  return statIfPresent(path)?.isDirectory() === true;
+}
+
+function isFile(path: string): boolean {
+  return statIfPresent(path)?.isFile() === true;
+}

@@ -1,0 +1,96 @@
+/**
+ * Keeps a target folder for each workspace in the user's cache. Two workspaces cannot share one: Cargo would take
+ * one's crate for the other's, if they have the same name.
+ */
+import { createHash, randomUUID } from "node:crypto";
+import {
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
+import { findCacheFolder } from "@gossip-glomers/guests/node";
+import { listEntries } from "../files/project-files.ts";
+import { statIfPresent } from "../files/stat.ts";
+import type { CargoBinary } from "./crate.ts";
+
+type NamedBinary = Pick<CargoBinary, "workspace" | "name">;
+
+/** Has the path of the workspace, and the time of its last build. */
+const OWNER_FILE = "workspace.txt";
+
+/** A target folder takes hundreds of megabytes. */
+const MAX_IDLE_MS = 30 * 24 * 3_600_000;
+
+/** An older version of a binary may still be in use by another command. */
+const KEPT_VERSIONS = 4;
+
+export function locateTargetFolder({ workspace }: Pick<CargoBinary, "workspace">): string {
+  return join(findCacheFolder("rust"), "targets", hash(workspace));
+}
+
+/** Marks the workspace's folder as used, and deletes those of the workspaces that are gone or long unused. */
+export function claimTargetFolder(binary: Pick<CargoBinary, "workspace">): void {
+  const own = locateTargetFolder(binary);
+  mkdirSync(own, { recursive: true });
+  writeAtomically(join(own, OWNER_FILE), binary.workspace);
+  for (const { name } of listEntries(dirname(own))) {
+    const folder = join(dirname(own), name);
+    try {
+      if (isAbandoned(folder)) rmSync(folder, { recursive: true, force: true });
+    } catch {
+      // Another command is creating or deleting it.
+    }
+  }
+}
+
+function isAbandoned(folder: string): boolean {
+  const path = join(folder, OWNER_FILE);
+  return Date.now() - statSync(path).mtimeMs > MAX_IDLE_MS || !existsSync(readFileSync(path, "utf8"));
+}
+
+/** Returns a copy of an executable that no later build replaces, so that all runs of a command test one version. */
+export function keepVersion(binary: NamedBinary, executable: string): string {
+  const content = readFileSync(executable);
+  const folder = join(locateVersions(binary), hash(content));
+  const copy = join(folder, binary.name);
+  mkdirSync(folder, { recursive: true });
+  if (!existsSync(copy)) writeAtomically(copy, content, 0o755);
+  utimesSync(folder, new Date(), new Date());
+
+  for (const old of listVersions(binary).slice(KEPT_VERSIONS)) rmSync(old, { recursive: true, force: true });
+  return copy;
+}
+
+/** Returns the executable that virtual time has run last, or null. */
+export function findLatestVersion(binary: NamedBinary): string | null {
+  const [folder] = listVersions(binary);
+  return folder === undefined ? null : join(folder, binary.name);
+}
+
+/** Lists their folders, the last used first. */
+function listVersions(binary: NamedBinary): readonly string[] {
+  const versions = locateVersions(binary);
+  const getLastUse = (path: string): number => statIfPresent(path)?.mtimeMs ?? 0;
+  const folders = listEntries(versions).map(({ name }) => join(versions, name));
+  return folders.sort((a, b) => getLastUse(b) - getLastUse(a));
+}
+
+function locateVersions(binary: NamedBinary): string {
+  return join(locateTargetFolder(binary), "versions", binary.name);
+}
+
+function writeAtomically(path: string, content: string | Buffer, mode = 0o644): void {
+  const temporary = `${path}.${randomUUID()}`;
+  writeFileSync(temporary, content, { mode });
+  renameSync(temporary, path);
+}
+
+function hash(content: string | Buffer): string {
+  return createHash("sha256").update(content).digest("hex").slice(0, 12);
+}

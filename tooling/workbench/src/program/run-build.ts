@@ -1,0 +1,111 @@
+/** Runs the command of a build. */
+import { type ChildProcessByStdio, type SpawnOptionsWithStdioTuple, spawn } from "node:child_process";
+import { once } from "node:events";
+import { resolve } from "node:path";
+import type { Readable } from "node:stream";
+import { OptionError } from "@gossip-glomers/engine";
+import type { Table } from "./cargo/crate.ts";
+import type { Build } from "./find/discovery/candidate.ts";
+
+/** A compiler prints its first error, which matters most, at the start. */
+const MAX_BUILD_OUTPUT_LENGTH = 20_000;
+
+/** Cargo's lines of progress would push its errors off the screen. */
+const CARGO_PROGRESS = /^ +(Compiling|Download(ed|ing)|Updating|Locking|Adding|Blocking) .*\n/gm;
+
+export interface BuildControls {
+  readonly directory: string;
+  readonly env: NodeJS.ProcessEnv;
+  /** Stops the build. Without it, the build stays in our process group, where Ctrl-C reaches it. */
+  readonly signal?: AbortSignal;
+  /** Receives the latest line of its output. */
+  readonly report?: (line: string) => void;
+}
+
+/**
+ * Returns the absolute path of the executable.
+ *
+ * @param command - names the build in an error
+ * @throws {OptionError} with the build's output, if it fails
+ */
+export async function runCargoBuild(command: string, build: Build, controls: BuildControls): Promise<string> {
+  const executable = findCargoExecutable(await runBuild(command, build, controls), build.cargoBinary);
+  if (executable === null) throw new OptionError(`The build made no executable: ${command}`);
+  return executable;
+}
+
+/** Returns the executable that `cargo build --message-format json…` reports on stdout, or null. */
+function findCargoExecutable(stdout: string, binary: string | undefined): string | null {
+  for (const line of stdout.split("\n")) {
+    if (!line.startsWith("{") || !line.includes('"executable":"')) continue;
+    const { target, executable }: Table = JSON.parse(line);
+    const { name }: Table = Object(target);
+    if (name === binary && typeof executable === "string") return executable;
+  }
+  return null;
+}
+
+function startBuild(
+  command: string,
+  build: Build | null,
+  { directory, env, signal }: BuildControls,
+): ChildProcessByStdio<null, Readable, Readable> {
+  // In a group of its own, the build can be stopped together with the compilers that it has started.
+  const options: SpawnOptionsWithStdioTuple<"ignore", "pipe", "pipe"> = {
+    env,
+    detached: signal !== undefined,
+    stdio: ["ignore", "pipe", "pipe"],
+  };
+  if (build === null) return spawn(command, { ...options, shell: true, cwd: directory });
+  const [tool = "", ...args] = build.words;
+  if (build.cargoBinary !== undefined) args.push("--message-format=json-render-diagnostics");
+  return spawn(tool, args, { ...options, cwd: resolve(directory, build.folder) });
+}
+
+/**
+ * Returns Cargo's messages, or nothing for any other tool.
+ *
+ * @param build - null if a shell is to run `command`
+ * @throws {OptionError} with the build's output, if it fails
+ */
+export async function runBuild(
+  command: string,
+  build: Build | null,
+  controls: BuildControls,
+): Promise<string> {
+  const { signal: interruption, report } = controls;
+  const child = startBuild(command, build, controls);
+  const isCargo = build?.cargoBinary !== undefined;
+  let messages = "";
+  let text = "";
+  let unfinishedLine = "";
+  function addText(chunk: string): void {
+    const lines = (unfinishedLine + chunk).split("\n");
+    unfinishedLine = lines.pop()?.slice(0, MAX_BUILD_OUTPUT_LENGTH) ?? "";
+    if (lines.length > 0) report?.(lines.at(-1)?.trim() ?? "");
+    text = (text + chunk).replace(CARGO_PROGRESS, "").slice(0, MAX_BUILD_OUTPUT_LENGTH);
+  }
+  child.stderr.setEncoding("utf8").on("data", addText);
+  child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
+    if (isCargo) messages += chunk;
+    else addText(chunk);
+  });
+  function stop(): void {
+    try {
+      if (child.pid !== undefined) process.kill(-child.pid, "SIGTERM");
+    } catch {
+      // The build has just ended.
+    }
+  }
+  interruption?.addEventListener("abort", stop);
+  const [code, signal] = await once(child, "close")
+    .catch(() => {
+      throw new OptionError(`The build needs ${child.spawnfile}, which cannot be started: ${command}`);
+    })
+    .finally(() => interruption?.removeEventListener("abort", stop));
+  if (interruption?.aborted) throw new Error("the build was interrupted");
+  if (code === 0) return messages;
+  throw new OptionError(
+    `The build failed with ${signal ?? `exit code ${code}`}: ${command}\n${text}`.trimEnd(),
+  );
+}

@@ -1,0 +1,29 @@
+/** Makes the run of a guest's self-test, in a worker like any other run, so that one which hangs is stopped. */
+import { parseTestArguments } from "@gossip-glomers/engine";
+import {
+  GuestPool,
+  type RunSelfTest,
+  SELF_TEST_ARGUMENTS,
+  type WorkerOptions,
+} from "@gossip-glomers/guests/node";
+import type { TraceEvent } from "@gossip-glomers/history";
+
+export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest {
+  return async (program) => {
+    const pool = await GuestPool.create({ ...workerOptions, program });
+    const job = { kind: "run", options: parseTestArguments(SELF_TEST_ARGUMENTS, []), seed: 1 };
+    const events: TraceEvent[] = [];
+    try {
+      const result = await pool.perform(job, {
+        onEvent: (event) => events.push(event),
+        onLogFile() {},
+        onNote() {},
+        mutesOutput: true,
+      });
+      if (result.run?.crash) throw new Error(result.run.crash.reason);
+      return events;
+    } finally {
+      pool.takeIdleWorker()?.end();
+    }
+  };
+}
