@@ -24,6 +24,7 @@ import { dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
 import { extractExamples } from "../examples.ts";
 import {
   consumerEnv,
@@ -185,6 +186,7 @@ async function checkGlomers(project: string): Promise<void> {
     "Everything looks good!",
   );
   await followReadme(project);
+  await testShim(project);
   await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 parts passed.");
   await expectOutput(project, "demo", "file://");
   if (hasGo) {
@@ -226,6 +228,15 @@ async function followReadme(project: string): Promise<void> {
   await expectVerdict("failed");
   copyFileSync(join(home, "solved/node.py"), join(home, "echo/node.py"));
   await expectVerdict("passed");
+}
+
+/** With a cache of its own, `doctor` must compile the packed shim, and pass its self-test. */
+async function testShim(project: string): Promise<void> {
+  if (!canTest("cargo") || process.platform !== "linux" || process.arch !== "x64") return;
+  const environment = { ...env, XDG_CACHE_HOME: mkdtempSync(join(folder, "cache-")) };
+  const output = await run(binPath(project, "glomers"), ["doctor"], project, environment);
+  if (!/Rust .* has passed the self-test/.test(output))
+    throw new Error(`Rust should have passed the self-test of virtual time, but: ${output}`);
 }
 
 function followGuide(project: string): Promise<void> {

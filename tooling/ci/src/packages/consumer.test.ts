@@ -26,6 +26,7 @@ test("tests and sources must not be published, except those of templates", () =>
     "tsup.config.ts",
     ".turbo/a.log",
     "dist/runner/__pycache__/start.cpython-39.pyc",
+    "dist/shim/libglomers_shim.so",
   ];
   expect(findUnwantedFiles([...good, ...bad])).toEqual(bad);
 });

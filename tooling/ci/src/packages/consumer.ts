@@ -106,7 +106,7 @@ export function importAllSource(entries: readonly string[]): string {
 export function findUnwantedFiles(files: readonly string[]): readonly string[] {
   return files.filter(
     (file) =>
-      /(^|\/)(__pycache__|\.(mypy|ruff)_cache)\//.test(file) ||
+      /(^|\/)(__pycache__|\.(mypy|ruff)_cache)\/|\.(so|rlib)$/.test(file) ||
       (!/(^|\/)dist\/templates\//.test(file) &&
         (/\.(test|spec|bench|fixture)(\.d)?\.[cm]?[jt]sx?(\.map)?$|\.test-d\.ts$/.test(file) ||
           /^(src|test|tests|bench|scripts|coverage|store|\.turbo)\//.test(file) ||
