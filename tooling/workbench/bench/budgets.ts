@@ -2,9 +2,9 @@
  * Measures how many messages, and how many megabytes, each kind of guest handles in 30 s of CPU time. An official run
  * takes that long in real time, so these are the figures for `guests/src/host/budgets.ts`.
  *
- *     node bench/budgets.ts [go javascript python server]
+ *     node bench/budgets.ts [go javascript python rust server]
  *
- * Python's nodes are other processes, which take turns with the simulator. So their figures count the elapsed time, and
+ * Nodes in Python and Rust are other processes, which take turns with the simulator. So their figures count the elapsed time, and
  * need an idle machine.
  *
  * Each figure compares a light and a heavy run of `glomers test`, so that the cost of starting cancels out.
@@ -32,7 +32,7 @@ const PRINT_USAGE = `data:text/javascript,process.on("exit", () => console.error
 interface Load {
   readonly rounds: number;
   readonly size: number;
-  /** For Python: a timer wakes each node this often in a second. */
+  /** For Python and Rust: a timer wakes each node this often in a second. */
   readonly wakeups?: number;
 }
 
@@ -51,11 +51,15 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 const locateNode = (name: string): string => fileURLToPath(new URL(`nodes/${name}`, import.meta.url));
 const goProject = createProject("chatter.go", folder);
 const pythonNode = join(createProject("chatter.py", folder), "chatter.py");
+const rustProject = createProject("chatter.rs", folder);
+
+const PROCESS_GUESTS = ["python", "rust"];
 
 const GUESTS: Readonly<Record<string, (load: Load) => string[]>> = {
   go: ({ rounds, size }) => [goProject, "--", `${rounds}`, `${size}`],
   javascript: ({ rounds, size }) => [locateNode("chatter.mjs"), "--", `${rounds}`, `${size}`],
   python: ({ rounds, size, wakeups = 0 }) => [pythonNode, "--", `${rounds}`, `${size}`, `${wakeups}`],
+  rust: ({ rounds, size, wakeups = 0 }) => [rustProject, "--", `${rounds}`, `${size}`, `${wakeups}`],
   server: ({ rounds, size }) => [
     locateNode("chatter-server.mjs"),
     "--",
@@ -73,7 +77,7 @@ function measure(name: string, program: readonly string[]) {
   const { measures } = JSON.parse(stdout).tests[0];
   const cpuSeconds = (all.user + all.system - main.user - main.system) / 1e6;
   return {
-    seconds: name === "python" ? (performance.now() - startMs) / 1e3 : cpuSeconds,
+    seconds: PROCESS_GUESTS.includes(name) ? (performance.now() - startMs) / 1e3 : cpuSeconds,
     messages: Number(measures["server messages"]),
     megabytes: Number(measures["server bytes"]) / 2 ** 20,
   };
@@ -86,8 +90,8 @@ function formatRounded(figure: number): string {
 const names = process.argv.slice(2);
 for (const [name, listArguments] of Object.entries(GUESTS)) {
   if (names.length > 0 && !names.includes(name)) continue;
-  // The first run of Python includes the runner's self-test.
-  if (name === "python") measure(name, listArguments(LIGHT));
+  // The first run includes the self-test, and Cargo's build.
+  if (PROCESS_GUESTS.includes(name)) measure(name, listArguments(LIGHT));
   const light = measure(name, listArguments(LIGHT));
   const extrapolate = (load: Load, quantity: "messages" | "megabytes"): string => {
     const heavy = measure(name, listArguments(load));
@@ -95,7 +99,7 @@ for (const [name, listArguments] of Object.entries(GUESTS)) {
     return `${formatRounded(perSecond * REAL_RUN_SECONDS)} ${quantity}`;
   };
   const figures = [extrapolate(MANY_MESSAGES, "messages"), extrapolate(LARGE_MESSAGES, "megabytes")];
-  if (name === "python") {
+  if (PROCESS_GUESTS.includes(name)) {
     const seconds = measure(name, listArguments(MANY_TIMERS)).seconds - light.seconds;
     const timers = (MANY_TIMERS.wakeups ?? 0) * NODE_SECONDS;
     figures.push(`${formatRounded(timers / seconds)} timers a second`);

@@ -4,9 +4,9 @@
  *
  *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3]
  *
- * The rows for Python in virtual time, which `--rows python` selects, stand beside `--bin` of this build instead.
+ * The rows that `--rows python` and `--rows rust` select run in virtual time, and stand beside `--bin` of this build.
  * For the others, without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must
- * be idle. Every program has been built before it is measured, so only the edit's time includes Go's compiler.
+ * be idle. Every program has been built before it is measured, so only the edit's time includes a compiler.
  */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
@@ -120,9 +120,10 @@ const RELEASE_ROWS: readonly Row[] = [
   },
 ];
 
-function createPythonPass(challenge: string, node: string): Row {
-  const name = `a pass of ${challenge}, in Python`;
-  return { id: `python-${challenge}`, challenge, name, node, way: "--module", measure: measurePass };
+function createPass(language: "Python" | "Rust", challenge: string, node: string): Row {
+  const id = `${language.toLowerCase()}-${challenge}`;
+  const name = `a pass of ${challenge}, in ${language}`;
+  return { id, challenge, name, node, way: "--module", measure: measurePass };
 }
 
 const PYTHON_ROWS: readonly Row[] = [
@@ -134,15 +135,30 @@ const PYTHON_ROWS: readonly Row[] = [
     way: "--module",
     measure: measureSave,
   },
-  createPythonPass("1", "echo.py"),
-  createPythonPass("3c", "resend.py"),
-  createPythonPass("3d", "star.py"),
-  createPythonPass("4", "cas_counter.py"),
-  createPythonPass("5b", "shared_log.py"),
-  createPythonPass("6c", "last_write_wins.py"),
+  createPass("Python", "1", "echo.py"),
+  createPass("Python", "3c", "resend.py"),
+  createPass("Python", "3d", "star.py"),
+  createPass("Python", "4", "cas_counter.py"),
+  createPass("Python", "5b", "shared_log.py"),
+  createPass("Python", "6c", "last_write_wins.py"),
 ];
 
-const ROWS: readonly Row[] = [...RELEASE_ROWS, ...PYTHON_ROWS];
+const RUST_ROWS: readonly Row[] = [
+  {
+    id: "rust-save",
+    challenge: "3c",
+    name: "a failure in 3c, on saving Rust",
+    node: "send_once.rs",
+    way: "--module",
+    measure: measureSave,
+  },
+  createPass("Rust", "1", "echo.rs"),
+  createPass("Rust", "3c", "resend.rs"),
+  createPass("Rust", "4", "cas_counter.rs"),
+  createPass("Rust", "6c", "last_write_wins.rs"),
+];
+
+const ROWS: readonly Row[] = [...RELEASE_ROWS, ...PYTHON_ROWS, ...RUST_ROWS];
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
@@ -151,12 +167,19 @@ function listArguments(bin: string, row: Row): string[] {
   return [bin, "challenges", row.challenge, row.way, getProgram(row), "--seed", "1"];
 }
 
-function getProgram(row: Row): string {
-  return isGo(row) ? "." : row.node;
+function getProgram({ node }: Row): string {
+  return node.endsWith(".go") ? "." : getMainFile(node);
 }
 
-function isGo({ node }: Row): boolean {
-  return node.endsWith(".go");
+function getMainFile(node: string): string {
+  if (node.endsWith(".go")) return "main.go";
+  return node.endsWith(".rs") ? "src/main.rs" : node;
+}
+
+/** Returns a line that no cache has seen. */
+function createEdit(node: string): string {
+  if (node.endsWith(".go")) return `var editedAt${Date.now()} = true`;
+  return node.endsWith(".rs") ? `const _EDITED_AT: u64 = ${Date.now()};` : `edited_at = ${Date.now()}`;
 }
 
 function measurePass(bin: string, row: Row, project: string): number {
@@ -169,9 +192,10 @@ function measureFailure(bin: string, row: Row, project: string): number {
 }
 
 function measureCommand(bin: string, row: Row, project: string, exitCodes: readonly number[]): number {
-  // Any short run fills the build cache, whatever its verdict, and makes Python's self-test.
-  const shortRun = [bin, "test", "-w", "echo", "--module", getProgram(row), "--time-limit", "0.1"];
-  if (row.way === "--module") spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
+  // Any short run fills the build cache, whatever its verdict, and makes the self-test.
+  const shortRun = [bin, "test", "-w", "echo", row.way, getProgram(row), "--time-limit", "0.1"];
+  const hasBuild = row.way === "--module" || row.node.endsWith(".rs");
+  if (hasBuild) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
 
   const start = performance.now();
   const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, row), {
@@ -207,11 +231,10 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
   }
 
   try {
-    const path = join(project, isGo(row) ? "main.go" : row.node);
+    const path = join(project, getMainFile(row.node));
     const source = readFileSync(path, "utf8");
     await waitForFailure();
-    // No cache has seen this edit.
-    const edit = isGo(row) ? `var editedAt${Date.now()} = true` : `edited_at = ${Date.now()}`;
+    const edit = createEdit(row.node);
     const start = performance.now();
     writeFileSync(path, `${source}\n${edit}\n`);
     await waitForFailure();
@@ -239,6 +262,7 @@ if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
 const rows = values.rows.split(",").flatMap((id) => {
   if (id === "python") return PYTHON_ROWS;
+  if (id === "rust") return RUST_ROWS;
   const row = ROWS.find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`--rows: the benchmark has no row ${id}`);
   return row;
@@ -277,6 +301,6 @@ if (releaseRows.length > 0) {
     row,
   ]);
 }
-const pythonRows = rows.filter((row) => PYTHON_ROWS.includes(row));
-if (pythonRows.length > 0)
-  await printTable(pythonRows, ["--bin", "--module"], (row) => [OWN_BIN, { ...row, way: "--bin" }]);
+const guestRows = rows.filter((row) => !RELEASE_ROWS.includes(row));
+if (guestRows.length > 0)
+  await printTable(guestRows, ["--bin", "--module"], (row) => [OWN_BIN, { ...row, way: "--bin" }]);

@@ -1,6 +1,7 @@
-import { copyFileSync, cpSync, mkdtempSync } from "node:fs";
+import { copyFileSync, cpSync, mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { useDebianCrates } from "../test/debian-crates.ts";
 
 const NODES = fileURLToPath(new URL("nodes", import.meta.url));
 const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
@@ -8,6 +9,15 @@ const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
 /** Lays out a project as `glomers new` does, for a file in `nodes/`. Returns its new folder in `parent`. */
 export function createProject(node: string, parent: string): string {
   const project = mkdtempSync(join(parent, "project-"));
+  if (node.endsWith(".rs")) {
+    mkdirSync(join(project, "src"));
+    copyFileSync(join(NODES, node), join(project, "src/main.rs"));
+    for (const file of ["Cargo.toml", "src/lib.rs"])
+      copyFileSync(join(TEMPLATES, "rust", file), join(project, file));
+    copyFileSync(join(TEMPLATES, "rust/guide.md"), join(project, "README.md"));
+    useDebianCrates(project);
+    return project;
+  }
   copyFileSync(join(NODES, node), join(project, node));
   if (node.endsWith(".py")) {
     copyFileSync(join(TEMPLATES, "python/maelstrom.py"), join(project, "maelstrom.py"));
