@@ -148,7 +148,7 @@ export const CAUSE_WORDING = {
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
   "advice-refresh-seq-kv":
-    "Before each read, write a unique value to a spare key: repeating one does not help.",
+    "Before each read, write a never-used value to a spare key: seq-kv then catches up.",
   "advice-ask-service-again": "Ask again, or use lin-kv.",
   "advice-no-op-cas-proves-nothing":
     "A cas that changes nothing can succeed against an old state: write first.",
