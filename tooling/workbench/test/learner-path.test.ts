@@ -30,7 +30,7 @@ it("leads from an empty node through a failure and a pass to the next challenge"
   const created = await follow("glomers new echo --lang js --empty");
   const failed = await follow(created.next);
   expect(failed.out).toMatch(
-    /\nChallenge 1 failed.*\n(.*\n)?Page .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
+    /\nChallenge 1 failed.*\n(.*\n)?Hint .*\nPage .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
   );
 
   copyFileSync(join(await create("solved"), "node.mjs"), join(cwd, "node.mjs"));

@@ -1,4 +1,5 @@
 /** The text of a step, its limits and its hints. */
+import { getTask } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { FIRST_STEP, getStep, type Step } from "../lessons/steps.ts";
 import type { LimitResult } from "../worker/messages.ts";
@@ -20,7 +21,8 @@ const PREVIEW_STEP = getStep("3c");
 
 export function Task(props: TaskProps): JSX.Element {
   const { step, onSelectStep, limits, hasPartition, isExternalProgram = false } = props;
-  const paragraphs = isExternalProgram ? step.text.slice(0, 1) : step.text;
+  const { goal } = getTask(step.id);
+  const paragraphs = isExternalProgram ? [goal] : [goal, step.starterText];
   return (
     <>
       {paragraphs.map((paragraph) => (

@@ -1,4 +1,5 @@
 /** For each step, the hints that a learner can ask for, and the summary that follows the solution. */
+import { getTask } from "@gossip-glomers/engine";
 import type { Step } from "./steps.ts";
 
 export interface Hint {
@@ -7,11 +8,8 @@ export interface Hint {
   readonly code?: string;
 }
 
-export interface Guide {
-  /** Directs attention to the cause, without naming it. */
-  readonly question: Hint;
-  /** The technique, independent of any language. */
-  readonly idea: Hint;
+/** The parts of a guide that only the playground shows. */
+interface PlaygroundGuide {
   /** The part of the API that the idea needs. */
   readonly api: Hint;
   /** The edit to the starter code. */
@@ -25,12 +23,14 @@ export interface Guide {
   readonly packageName: string;
 }
 
-const GUIDES: Readonly<Record<string, Guide>> = {
+/** The first two hints suit any language, and come from the engine's task. */
+export interface Guide extends PlaygroundGuide {
+  readonly question: Hint;
+  readonly idea: Hint;
+}
+
+const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   "1": {
-    question: { text: "Where in the handler can you find the text that the client sent?" },
-    idea: {
-      text: "A node is a set of handlers. Each gets a request, and what it returns is sent back as the reply.",
-    },
     api: {
       text: "The request is an object with the fields of the client’s message. Log it, and look at the node logs below the run.",
       code: "console.log(request);",
@@ -41,10 +41,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "echo",
   },
   "2": {
-    question: { text: "Two nodes have both counted to 7. What do they know that is different?" },
-    idea: {
-      text: "Give each node a set of ids of its own. If the sets do not overlap, the nodes never have to ask each other.",
-    },
     api: { text: "`node.id` is the node’s name, such as n0. No two nodes have the same name." },
     solution: {
       text: "Make the id from both the name and the count.",
@@ -55,10 +51,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "unique-ids",
   },
   "3a": {
-    question: { text: "What does `read` return, and who puts anything into it?" },
-    idea: {
-      text: "A node’s *state* is what it keeps between two requests. Record the number there before you acknowledge it.",
-    },
     api: { text: "`seen` is a JavaScript `Set`. Its method `add` ignores a value that it already has." },
     solution: { text: "In `broadcast`, add the number to the set.", code: "seen.add(message);" },
     summary:
@@ -66,12 +58,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "broadcast",
   },
   "3b": {
-    question: {
-      text: "n0 tells its neighbours, and they tell theirs, including n0. What should n0 do then?",
-    },
-    idea: {
-      text: "Pass a number on the first time that you see it, and ignore it after that. Then every node passes it on exactly once.",
-    },
     api: {
       text: "`topology` gets the neighbours of every node, by name. `node.send` takes a receiver, a message type and the content. Nodes may send each other `broadcast.broadcast`, the request that clients send, so one handler serves both.",
       code: 'node.send("n1", broadcast.broadcast, { message });',
@@ -85,12 +71,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "broadcast",
   },
   "3c": {
-    question: {
-      text: "To the sender, a lost message looks just like one that arrived. What would have to happen for it to know the difference?",
-    },
-    idea: {
-      text: "Only a reply proves that a message arrived. Sending it a few more times does not, because the partition may last longer. So send it again and again, until the receiver acknowledges it.",
-    },
     api: {
       text: "`node.rpc` is like `node.send`, but returns a promise of the reply. The promise is rejected if none comes within a second. `node.every(ms, task)` repeats a task, and returns a timer that you can `cancel()`.",
       code: "node.rpc(neighbour, type, content).catch(() => {\n  // No reply came.\n});",
@@ -104,12 +84,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "broadcast",
   },
   "3d": {
-    question: {
-      text: "How many hops does a number need from one corner of the grid to the other? And how many of the messages tell a node something new?",
-    },
-    idea: {
-      text: "Each hop costs 100 ms, and each cycle in the topology delivers a number twice. If one node is the neighbour of all others, and they have no other neighbour, two hops are enough and there is no cycle.",
-    },
     api: {
       text: "`node.peers` lists all other nodes. `node.nodeIds` lists all nodes, in the same order on every node, so they can agree on one without a message.",
       code: "const hub = node.nodeIds[0];",
@@ -123,12 +97,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "broadcast",
   },
   "3e": {
-    question: {
-      text: "The hub passes on about 50 numbers a second. Does a message with ten numbers count more than a message with one?",
-    },
-    idea: {
-      text: "Do not send a number immediately. Collect numbers for a while, and then send them together. The longer you wait, the fewer messages you need, and the later they arrive.",
-    },
     api: {
       text: "`message` makes a message type, `node.on` handles it, and `node.every` runs a task repeatedly. A retry sends the same list again, so do not change a list that you have sent.",
       code: '// Add `message` to the import. Then, above server:\nconst gossip = message<{ values: readonly Json[] }>("gossip");',
@@ -142,12 +110,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "broadcast",
   },
   "4": {
-    question: {
-      text: "Two nodes both read 10. One adds 1, and the other adds 2. What does each write, and what is left in the store?",
-    },
-    idea: {
-      text: "A write that is based on a read is right only if nothing has changed since that read. No node can check that, as the answer would again be old when it arrives. The store must do it: write only if the value is still the one that was read, and otherwise start over.",
-    },
     api: {
       text: "`kv.cas` (compare-and-set) is such a conditional write. `kv.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
       code: 'await kv.update("visits", (visits = 0) => visits + 1);',
@@ -161,10 +123,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "g-counter",
   },
   "5a": {
-    question: {
-      text: "Which offset does `send` return for the first message of a log, and at which offset does `poll` show it?",
-    },
-    idea: { text: "`poll` uses the index in the array as the offset. `send` must use the same rule." },
     api: { text: "After `push`, an array’s `length` is one more than the index of its last element." },
     solution: { text: "In `send`, subtract 1.", code: "return { offset: log.length - 1 };" },
     summary:
@@ -172,12 +130,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "kafka",
   },
   "5b": {
-    question: {
-      text: "Both nodes get a `send` for the same key at the same moment. Who decides which message comes first?",
-    },
-    idea: {
-      text: "Keep each log in the store instead of in the node. Appending is then a read followed by a write, like the add of step 4, and needs the same protection. Committed offsets belong in the store, too.",
-    },
     api: {
       text: "`linKv` gives you a client of the store. Its `update` returns the new value, and its `readOr` reads one. Handlers that wait for the store must be `async`.",
       code: 'import { linKv } from "@gossip-glomers/kv-client";\n// Inside server, instead of the two maps:\nconst logs = linKv<readonly Json[]>(node);\nconst committed = linKv<number>(node);',
@@ -191,10 +143,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "kafka",
   },
   "5c": {
-    question: { text: "The node of 5a needed no messages at all to choose an offset. Why not?" },
-    idea: {
-      text: "The store is only a single place that decides the order. One of the nodes can be that place. It answers its own clients without any message, and the other node forwards requests to it.",
-    },
     api: {
       text: "`node.nodeIds[0]` is the same name on every node. A node can send another the request that it got, such as `kafka.send`. `node.rpc` returns the answer, which a handler can return as its own.",
       code: "const getLeader = (): string => node.nodeIds[0] ?? node.id;\nconst isFollower = (): boolean => node.id !== getLeader();",
@@ -208,8 +156,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "kafka",
   },
   "6a": {
-    question: { text: "What do the transactions that fail have in common?" },
-    idea: { text: "Reading a key that nobody has written is not an error. Its value is `null`." },
     api: {
       text: "`Map.get` returns `undefined` for a missing key, and `??` replaces that with another value.",
     },
@@ -222,12 +168,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "txn",
   },
   "6b": {
-    question: {
-      text: "Suppose that a node tells the other of each write, and waits for the reply. What does its client get during the partition?",
-    },
-    idea: {
-      text: "Answer from the node’s own copy, and tell the other node in the background. The other node is then behind for a moment, and this step allows that.",
-    },
     api: {
       text: "`message` makes a message type, and `node.on` handles it. `node.rpc` waits for a reply, and throws if none comes. `node.send` does neither.",
       code: '// Add `message` to the import. Then, above server:\nconst replicate = message<{ key: Json; value: Json }>("replicate");',
@@ -241,12 +181,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
     packageName: "txn",
   },
   "6c": {
-    question: {
-      text: "A transaction writes twice. How many messages is that, and what can happen between their arrivals?",
-    },
-    idea: {
-      text: "Collect a transaction’s writes, and send them when it is over. One message arrives whole or not at all, and its receiver can apply all the writes before it answers anyone.",
-    },
     api: {
       text: "A message can hold a list. A handler that never awaits runs without interruption.",
       code: 'const replicate = message<{ writes: Write[] }>("replicate");',
@@ -264,5 +198,6 @@ const GUIDES: Readonly<Record<string, Guide>> = {
 export function getGuide({ id }: Step): Guide {
   const guide = GUIDES[id];
   if (guide === undefined) throw new Error(`step ${id} has no guide`);
-  return guide;
+  const { question, idea } = getTask(id);
+  return { ...guide, question: { text: question }, idea: { text: idea } };
 }

@@ -1,6 +1,6 @@
 /**
  * The six challenges in fourteen steps. Each step poses a problem, and begins with a node that fails: within a challenge, the
- * solution of the step before. A step's official run and its limits are in the engine's `CHALLENGES`, under the same id.
+ * solution of the step before. The engine has a step's task, its official run and its limits, under the same id.
  *
  * A text says what must hold, but not what to type: that is for the hints, in `guides.ts`. The texts use the markup of `app/markup.tsx`.
  */
@@ -12,8 +12,8 @@ export interface Step {
   /** The name of the challenge that the step belongs to. */
   readonly challenge: string;
   readonly title: string;
-  /** Paragraphs. The first states the task, and must also suit a program in another language. */
-  readonly text: readonly string[];
+  /** The paragraph after the task's goal, which says how the starter code falls short. */
+  readonly starterText: string;
   /** The entries of `reference.ts` to list first. */
   readonly relevantApi: readonly string[];
   /** Arguments of `glomers test` for the short run, which follows every edit and so must be quick. */
@@ -34,10 +34,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "1",
     challenge: "Echo",
     title: "Say it back",
-    text: [
-      "A distributed system is a group of programs, called *nodes*, that work together by sending each other messages. This first system has a single node, n0. *Clients* (c1, c2 and so on) send it a text, and expect the same text back.",
+    starterText:
       "This node’s reply is wrong. The run shows what a client sent and what it got, and the editor marks the line that answered. Change the code until the run is valid: it runs as you type.",
-    ],
     relevantApi: ["node.serve"],
     options: "-w echo --node-count 1 --time-limit 5 --rate 3",
   },
@@ -45,10 +43,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "2",
     challenge: "Unique ids",
     title: "Never the same id twice",
-    text: [
-      "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while it is cut off from the others. This is called a *partition*.",
+    starterText:
       "This node never repeats an id of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can they avoid each other’s ids without talking?",
-    ],
     relevantApi: ["node.id"],
     options: "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --at '1-3s cut n0'",
   },
@@ -56,10 +52,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "3a",
     challenge: "Broadcast",
     title: "Remember every number",
-    text: [
-      "Clients give your node numbers with `broadcast`, one at a time, in the field `message`. With `read`, they ask for all the numbers so far, the last time after a pause at the end of the run.",
+    starterText:
       "When `broadcast` returns, the node replies “ok”. That *acknowledges* the number: it is a promise that later reads will show it. This node does not keep its promise.",
-    ],
     relevantApi: ["node.serve"],
     options: `${BROADCAST_OPTIONS} --node-count 1`,
   },
@@ -67,10 +61,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "3b",
     challenge: "Broadcast",
     title: "Tell the others",
-    text: [
-      "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
+    starterText:
       "Nodes share no memory, so a node knows only what reaches it in a message. At the start, `topology` gives each node a few *neighbours*, through which all others can be reached. Spread each number, and make sure that the spreading ends.",
-    ],
     relevantApi: ["node.send", "node.id"],
     options: `${BROADCAST_OPTIONS} --node-count 5`,
   },
@@ -78,10 +70,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "3c",
     challenge: "Broadcast",
     title: "Survive a partition",
-    text: [
-      "For a while, some nodes are cut off from the rest, and messages across this partition are lost. Every node must still get every number, and answer from its own. [You can drag the partition, or click a connection to cut it.]",
-      "This node worked in 3b. But the network never tells a sender that a message was lost, or when a partition ends. How can a node be sure that its neighbour has a number?",
-    ],
+    starterText:
+      "This node worked in 3b. But the network never tells a sender that a message was lost, or when a partition ends. How can a node be sure that its neighbour has a number? [You can drag the partition, or click a connection to cut it.]",
     relevantApi: ["node.rpc", "node.after"],
     options: `${BROADCAST_OPTIONS} --node-count 5 --at '2-6s cut n0 n3'`,
   },
@@ -89,10 +79,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "3d",
     challenge: "Broadcast",
     title: "Fast, with few messages",
-    text: [
-      "Now there are 25 nodes, and each message takes 100 ms. Every node must still get every number, even after a partition, but within the limits below.",
+    starterText:
       "This node is correct, but too slow and too talkative. The `neighbours` form a grid of five by five, but you need not use them: any node can send to any other. Which way should a number take?",
-    ],
     relevantApi: ["node.peers", "node.nodeIds"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 50`,
   },
@@ -100,10 +88,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "3e",
     challenge: "Broadcast",
     title: "Even fewer messages",
-    text: [
-      "Now the limit is 20 messages per operation, and reads count as operations, too. But numbers may take longer to arrive.",
+    starterText:
       "Telling 24 nodes about one number costs 24 messages and 24 replies, and this node does no more than that. But a message type of your own can hold anything. How can you trade time for messages?",
-    ],
     relevantApi: ["message", "node.on", "node.every"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 100`,
   },
@@ -111,10 +97,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "4",
     challenge: "Counter",
     title: "Count every add",
-    text: [
-      "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. They share a small database, the *store* `seq-kv`, and an add should be in the store before it is acknowledged.",
+    starterText:
       "This node would be right if it were alone. But each request to the store takes time, and the other nodes work meanwhile. Find in the run where an add gets lost, and make that impossible.",
-    ],
     relevantApi: ["kv.update", "kv.sync", "kv.readOr"],
     options: "-w g-counter --node-count 3 --time-limit 5 --rate 10 --latency 85 --recovery 5",
   },
@@ -122,10 +106,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "5a",
     challenge: "Log",
     title: "A log on one node",
-    text: [
-      "Clients append messages to logs, each of which has a key. `send` appends a message and returns its position in the log, the *offset*. `poll` reads a log from an offset on. `commit_offsets` saves how far a client has read.",
+    starterText:
       "An offset must mean the same message in every answer. This node’s answers contradict each other.",
-    ],
     relevantApi: ["node.serve"],
     options: `${KAFKA_OPTIONS} --node-count 1`,
   },
@@ -133,10 +115,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "5b",
     challenge: "Log",
     title: "Two nodes, one log",
-    text: [
-      "Now there are two nodes. A message may be sent to one node and read from the other, at the same offset.",
-      "Here each node has logs of its own, and both count from 0. Both nodes can reach `lin-kv`, a store whose answers are never out of date. How can they agree on which message gets which offset?",
-    ],
+    starterText:
+      "Here each node has logs of its own, and both count from 0. How can they agree on which message gets which offset?",
     relevantApi: ["linKv", "kv.update", "kv.readOr"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
@@ -144,10 +124,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "5c",
     challenge: "Log",
     title: "Ask less often",
-    text: [
-      "The same two nodes must keep the same promises, but with fewer messages than your node of step 5b needs. Requests to the store and its replies count as messages.",
+    starterText:
       "This node asks the store for every `send` and every `poll`. What does it need the store for, and could something cheaper do that job?",
-    ],
     relevantApi: ["node.rpc", "node.nodeIds"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
@@ -155,10 +133,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "6a",
     challenge: "Transactions",
     title: "Several things at once",
-    text: [
-      'A *transaction* is a list of reads and writes that belong together, such as `[["r", 1, null], ["w", 1, 6]]`: read key 1, then write 6 to it. The answer is the same list, with the value that was read in place of `null`.',
-      "Every transaction must succeed, including the very first. Some of this node’s do not.",
-    ],
+    starterText: "Every transaction must succeed, including the very first. Some of this node’s do not.",
     relevantApi: ["node.serve"],
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 1`,
   },
@@ -166,10 +141,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "6b",
     challenge: "Transactions",
     title: "Always answer",
-    text: [
-      "Now there are two nodes, and the network between them breaks. Each node must answer every request, even when it cannot reach the other: the system is *totally available*. While the network is whole, each write must reach the other node.",
+    starterText:
       "This node keeps its writes to itself, so a client of the other node never sees them. How can it share them, and still always answer?",
-    ],
     relevantApi: ["message", "node.send", "node.on", "node.peers"],
     // Read uncommitted allows nodes that share nothing. Only the final phase shows that a write never arrives.
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --final-phase --recovery 2 --at '2-3s cut n0'`,
@@ -178,10 +151,8 @@ export const STEPS: readonly [Step, ...Step[]] = [
     id: "6c",
     challenge: "Transactions",
     title: "All of it or nothing",
-    text: [
-      "Nobody may see a value that its transaction went on to replace. That is called *read committed*, and is the challenge’s own test. Better still, nobody sees only some of a transaction’s writes, which is called *atomic visibility*.",
+    starterText:
       "On one node, this code runs a transaction without interruption. Why can a client of the other node see half of it?",
-    ],
     relevantApi: ["message", "node.on"],
     options: `${OVERTAKING_TXN_OPTIONS} --consistency-models read-committed --node-count 2`,
   },

@@ -23,35 +23,43 @@ interface TableOptions {
   readonly colours: boolean;
 }
 
+/** What has become of a part. `changed` means that only an earlier version of the code has passed it. */
+export type PartStatus = "passed" | "changed" | "failed" | "not run";
+
 /**
  * Renders each challenge's limits, targets and arguments.
  *
- * @param passedIds - the rows that the user's program has passed; null if there is no such program
- * @param outdatedIds - the rows that only an earlier version of its code has passed
+ * @param statuses - those of the user's programs, by the rows' ids
  */
 export function renderRows(
   rows: readonly Challenge[],
-  { columns, colours }: TableOptions,
-  passedIds: readonly string[] | null = null,
-  outdatedIds: readonly string[] = [],
+  options: TableOptions,
+  statuses: ReadonlyMap<string, PartStatus> = new Map(),
 ): string {
-  const { green, yellow } = createStyle(colours, columns).palette;
-  function renderStatus({ id }: Challenge): string {
-    if (passedIds?.includes(id)) return `: ${green("passed")}`;
-    return outdatedIds.includes(id) ? `: ${yellow("changed since its last pass")}` : "";
-  }
+  const { columns } = options;
   const lines = rows.flatMap((row) => [
-    renderTitle(row) + renderStatus(row),
+    renderTitle(row) + renderStatusSuffix(statuses.get(row.id), options),
     ...renderRequirements(row, columns),
     renderField("  Test", row.args, columns),
   ]);
-  lines.push(...renderLegend(rows, columns));
-  if (passedIds === null) return lines.join("\n");
-  if (passedIds.length > 0) lines.push(`Your program has passed ${passedIds.join(", ")}.`);
-  if (outdatedIds.length > 0) lines.push(`Your code has changed since it passed ${outdatedIds.join(", ")}.`);
-  if (passedIds.length === 0 && outdatedIds.length === 0)
-    lines.push("Your program has passed none of these yet.");
-  return lines.join("\n");
+  return [...lines, ...renderLegend(rows, columns)].join("\n");
+}
+
+/** Returns the end of a part's title, such as `: passed`. A part without a program has no status. */
+export function renderStatusSuffix(status: PartStatus | undefined, { colours }: TableOptions): string {
+  const { green, red, yellow } = createStyle(colours).palette;
+  switch (status) {
+    case undefined:
+      return "";
+    case "passed":
+      return `: ${green("passed")}`;
+    case "changed":
+      return `: ${yellow("changed since its last pass")}`;
+    case "failed":
+      return `: ${red("failed")}`;
+    case "not run":
+      return ": not run yet";
+  }
 }
 
 /** Renders each challenge's limits, targets and results, or the reason why it has no result. */

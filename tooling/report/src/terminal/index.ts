@@ -16,9 +16,11 @@ export type {
   TestResult,
 } from "../result/result.ts";
 export {
+  type PartStatus,
   renderResults,
   renderResultsMarkdown,
   renderRows,
+  renderStatusSuffix,
   resultsToJson,
 } from "./challenge-table.ts";
 export { describeMissedLimits, describeNarrowPass, explainMissedLimits } from "./challenge-verdict.ts";

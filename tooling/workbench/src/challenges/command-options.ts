@@ -4,6 +4,8 @@ import type { ProgramRequest } from "./assign/assign-programs.ts";
 export interface ChallengesOptions extends ProgramRequest {
   readonly ids: readonly string[];
   readonly isExplicit: boolean;
+  /** The value of `--hint`, or true if it has none. */
+  readonly hint: string | true | null;
   readonly save: boolean;
   readonly changed: boolean;
   readonly watch: boolean;

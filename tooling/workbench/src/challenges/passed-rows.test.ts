@@ -6,7 +6,7 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/glomers.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
-import { addOlderDigests, classifyPasses, listPasses, recordResults } from "./passed-rows.ts";
+import { addOlderDigests, classifyPasses, listFailures, listPasses, recordResults } from "./passed-rows.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 
 let root: ReturnType<typeof createTempDirectory>;
@@ -94,6 +94,17 @@ describe("a pass", () => {
     expect(listPassedRows(version).current).toEqual(["3a", "3b", "3c"]);
     expect(listPassedRows(await edit("new")).current).toEqual([]);
   });
+});
+
+it("a failure is recorded until the row passes, and is never taken for a pass", async () => {
+  const { edit } = createFolder("broadcast");
+  const version = await edit("sends once");
+  const listFailedRows = () => listFailures(version.scope).map(({ row }) => row);
+  recordResults(version, [createResult("3b", "passed"), createResult("3c", "failed")]);
+  expect(listFailedRows()).toEqual(["3c"]);
+  expect(listPassedRows(version)).toEqual({ current: ["3b"], outdated: [] });
+  recordResults(await edit("retries"), [createResult("3c", "passed")]);
+  expect(listFailedRows()).toEqual([]);
 });
 
 describe("the 5b to compare with", () => {

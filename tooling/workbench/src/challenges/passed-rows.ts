@@ -3,6 +3,7 @@
  * which `clean` deletes.
  *
  * `passed.json` maps a program's path from the store, which survives a move of the whole folder, to its passes.
+ * Under `FAILURES_KEY`, it has the rows that each program has failed and not passed since.
  * Older releases wrote only the id of each row, or a digest by one of the methods in `older-digests.ts`.
  */
 import { readFileSync } from "node:fs";
@@ -17,6 +18,9 @@ import type { InputSnapshot } from "../program/inputs/snapshot.ts";
 import { toProcess } from "../program/process-form.ts";
 
 const FILE_NAME = "passed.json";
+
+/** No path from the store begins with a slash. Its value is no list, so an older release finds no pass in it. */
+const FAILURES_KEY = "/failed";
 
 /** Marks a pass whose `code` is the `codeDigest` of a snapshot. */
 const DIGEST_METHOD = "inputs";
@@ -36,6 +40,9 @@ export interface Pass {
   readonly msgsPerOp: number | null;
 }
 
+/** The version of a program that has failed a row. */
+type Failure = Pick<Pass, "row" | "code" | "digestMethod" | "args" | "env">;
+
 type ProgramPlace = Pick<InputScope, "subject" | "directory" | "store">;
 
 interface PassedRows {
@@ -47,6 +54,11 @@ interface PassedRows {
 /** Returns a program's passes, oldest first. */
 export function listPasses(place: ProgramPlace): readonly Pass[] {
   return readPasses(place.store).get(getKey(place)) ?? [];
+}
+
+/** Returns the latest failure of each row that the program has not passed since. */
+export function listFailures(place: ProgramPlace): readonly Failure[] {
+  return readFailures(place.store).get(getKey(place)) ?? [];
 }
 
 function getKey({ subject, directory, store }: ProgramPlace): string {
@@ -96,7 +108,7 @@ export function recordResults(snapshot: InputSnapshot, results: readonly RowResu
   let passes = stored.map((pass) =>
     pass.code === null || hasSameCode(pass, snapshot) ? { ...pass, ...digest } : pass,
   );
-  const isReplaced = (pass: Pass): boolean => isPassOf(pass, snapshot) || hasSameInputs(pass, snapshot);
+  const isReplaced = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
   for (const result of results) {
     const row = result.row.id;
     if (result.outcome !== "passed" && result.outcome !== "failed") continue;
@@ -113,23 +125,47 @@ export function recordResults(snapshot: InputSnapshot, results: readonly RowResu
       });
     }
   }
-  if (isDeepStrictEqual(passes, stored)) return;
+  const failuresByProgram = new Map(readFailures(scope.store));
+  const storedFailures = failuresByProgram.get(getKey(scope)) ?? [];
+  const failures = updateFailures(storedFailures, snapshot, results);
+  if (isDeepStrictEqual([passes, failures], [stored, storedFailures])) return;
   passesByProgram.set(getKey(scope), prunePasses(passes));
-  const file = { flag: "--store", path: join(scope.store, FILE_NAME) };
-  writeOutputFile(file, `${JSON.stringify(Object.fromEntries(passesByProgram))}\n`);
+  if (failures.length > 0) failuresByProgram.set(getKey(scope), failures);
+  else failuresByProgram.delete(getKey(scope));
+  const record: Record<string, unknown> = Object.fromEntries(passesByProgram);
+  if (failuresByProgram.size > 0) record[FAILURES_KEY] = Object.fromEntries(failuresByProgram);
+  writeOutputFile({ flag: "--store", path: join(scope.store, FILE_NAME) }, `${JSON.stringify(record)}\n`);
 }
 
-/** Whether the pass is of this code, with these arguments and variables. */
-export function isPassOf(pass: Pass, snapshot: InputSnapshot): boolean {
+function updateFailures(
+  stored: readonly Failure[],
+  { scope, codeDigest }: InputSnapshot,
+  results: readonly RowResult[],
+): readonly Failure[] {
+  const { args, env } = scope.subject;
+  const failures = new Map(stored.map((failure) => [failure.row, failure]));
+  for (const { row, outcome } of results) {
+    if (outcome === "passed") failures.delete(row.id);
+    if (outcome === "failed")
+      failures.set(row.id, { row: row.id, code: codeDigest, digestMethod: DIGEST_METHOD, args, env });
+  }
+  return [...failures.values()];
+}
+
+/** Whether a pass or a failure is of this code, with these arguments and variables. */
+export function isResultOf(result: Pass | Failure, snapshot: InputSnapshot): boolean {
   const { args, env } = snapshot.scope.subject;
-  return hasSameCode(pass, snapshot) && isDeepStrictEqual([pass.args, pass.env], [args, env]);
+  return hasSameCode(result, snapshot) && isDeepStrictEqual([result.args, result.env], [args, env]);
 }
 
 function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapshot): boolean {
   return digest !== null && (inputs === digest || inputs === processDigest);
 }
 
-function hasSameCode({ code, digestMethod }: Pass, { codeDigest, olderDigests }: InputSnapshot): boolean {
+function hasSameCode(
+  { code, digestMethod }: Pass | Failure,
+  { codeDigest, olderDigests }: InputSnapshot,
+): boolean {
   if (digestMethod === DIGEST_METHOD) return code === codeDigest;
   if (digestMethod === null) return [...olderDigests.values()].some((digest) => digest === code);
   return code === olderDigests.get(digestMethod);
@@ -146,20 +182,48 @@ function prunePasses(passes: readonly Pass[]): readonly Pass[] {
   return passes.filter((pass) => kept.has(pass));
 }
 
-function listRows(passes: readonly Pass[]): readonly string[] {
-  return CHALLENGE_IDS.filter((id) => passes.some(({ row }) => row === id));
+function listRows(results: readonly Pick<Pass, "row">[]): readonly string[] {
+  return CHALLENGE_IDS.filter((id) => results.some(({ row }) => row === id));
+}
+
+/** Returns the ids of the rows that any program has passed or failed in a store. */
+export function listRecordedRows(store: string): readonly string[] {
+  return listRows([...readPasses(store).values(), ...readFailures(store).values()].flat());
 }
 
 /** Returns the passes, oldest first, by the program's path from the store. A missing or damaged file has none. */
 export function readPasses(store: string): ReadonlyMap<string, readonly Pass[]> {
-  try {
-    const entries = Object.entries<unknown>(JSON.parse(readFileSync(join(store, FILE_NAME), "utf8")));
-    return new Map(
-      entries.map(([path, passes]) => [path, Array.isArray(passes) ? passes.map(parsePass) : []]),
-    );
-  } catch {
-    return new Map();
+  const { [FAILURES_KEY]: _failures, ...passes } = readRecord(store);
+  return parseLists(passes);
+}
+
+function readFailures(store: string): ReadonlyMap<string, readonly Failure[]> {
+  const failuresByProgram = new Map<string, readonly Failure[]>();
+  for (const [path, entries] of parseLists(Object(readRecord(store)[FAILURES_KEY]))) {
+    const failures = entries.map(({ row, code, digestMethod, args, env }) => ({
+      row,
+      code,
+      digestMethod,
+      args,
+      env,
+    }));
+    failuresByProgram.set(path, failures);
   }
+  return failuresByProgram;
+}
+
+function readRecord(store: string): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(readFileSync(join(store, FILE_NAME), "utf8")));
+  } catch {
+    return {};
+  }
+}
+
+function parseLists(lists: Readonly<Record<string, unknown>>): ReadonlyMap<string, readonly Pass[]> {
+  return new Map(
+    Object.entries(lists).map(([path, list]) => [path, Array.isArray(list) ? list.map(parsePass) : []]),
+  );
 }
 
 function parsePass(entry: unknown): Pass {

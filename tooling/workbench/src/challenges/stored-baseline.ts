@@ -5,7 +5,7 @@ import { type Baseline, type Challenge, type LookUpMetrics, listRequirements } f
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { InputScope } from "../program/inputs/scope.ts";
 import type { InputSnapshot } from "../program/inputs/snapshot.ts";
-import { isPassOf, type Pass, readPasses } from "./passed-rows.ts";
+import { isResultOf, type Pass, readPasses } from "./passed-rows.ts";
 
 interface StoredPass extends Pass {
   /** The absolute path of its program. */
@@ -22,7 +22,7 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
     return {
       metrics: new Map([["msgs/op", pass.msgsPerOp]]),
       name: `the stored ${pass.row} of ${escapeControls(owner)}`,
-      isSameProgram: isPassOf(pass, snapshot),
+      isSameProgram: isResultOf(pass, snapshot),
     };
   }
   return (id) => {

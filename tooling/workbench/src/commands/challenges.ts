@@ -13,7 +13,6 @@ import {
   textOption,
   withoutVirtualTargets,
 } from "@gossip-glomers/engine";
-import { renderRows } from "@gossip-glomers/report/terminal";
 import {
   createProgramTable,
   listAssignments,
@@ -29,9 +28,10 @@ import {
   selectChallenges,
 } from "../challenges/assign/solutions.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
-import { addOlderDigests, classifyPasses, listPasses } from "../challenges/passed-rows.ts";
+import { hintOption, printHint } from "../challenges/print/print-hint.ts";
+import { printList } from "../challenges/print/print-list.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
-import { renderList, renderProgramTable } from "../challenges/print/render-program-table.ts";
+import { renderProgramTable } from "../challenges/print/render-program-table.ts";
 import { rememberProgram } from "../challenges/run/prepare-program.ts";
 import { runRows } from "../challenges/run/run-rows.ts";
 import { getCliName } from "../cli/cli-name.ts";
@@ -43,8 +43,6 @@ import { createProgramArgsError } from "../cli/operands.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
-import { DiskCache } from "../program/inputs/disk-cache.ts";
-import { snapshotInputs } from "../program/inputs/snapshot.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 
@@ -67,8 +65,10 @@ export const challenges = defineCommand({
   options: {
     list: flag({
       flags: "--list",
-      description: "print the parts with their programs, and mark those that have passed",
+      description:
+        "show your progress: each part's program, and whether it has passed. For one part, show its task",
     }),
+    hint: hintOption,
     save: flag({
       flags: "--save",
       description: "add each part's program to glomers.json, unless it has an entry, and run nothing",
@@ -119,7 +119,9 @@ export const challenges = defineCommand({
   help: `Examples:
   glomers challenges                       in your repository: run every part that has a program
   glomers challenges 3b --watch            in a node's folder: run 3b after each change
-  glomers challenges --list                there: see which parts it has passed
+  glomers challenges 3b --list             read the task of 3b
+  glomers challenges 3b --hint             get its first hint, and with --hint 2 the second
+  glomers challenges --list                see which parts have passed, here and in the folders below
   glomers challenges 3d --bin ./my-node    run a part on any executable
   glomers challenges 3d --bin "java -jar node.jar" --build make      next time, glomers challenges 3d is enough
   glomers challenges --solutions --virtual      run this project's solutions in virtual time
@@ -152,12 +154,14 @@ Exit codes:
     };
     const rival = ["--list", "--watch", "--solutions"].find((name) => reader.flag(name));
     if (values.save && rival !== undefined) throw new OptionError(`Expected --save or ${rival}, not both`);
+    if (values.hint !== null && (values.save || values.list))
+      throw new OptionError(`Expected --hint or ${values.save ? "--save" : "--list"}, not both`);
     // Otherwise a bad value would be reported as the failure of each row.
     parseRunOptions(testArguments);
     if (flags.named === null) return options;
     const subject = { ...flags.named, args: programArgs };
     if (values.solutions) throw new OptionError(`Expected --${subject.kind} or --solutions, not both`);
-    if (!options.hasRows && !values.list) {
+    if (!options.hasRows && !values.list && values.hint === null) {
       throw new OptionError(
         `Which challenge does your program solve? Name its rows: ${getCliName()} challenges 3d ${formatSubject(subject)}`,
       );
@@ -170,6 +174,7 @@ Exit codes:
     return options;
   },
   async run(options, context) {
+    if (options.hint !== null) return printHint(options.hint, options, context);
     if (options.save) return saveTable(options, context);
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
@@ -259,32 +264,4 @@ function assertOptionsApply(
 
 function isOfficial(id: string): boolean {
   return CHALLENGES.some((row) => row.id === id && row.limit !== null);
-}
-
-async function printList(
-  options: ChallengesOptions,
-  table: ProgramTable | null,
-  context: Context,
-): Promise<ExitCode> {
-  const { output, directory } = context;
-  if (table === null) {
-    const rows = CHALLENGES.filter(({ id }) => options.ids.includes(id));
-    output.print(renderRows(rows, output, null));
-    return exitCode.valid;
-  }
-  const store = resolve(directory, options.store);
-  const disk = new DiskCache();
-  const passed: string[] = [];
-  const changed: string[] = [];
-  for (const { program, rows } of listAssignments(table)) {
-    const passes = listPasses({ subject: program.subject, directory, store });
-    if (passes.length === 0) continue;
-    const inputs = await snapshotInputs(program.subject, store, context, disk);
-    const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
-    const ids = rows.map(({ id }) => id);
-    passed.push(...current.filter((id) => ids.includes(id)));
-    changed.push(...outdated.filter((id) => ids.includes(id)));
-  }
-  output.print(renderList(table, { passed, changed }, options, output));
-  return exitCode.valid;
 }

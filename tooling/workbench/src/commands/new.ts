@@ -2,7 +2,8 @@
 
 import { resolve } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
-import { buildLoopCommand, findFirstRow, getCliNameIn, introduceRow } from "../challenges/print/next-step.ts";
+import { buildLoopCommand, findFirstRow, getCliNameIn } from "../challenges/print/next-step.ts";
+import { nameChallenge, offerTask, renderGoal } from "../challenges/print/render-task.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
@@ -63,7 +64,10 @@ Exit codes:
     const lines = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`, ""];
     if (template === "ts")
       lines.push("Add --library for a node on our library, which has the types of all messages.", "");
-    if (row !== undefined) lines.push(`It is for ${introduceRow(row)}`);
+    if (row !== undefined) {
+      const { output } = context;
+      lines.push(`It is for ${nameChallenge(row)}.`, ...renderGoal(row, output), offerTask(row, output), "");
+    }
     if (empty) lines.push(`Write the handlers marked TODO in ${language.source}.`);
     if (row === undefined) {
       lines.push("Test it with", project.testCommand);

@@ -23,7 +23,7 @@ import { createLocationResolver } from "./locate.ts";
 import type { ResultRequest } from "./options.ts";
 
 /** These options make no run that ends, or none at all. */
-const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list", "--save"];
+const INCOMPATIBLE_FLAGS: readonly string[] = ["--watch", "--list", "--hint", "--save"];
 
 type Surroundings = Pick<Context, "output" | "directory" | "env">;
 
@@ -44,7 +44,9 @@ export class ResultReporter {
   /** @throws {OptionError} before a long run whose result could not be delivered */
   validate(): void {
     const { isJson, junitFile, argv } = this.#request;
-    const flag = INCOMPATIBLE_FLAGS.find((candidate) => argv.includes(candidate));
+    const flag = INCOMPATIBLE_FLAGS.find((candidate) =>
+      argv.some((word) => word.split("=")[0] === candidate),
+    );
     if (flag !== undefined && (isJson || junitFile !== null)) {
       throw new OptionError(`Expected ${flag} or ${isJson ? "--json" : "--junit"}, not both`);
     }

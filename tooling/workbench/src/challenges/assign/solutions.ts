@@ -47,6 +47,11 @@ export function selectChallenges(names: readonly string[]): ChallengeSelection {
   return { ids: selected.map(({ id }) => id), isExplicit: names.some((name) => !packages.includes(name)) };
 }
 
+/** Returns the rows that a name stands for, which are none if it is unknown. */
+export function findChallenges(name: string): readonly Challenge[] {
+  return CHALLENGES.filter((row) => matchesName(row, name));
+}
+
 /** A name is an id, a number or a package. Both `5` and `kafka` match 5a, 5b, 5c and 5c+f. */
 function matchesName({ id, challenge }: Challenge, name: string): boolean {
   const matchesNumber = /^\d+$/.test(name) && Number.parseInt(id, 10) === Number(name);

@@ -23,12 +23,18 @@ import { getGoal, getWorkload, listNodes } from "../challenge-options.ts";
 import type { ChallengeResult, DecidedRow } from "../challenge-result.ts";
 import type { TestedProgram } from "../run/run-rows.ts";
 import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
+import { buildHintCommand, nameChallenge, offerTask, renderGoal } from "./render-task.ts";
 
-/** Returns the last lines after rows that have all passed. The very last is the next command. */
+/**
+ * Returns the last lines after rows that have all passed. The very last is the next command.
+ *
+ * @param isOnlyPart - whether one part ran alone. The results of several leave no room for the next task.
+ */
 export function concludePass(
   { program, attempts }: TestedProgram,
   results: readonly RowResult[],
   sharedWords: SharedWords,
+  isOnlyPart: boolean,
   context: Context,
 ): readonly string[] {
   const { subject, path } = program;
@@ -45,8 +51,18 @@ export function concludePass(
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
   }
-  const { text, command } = planNextStep(last, program, sharedWords, context);
-  return [...lines, "", text, ...(command === null ? [] : [layOutCommand(command, context.output)])];
+  const next = planNextStep(last, program, sharedWords, context);
+  if (next === null) return [...lines, "", "No challenge comes after this one."];
+  const { output } = context;
+  return [
+    ...lines,
+    "",
+    `Next is ${nameChallenge(next.row)}.`,
+    ...(isOnlyPart ? renderGoal(next.row, output) : []),
+    offerTask(next.row, output),
+    "To begin:",
+    layOutCommand(next.command, output),
+  ];
 }
 
 function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
@@ -112,12 +128,15 @@ export async function concludeFailure(
   const offers = [await offerVirtualTime(program.subject, context)];
   if (first?.kind === "missed-limit" && report?.status === "valid") {
     const lastMissed = findLastMissedRow(row, new Map(decided?.verdict.metrics));
-    const { command } = planNextStep(lastMissed, program, sharedWords, context);
-    if (command !== null)
+    const command = planNextStep(lastMissed, program, sharedWords, context)?.command;
+    if (command !== undefined)
       offers.push(`The run is valid, so you may also leave the limits for later: ${command}`);
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
+  // Whoever began with `glomers new` is learning. The owner of a finished repository needs no hints.
+  if (program.guess?.isTemplate && verdict === "failed")
+    lines.push(labelCommand("Hint", buildHintCommand(row), output));
   if (isExplained && report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));
   if (isExplained && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
   return ["", ...lines, renderAgain(seed, context)];

@@ -18,29 +18,22 @@ function planAfter(id: string) {
   return planNextStep(row, program, { store: [], args: [] }, context);
 }
 
-it.each([
-  ["3e", "seq-kv"],
-  ["5a", "lin-kv"],
-])("the pass of %s names the command that prints the JSON of %s", (id, service) => {
-  expect(planAfter(id).text).toContain(`glomers workloads ${service}`);
-});
-
 it("a pass leads to the folder's own program for the next row, if one is named after it", () => {
   writeFileSync(join(directory, "3d.mjs"), '"broadcast_ok"');
-  expect(planAfter("3b").command).toBe("glomers challenges 3c --module old.mjs");
-  expect(planAfter("3c").command).toBe("glomers challenges 3d");
+  expect(planAfter("3b")?.command).toBe("glomers challenges 3c --module old.mjs");
+  expect(planAfter("3c")?.command).toBe("glomers challenges 3d");
 });
 
 it("a pass leads to a program that handles the next challenge, and not to a new template", () => {
   writeFileSync(join(directory, "old.mjs"), '"echo_ok"; "generate_ok"');
   onTestFinished(() => rmSync(join(directory, "old.mjs")));
-  expect(planAfter("1").command).toBe("glomers challenges 2");
+  expect(planAfter("1")?.command).toBe("glomers challenges 2");
 });
 
 it.each(["@gossip-glomers/protocol", "glomers"])("a pass of a node on %s leads to the library", (name) => {
   writeFileSync(join(directory, "old.mjs"), `import { gCounter } from "${name}";`);
   onTestFinished(() => rmSync(join(directory, "old.mjs")));
-  expect(planAfter("4").command).toBe("glomers new kafka --library -w kafka --empty");
+  expect(planAfter("4")?.command).toBe("glomers new kafka --library -w kafka --empty");
 });
 
 it.each([

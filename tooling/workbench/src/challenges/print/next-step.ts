@@ -23,19 +23,8 @@ type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">
 /** The official rows, in the order of the challenges' pages. */
 const PATH = CHALLENGES.filter(({ limit }) => limit !== null);
 
-/** The rows whose pages introduce a service. They document it only through a library for Go. */
-const INTRODUCED_SERVICES: ReadonlyMap<string, string> = new Map([
-  ["4", "seq-kv"],
-  ["5b", "lin-kv"],
-]);
-
 export function findFirstRow(workload: string): Challenge | undefined {
   return PATH.find((row) => getWorkload(row) === workload);
-}
-
-/** `challenge 3b, broadcast on five nodes: https://fly.io/dist-sys/3b/` */
-export function introduceRow({ id, what }: Challenge): string {
-  return `challenge ${id}, ${what}: https://fly.io/dist-sys/${id}/`;
 }
 
 /**
@@ -61,8 +50,8 @@ function formatWatchFlag({ output }: Surroundings): string {
 }
 
 export interface NextStep {
-  readonly text: string;
-  readonly command: string | null;
+  readonly row: Challenge;
+  readonly command: string;
 }
 
 /** The words of the command line that the next command repeats. */
@@ -73,24 +62,19 @@ export interface SharedWords {
   readonly args: readonly string[];
 }
 
+/** Returns null after the last challenge. */
 export function planNextStep(
   passed: Challenge,
   program: Pick<Program, "entry" | "origin" | "path">,
   shared: SharedWords,
   context: Surroundings,
-): NextStep {
+): NextStep | null {
   const next = findNextRow(passed);
-  if (next === undefined) return { text: "No challenge comes after this one.", command: null };
-  const lines = [`Next is ${introduceRow(next)}`];
-  const service = INTRODUCED_SERVICES.get(next.id);
-  if (service !== undefined) {
-    lines.push(`It uses the service ${service}. To see its JSON: ${getCliName()} workloads ${service}`);
-  }
-  const text = lines.join("\n");
+  if (next === undefined) return null;
   const words = listNextWords(passed, next, program, shared, context);
-  if (words === null) return { text, command: buildStartCommand(next, program.path, context) };
+  if (words === null) return { row: next, command: buildStartCommand(next, program.path, context) };
   const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
-  return { text, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
+  return { row: next, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
 }
 
 /** Passes over the next rows of the same workload, as long as these metrics miss their limits too. */

@@ -321,7 +321,7 @@ async function conclude(
     const last = leading.at(-1)?.outcome;
     if (last === undefined || !hasStarted(last) || hasQuestions) return [];
     const results = leading.filter(({ outcome }) => outcome === last).map(({ result }) => result);
-    return concludePass(last, results, sharedWords, context);
+    return concludePass(last, results, sharedWords, rows.length === 1, context);
   }
   const { result, outcome } = shown;
   // Without rows, the command would test the whole repository again.

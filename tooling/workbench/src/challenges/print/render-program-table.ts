@@ -1,13 +1,9 @@
 /** Shows which program solves which part, and why. */
-import { type Challenge, withoutTargets } from "@gossip-glomers/engine";
-import { renderRows } from "@gossip-glomers/report/terminal";
-import { getCliName } from "../../cli/cli-name.ts";
-import type { Output } from "../../cli/context.ts";
+import type { Challenge } from "@gossip-glomers/engine";
 import { explainChoice, formatSubject } from "../../program/describe-program.ts";
 import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
-import { CONFIG_FILE } from "../../program/find/config/config.ts";
 import { isNamedForGoal } from "../../program/find/discovery/rank-programs.ts";
-import { listUnassigned, type ProgramRequest, type ProgramTable } from "../assign/assign-programs.ts";
+import type { ProgramTable } from "../assign/assign-programs.ts";
 
 interface TableLine {
   readonly ids: readonly string[];
@@ -80,32 +76,4 @@ function offerNamesake({ ranked }: NoChoice): string {
 
 function formatRange(ids: readonly string[]): string {
   return ids.length > 2 ? `${ids[0]}–${ids.at(-1)}` : ids.join(" ");
-}
-
-interface Passes {
-  readonly passed: readonly string[];
-  /** The rows whose program has changed since it passed. */
-  readonly changed: readonly string[];
-}
-
-/** Returns the output of `--list`. A whole repository gets only its table, which fits on one screen. */
-export function renderList(
-  table: ProgramTable,
-  { passed, changed }: Passes,
-  { flags, hasRows }: Pick<ProgramRequest, "flags" | "hasRows">,
-  output: Output,
-): string {
-  const catalogue = renderRows([...table.keys()].map(withoutTargets), output, passed, changed);
-  if (flags.named !== null) return catalogue;
-  const marks = new Map<string, string>();
-  for (const id of changed) marks.set(id, "changed");
-  for (const id of passed) marks.set(id, "passed");
-  const details = hasRows
-    ? catalogue
-    : `For a challenge's tests and limits: ${getCliName()} challenges 3 --list`;
-  const hasGaps = listUnassigned(table).some(([, { isUnattempted }]) => !isUnattempted);
-  const advice = hasGaps
-    ? [`To name the missing programs in ${CONFIG_FILE}: ${getCliName()} challenges --save`]
-    : [];
-  return [renderProgramTable(table, marks), "", ...advice, details].join("\n");
 }

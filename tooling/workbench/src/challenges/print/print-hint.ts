@@ -1,0 +1,89 @@
+/** `challenges --hint`: finds out which hint of which part is meant, and prints it. */
+import { CHALLENGES, type Challenge, type Option, OptionError } from "@gossip-glomers/engine";
+import { getCliName } from "../../cli/cli-name.ts";
+import type { Context } from "../../cli/context.ts";
+import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { createProgramTable } from "../assign/assign-programs.ts";
+import { findChallenges } from "../assign/solutions.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { readProgress } from "../progress.ts";
+import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
+
+/** Its value is true if no number follows it. */
+export const hintOption: Option<string | true | null> = {
+  flags: "--hint [n]",
+  description: `print a hint, and run nothing: the first of ${HINT_COUNT}, or hint n. Without a part, it is for the one that you are working on`,
+  read: (reader) => reader.flag("--hint") || reader.optional("--hint", String),
+};
+
+/**
+ * Without a part, the value may be meant as one, as in `--hint 3b`. It is a hint's number if it can be: there is
+ * such a hint, and the folder shows which part the user is working on.
+ *
+ * @throws {OptionError} if there is no such hint, or it is not clear which part is meant
+ */
+export async function printHint(
+  value: string | true,
+  options: ChallengesOptions,
+  context: Context,
+): Promise<ExitCode> {
+  const { output } = context;
+  const number = value === true ? 1 : Number(value);
+  const isHintNumber = Number.isInteger(number) && number >= 1 && number <= HINT_COUNT;
+  const named = CHALLENGES.filter(({ id }) => options.ownIds.includes(id));
+  if (options.hasRows) {
+    const row = await chooseAmong(named, options, context);
+    if (!isHintNumber) {
+      throw new OptionError(
+        `Challenge ${row.id} has hints 1 to ${HINT_COUNT}, and no hint "${value}". For the first: ${buildHintCommand(row)}`,
+      );
+    }
+    output.print(renderHint(row, number, output));
+    return exitCode.valid;
+  }
+
+  const namedByValue = value === true ? [] : findChallenges(value);
+  const current = isHintNumber ? await findCurrentPart(named, options, context) : undefined;
+  if (current !== undefined) {
+    output.print(renderHint(current, number, output));
+    if (namedByValue.length > 0 && !namedByValue.includes(current))
+      output.print(`If you meant challenge ${value}: ${getCliName()} challenges ${value} --hint`);
+  } else if (namedByValue.length > 0) {
+    output.print(renderHint(await chooseAmong(namedByValue, options, context), 1, output));
+  } else {
+    throw new OptionError(`Which part is the hint for? Name it, as in: ${getCliName()} challenges 3b --hint`);
+  }
+  return exitCode.valid;
+}
+
+/** Of a whole challenge, such as 3, the current part is meant, or else the first. */
+async function chooseAmong(
+  rows: readonly Challenge[],
+  options: ChallengesOptions,
+  context: Context,
+): Promise<Challenge> {
+  const [first] = rows;
+  if (first === undefined) throw new Error("a hint needs a part");
+  if (rows.length === 1) return first;
+  return (await findCurrentPart(rows, options, context)) ?? first;
+}
+
+/**
+ * Returns the first part after the last one that has ever passed, among those that have a program. Earlier parts do
+ * not count, although they are `changed` or `failed`: one program grows through them, and the node for 3e may fail 3d.
+ */
+async function findCurrentPart(
+  rows: readonly Challenge[],
+  options: ChallengesOptions,
+  context: Context,
+): Promise<Challenge | undefined> {
+  const ownIds = rows.filter(({ limit }) => limit !== null).map(({ id }) => id);
+  const table = await createProgramTable({ ...options, ownIds, hasRows: false, list: true }, context);
+  if (table === null) return undefined;
+  const { statuses } = await readProgress(rows, table, options.store, context);
+  const attempted = rows.filter(({ id }) => statuses.has(id));
+  const lastPassed = attempted.findLastIndex(({ id }) =>
+    ["passed", "changed"].includes(statuses.get(id) ?? ""),
+  );
+  return attempted[lastPassed + 1] ?? attempted.at(-1);
+}

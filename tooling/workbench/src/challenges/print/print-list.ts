@@ -1,0 +1,112 @@
+/** `challenges --list`: the task of one part, or the programs and the progress of several. */
+import { CHALLENGES, type Challenge, withoutTargets } from "@gossip-glomers/engine";
+import {
+  alignColumns,
+  escapeControls,
+  type PartStatus,
+  renderRows,
+  wrapText,
+} from "@gossip-glomers/report/terminal";
+import { getCliName } from "../../cli/cli-name.ts";
+import type { Context, Output } from "../../cli/context.ts";
+import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { CONFIG_FILE } from "../../program/find/config/config.ts";
+import {
+  listAssignments,
+  listOpenQuestions,
+  listUnassigned,
+  type ProgramTable,
+} from "../assign/assign-programs.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { type FolderResult, type Progress, readProgress } from "../progress.ts";
+import { renderProgramTable } from "./render-program-table.ts";
+import { renderTask } from "./render-task.ts";
+
+const NO_PROGRESS: Progress = { statuses: new Map(), elsewhere: [] };
+
+/** @param table - null if the folder has no program of the user's */
+export async function printList(
+  options: ChallengesOptions,
+  table: ProgramTable | null,
+  context: Context,
+): Promise<ExitCode> {
+  const { output } = context;
+  const rows =
+    table === null
+      ? CHALLENGES.filter(({ id }) => options.ids.includes(id))
+      : [...table.keys()].map(withoutTargets);
+  const { statuses, elsewhere } = options.solutions
+    ? NO_PROGRESS
+    : await readProgress(rows, table ?? new Map(), options.store, context);
+  const [first, ...others] = rows;
+  const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
+  const hasTable = table !== null && options.flags.named === null;
+
+  const paragraphs: string[] = [];
+  if (isOneTask) {
+    const hasCandidates =
+      table !== null && listAssignments(table).length + listOpenQuestions(table).length > 0;
+    if (hasTable && hasCandidates) paragraphs.push(renderTable(table, statuses));
+    paragraphs.push(renderElsewhere(elsewhere), renderTask(first, statuses.get(first.id), output));
+  } else {
+    if (hasTable) paragraphs.push(renderTable(table, statuses));
+    // A whole repository gets only its table, which fits on one screen.
+    if (!hasTable || options.hasRows) paragraphs.push(renderRows(rows, output, statuses));
+    const advice = [
+      ...explainChanged(statuses, output),
+      ...(hasTable ? adviseOnGaps(table) : []),
+      ...offerFirstOpenTask(rows, { statuses, elsewhere }),
+    ];
+    paragraphs.push(renderElsewhere(elsewhere), advice.join("\n"));
+  }
+  output.print(paragraphs.filter((paragraph) => paragraph !== "").join("\n\n"));
+  return exitCode.valid;
+}
+
+/** Until something has run, the table has no column for the status. */
+function renderTable(table: ProgramTable, statuses: Progress["statuses"]): string {
+  const hasResults = [...statuses.values()].some((status) => status !== "not run");
+  return renderProgramTable(table, hasResults ? statuses : new Map());
+}
+
+function renderElsewhere(results: readonly FolderResult[]): string {
+  if (results.length === 0) return "";
+  const cells = results.map(({ id, status, folder }) => [id, status, escapeControls(folder)]);
+  return `In the folders below:\n${alignColumns([["Part", "Status", "Folder"], ...cells])}`;
+}
+
+function explainChanged(statuses: Progress["statuses"], { columns }: Output): readonly string[] {
+  if (![...statuses.values()].includes("changed")) return [];
+  return wrapText(
+    '"changed": the part has passed, but its code was edited since. Run it again to be sure.',
+    columns,
+  );
+}
+
+/** Among the folders of `glomers new`, a part without a program is only one that the learner has yet to begin. */
+function adviseOnGaps(table: ProgramTable): readonly string[] {
+  const hasGaps = listUnassigned(table).some(([, { isUnattempted }]) => !isUnattempted);
+  const programs = listAssignments(table).map(({ program }) => program);
+  const hasOnlyTemplates = programs.length > 0 && programs.every(({ guess }) => guess?.isTemplate);
+  if (!hasGaps || (hasOnlyTemplates && listOpenQuestions(table).length === 0)) return [];
+  return [`To name the missing programs in ${CONFIG_FILE}: ${getCliName()} challenges --save`];
+}
+
+/** Offers the first part that has not passed, and prefers one that has a program. */
+function offerFirstOpenTask(
+  rows: readonly Challenge[],
+  { statuses, elsewhere }: Progress,
+): readonly string[] {
+  const hasPassed = (status: PartStatus | undefined): boolean => status === "passed" || status === "changed";
+  const official = rows.filter(({ limit }) => limit !== null);
+  const open = official.filter(
+    ({ id }) =>
+      !hasPassed(statuses.get(id)) && !hasPassed(elsewhere.find((other) => other.id === id)?.status),
+  );
+  const lastAttempted = official.findLastIndex(({ id }) => statuses.has(id));
+  const row =
+    open.find(({ id }) => statuses.has(id)) ??
+    open.find((other) => official.indexOf(other) > lastAttempted) ??
+    official[0];
+  return row === undefined ? [] : [`To read a part's task: ${getCliName()} challenges ${row.id} --list`];
+}

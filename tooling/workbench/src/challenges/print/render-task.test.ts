@@ -1,0 +1,44 @@
+import { CHALLENGES } from "@gossip-glomers/engine";
+import { expect, it } from "vitest";
+import { HINT_COUNT, renderGoal, renderHint, renderTask } from "./render-task.ts";
+
+const SCREEN = { columns: 80, colours: false, interactive: false };
+const PARTS = CHALLENGES.filter(({ limit }) => limit !== null);
+const HINT_NUMBERS = Array.from({ length: HINT_COUNT }, (_, index) => index + 1);
+
+function renderPart(id: string): string {
+  return PARTS.filter((row) => row.id === id)
+    .map((row) => renderTask(row, undefined, SCREEN))
+    .join("");
+}
+
+it.each(PARTS)(
+  "the task of $id has example messages and conditions, and a goal of at most four lines",
+  (row) => {
+    expect(renderPart(row.id)).toMatch(/request +\{"type":.*\n +reply +\{"type":"\w+_ok".*To pass\n {2}- /s);
+    expect(renderGoal(row, SCREEN).length).toBeLessThanOrEqual(4);
+  },
+);
+
+it.each(PARTS)("the texts of $id have no marks left, and nothing of the playground", (row) => {
+  const hints = HINT_NUMBERS.map((number) => renderHint(row, number, SCREEN));
+  expect([renderPart(row.id), ...hints].join("\n")).not.toMatch(/\*|`(node|kv)\.\w|editor|click|starter/);
+});
+
+it.each([
+  ["4", "seq-kv"],
+  ["5b", "lin-kv"],
+])("the task of %s shows the messages of %s", (id, service) => {
+  expect(renderPart(id)).toMatch(new RegExp(`can send to ${service}.*"type":"cas".*"code":22`, "s"));
+});
+
+it("a task states its limits in words", () => {
+  expect(renderPart("3e")).toMatch(/stay below 20\.\n.*below 1000 ms\.\n.*below 2000 ms\./);
+});
+
+it.each(PARTS)("each hint of $id but the last ends with the command for the next", (row) => {
+  const commands = HINT_NUMBERS.map(
+    (number) => /challenges \w+ --hint \d$/.exec(renderHint(row, number, SCREEN))?.[0],
+  );
+  expect(commands).toEqual([`challenges ${row.id} --hint 2`, `challenges ${row.id} --hint 3`, undefined]);
+});

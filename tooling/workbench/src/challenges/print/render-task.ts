@@ -1,0 +1,157 @@
+/** Renders a part's task and its hints for the terminal. */
+import {
+  type Challenge,
+  formatMetric,
+  getTask,
+  type MetricName,
+  type Requirement,
+} from "@gossip-glomers/engine";
+import {
+  formatExamples,
+  type Reference,
+  serviceReferences,
+  workloadReferences,
+} from "@gossip-glomers/protocol/reference";
+import { createStyle, type PartStatus, renderStatusSuffix, wrapText } from "@gossip-glomers/report/terminal";
+import { getCliName } from "../../cli/cli-name.ts";
+import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
+import type { Output } from "../../cli/context.ts";
+import { getWorkload } from "../challenge-options.ts";
+
+type Screen = Pick<Output, "columns" | "colours" | "interactive">;
+
+/** Longer lines of prose are hard to read, however wide the terminal is. */
+const MAX_PROSE_COLUMNS = 100;
+
+const HINT_TITLES = ["a question", "the idea", "the steps of a solution"] as const;
+export const HINT_COUNT = HINT_TITLES.length;
+
+const CODE_OR_TERM = /`[^`]+`|\*([^*]+)\*/g;
+
+const REFERENCES: ReadonlyMap<string, Reference> = new Map(Object.entries(workloadReferences));
+
+const SERVICE_NOTE =
+  "Keys and values may be any JSON. With `create_if_not_exists`, a `cas` of a missing key sets it to `to`, and does not fail.";
+
+/** The words before a limit's number. */
+const LIMIT_SUBJECTS: { readonly [name in MetricName]?: string } = {
+  "msgs/op": "The messages between nodes per operation (msgs/op) stay",
+  "median latency": "The median latency stays",
+  "max latency": "The longest latency stays",
+};
+
+/** `challenge 3b, broadcast on five nodes` */
+export function nameChallenge({ id, what }: Challenge): string {
+  return `challenge ${id}, ${what}`;
+}
+
+/** Returns the task in a few indented lines. */
+export function renderGoal({ id }: Challenge, screen: Screen): readonly string[] {
+  return renderProse(getTask(id).goal, screen, "  ");
+}
+
+export function offerTask({ id }: Challenge, screen: Screen): string {
+  return layOutCommand(`The whole task, with its messages: ${getCliName()} challenges ${id} --list`, screen);
+}
+
+export function buildHintCommand({ id }: Challenge, number = 1): string {
+  return `${getCliName()} challenges ${id} --hint${number === 1 ? "" : ` ${number}`}`;
+}
+
+/** Renders all that a learner must know to solve an official part. */
+export function renderTask(row: Challenge, status: PartStatus | undefined, screen: Screen): string {
+  const { goal, details, service, conditions } = getTask(row.id);
+  const { bold } = createStyle(screen.colours).palette;
+  const workload = getWorkload(row);
+  const sections = [
+    [bold(`Challenge ${row.id}, ${row.what}`) + renderStatusSuffix(status, screen)],
+    ...[goal, ...details].map((paragraph) => renderProse(paragraph, screen)),
+  ];
+  if (row.id === "1") sections.push([bold("How a node talks"), ...renderProtocol(screen)]);
+  sections.push([
+    bold("Requests that your node gets, and its replies"),
+    ...renderRequests(REFERENCES.get(workload), screen),
+  ]);
+  if (service !== undefined) {
+    sections.push([
+      bold(`Requests that your node can send to ${service}, and its replies`),
+      ...renderRequests(serviceReferences[service], screen),
+      ...renderProse(SERVICE_NOTE, screen, "  "),
+    ]);
+  }
+  if (row.id !== "1") {
+    const note = `These are the bodies of the messages. The task of challenge 1 shows whole messages. If \`${getCliName()} new\` made your folder, its library fills in \`msg_id\` and \`in_reply_to\`, and its README shows how to call that library.`;
+    sections.push(renderProse(note, screen));
+  }
+  const requirements = [...conditions, ...(row.limit ?? []).map(describeLimit)];
+  sections.push([bold("To pass"), ...requirements.flatMap((text) => renderProse(text, screen, "  - "))]);
+  sections.push([
+    labelCommand("Run", `${getCliName()} challenges ${row.id}`, screen),
+    labelCommand("Hint", buildHintCommand(row), screen),
+    labelCommand("Details", `${getCliName()} workloads ${workload}`, screen),
+    labelCommand("Source", `https://fly.io/dist-sys/${row.id}/`, screen),
+    labelCommand("", `Its test has these options of Maelstrom: ${row.args}`, screen),
+  ]);
+  return sections.map((lines) => lines.join("\n")).join("\n\n");
+}
+
+function renderProtocol(screen: Screen): readonly string[] {
+  const renderParagraph = (text: string): readonly string[] => renderProse(text, screen, "  ");
+  return [
+    ...renderParagraph(
+      "A node reads messages from stdin and writes messages to stdout, each as one line of JSON. It logs to stderr. A message has a sender, a receiver and a *body*. A reply repeats its request’s `msg_id` as `in_reply_to`. The first request, `init`, tells the node its name and those of all nodes:",
+    ),
+    '    {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}',
+    '    {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}',
+    ...renderParagraph(
+      `The library from \`${getCliName()} new\` does all of this. Your code gets the body of a request, and makes the body of the reply.`,
+    ),
+  ];
+}
+
+function renderRequests(reference: Reference | undefined, screen: Screen): readonly string[] {
+  return (reference?.rpcs ?? []).flatMap((rpc) => [
+    ...renderProse(`${rpc.type}: ${rpc.description}`, screen, "  "),
+    ...formatExamples(rpc).map((line) => `    ${line}`),
+  ]);
+}
+
+function describeLimit(requirement: Requirement): string {
+  if ("lessThanRow" in requirement) {
+    return `Aim for fewer messages per client request (msgs/op) than your pass of ${requirement.lessThanRow} took. If you miss that, you pass with a warning.`;
+  }
+  const { measure, relation, than } = requirement;
+  const subject = LIMIT_SUBJECTS[measure] ?? `${measure} stays`;
+  return `${subject} ${relation === "<" ? "below" : "at or below"} ${formatMetric(measure, than)}.`;
+}
+
+/** @param number - from 1 to `HINT_COUNT` */
+export function renderHint(row: Challenge, number: number, screen: Screen): string {
+  const { question, idea, outline } = getTask(row.id);
+  const { bold } = createStyle(screen.colours).palette;
+  const steps = outline.flatMap((step, index) => renderProse(step, screen, `${index + 1}. `));
+  const texts = [renderProse(question, screen), renderProse(idea, screen), steps];
+  const nextTitle = HINT_TITLES[number];
+  const ending =
+    nextTitle === undefined
+      ? `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a service in your language.`
+      : layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(row, number + 1)}`, screen);
+  return [
+    bold(`Hint ${number} of ${HINT_COUNT} for ${nameChallenge(row)}: ${HINT_TITLES[number - 1]}`),
+    "",
+    ...(texts[number - 1] ?? []),
+    "",
+    offerTask(row, screen),
+    ...(nextTitle === undefined ? renderProse(ending, screen) : [ending]),
+  ].join("\n");
+}
+
+/** Code keeps its backticks, and a term is bold. The lines after the first are indented as far as the prefix. */
+function renderProse(text: string, { columns, colours }: Screen, prefix = ""): readonly string[] {
+  const { bold } = createStyle(colours).palette;
+  const styled = text.replace(CODE_OR_TERM, (span, term?: string) =>
+    term === undefined ? span : bold(term),
+  );
+  const lines = wrapText(styled.replaceAll("’", "'"), Math.min(columns, MAX_PROSE_COLUMNS) - prefix.length);
+  return lines.map((line, index) => (index === 0 ? prefix : " ".repeat(prefix.length)) + line);
+}

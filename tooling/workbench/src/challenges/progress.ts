@@ -1,0 +1,164 @@
+/**
+ * Says which parts a user has passed or failed, from the stores of the working directory and of the folders below it.
+ *
+ * A folder's results are always judged as `--list` would judge them there, with that folder's own program and inputs.
+ * Seen from above, the same program has another build command and other neighbours, so its digests would not match.
+ */
+import { readdirSync } from "node:fs";
+import { isAbsolute, join, relative, resolve } from "node:path";
+import { type Challenge, OptionError } from "@gossip-glomers/engine";
+import type { PartStatus } from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import { listAncestors } from "../files.ts";
+import { isWithin } from "../program/files/project-files.ts";
+import { NO_FLAGS } from "../program/find/choose-program.ts";
+import { Folder } from "../program/find/folder.ts";
+import { DiskCache } from "../program/inputs/disk-cache.ts";
+import { snapshotInputs } from "../program/inputs/snapshot.ts";
+import { chooseForRows, listAssignments, type ProgramTable } from "./assign/assign-programs.ts";
+import {
+  addOlderDigests,
+  classifyPasses,
+  isResultOf,
+  listFailures,
+  listPasses,
+  listRecordedRows,
+} from "./passed-rows.ts";
+
+type Place = Pick<Context, "directory" | "env" | "version">;
+
+export interface Progress {
+  /** The status of each row that has a program in the table, by its id. */
+  readonly statuses: ReadonlyMap<string, PartStatus>;
+  /** For a row that another program in a folder below has got further with, the best such result. */
+  readonly elsewhere: readonly FolderResult[];
+}
+
+export interface FolderResult {
+  readonly id: string;
+  readonly status: PartStatus;
+  /** Relative to the working directory. */
+  readonly folder: string;
+}
+
+/** What one store says of one program on one row. */
+interface Standing extends FolderResult {
+  /** The absolute path of the program. */
+  readonly program: string;
+  /** Whether the status is about the program as it is now. */
+  readonly isCurrent: boolean;
+}
+
+/** From the least progress to the most. */
+const STATUS_ORDER: readonly PartStatus[] = ["not run", "failed", "changed", "passed"];
+
+/** @param storeName - the value of `--store` */
+export async function readProgress(
+  rows: readonly Challenge[],
+  table: ProgramTable,
+  storeName: string,
+  place: Place,
+): Promise<Progress> {
+  const disk = new DiskCache();
+  const here = await readStandings(table, ".", storeName, place, disk);
+  const below: Standing[] = [];
+  for (const folder of listFoldersBelow(here, storeName, place.directory)) {
+    const ownTable = chooseForRecordedRows(rows, storeName, { ...place, directory: folder });
+    below.push(...(await readStandings(ownTable, relative(place.directory, folder), storeName, place, disk)));
+  }
+
+  const statuses = new Map<string, PartStatus>();
+  for (const own of here) {
+    const others = below.filter(({ id, program }) => id === own.id && program === own.program);
+    statuses.set(own.id, combineStandings([own, ...others]));
+  }
+  const elsewhere: FolderResult[] = [];
+  for (const { id } of rows) {
+    const program = here.find((own) => own.id === id)?.program;
+    const best = findBest(below.filter((other) => other.id === id && other.program !== program));
+    if (best !== undefined && rank(best.status) > rank(statuses.get(id) ?? "not run")) elsewhere.push(best);
+  }
+  return { statuses, elsewhere };
+}
+
+/** As within one store, a failure of the present code undoes its pass. */
+function combineStandings(standings: readonly Standing[]): PartStatus {
+  if (standings.some(({ status, isCurrent }) => status === "failed" && isCurrent)) return "failed";
+  return findBest(standings)?.status ?? "not run";
+}
+
+function findBest(standings: readonly Standing[]): Standing | undefined {
+  return standings.toSorted((a, b) => rank(b.status) - rank(a.status))[0];
+}
+
+function rank(status: PartStatus): number {
+  return STATUS_ORDER.indexOf(status);
+}
+
+/** @param folder - the one for which the table was made, relative to the working directory */
+async function readStandings(
+  table: ProgramTable,
+  folder: string,
+  storeName: string,
+  place: Place,
+  disk: DiskCache,
+): Promise<readonly Standing[]> {
+  const directory = resolve(place.directory, folder);
+  const store = resolve(directory, storeName);
+  const standings: Standing[] = [];
+  for (const { program, rows } of listAssignments(table)) {
+    const { subject, entry } = program;
+    const passes = listPasses({ subject, directory, store });
+    const failures = listFailures({ subject, directory, store });
+    const hasResults = passes.length > 0 || failures.length > 0;
+    const inputs = hasResults ? await snapshotInputs(subject, store, { ...place, directory }, disk) : null;
+    const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
+    for (const { id } of rows) {
+      const failure = failures.find(({ row }) => row === id);
+      let status: PartStatus = "not run";
+      if (current.includes(id)) status = "passed";
+      else if (failure !== undefined) status = "failed";
+      else if (outdated.includes(id)) status = "changed";
+      const isCurrent =
+        status === "passed" || (failure !== undefined && inputs !== null && isResultOf(failure, inputs));
+      standings.push({ id, status, folder, program: resolve(directory, entry.file), isCurrent });
+    }
+  }
+  return standings;
+}
+
+/** Returns the direct subfolders, and the deeper ones on the way to a program, as absolute paths. */
+function listFoldersBelow(
+  here: readonly Standing[],
+  storeName: string,
+  directory: string,
+): readonly string[] {
+  // Only a store inside the working directory has counterparts in other folders.
+  if (!isWithin(resolve(directory, storeName), directory) || isAbsolute(storeName)) return [];
+  const onTheWay = here.flatMap(({ program }) => listAncestors(program));
+  const folders = new Set([...listEntries(directory), ...onTheWay]);
+  return [...folders].filter((folder) => folder !== directory && isWithin(folder, directory));
+}
+
+function listEntries(directory: string): readonly string[] {
+  try {
+    return readdirSync(directory).map((name) => join(directory, name));
+  } catch {
+    // The user may enter a folder, but not list it.
+    return [];
+  }
+}
+
+/** A folder without results is not searched for programs. */
+function chooseForRecordedRows(rows: readonly Challenge[], storeName: string, place: Place): ProgramTable {
+  const ids = listRecordedRows(resolve(place.directory, storeName));
+  const recorded = rows.filter(({ id }) => ids.includes(id));
+  if (recorded.length === 0) return new Map();
+  try {
+    return chooseForRows(recorded, { flags: NO_FLAGS, hasRows: true }, new Folder(place));
+  } catch (error) {
+    // Its `glomers.json` is invalid, which a command in that folder reports.
+    if (error instanceof OptionError) return new Map();
+    throw error;
+  }
+}

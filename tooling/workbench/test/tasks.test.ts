@@ -1,0 +1,125 @@
+/** The terminal states each part's task, gives its hints, and shows a learner's progress in one place. */
+import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { createTempDirectory, glomers } from "./glomers.ts";
+
+/** A learner's folder: `echo` has passed 1, `g-counter` has failed 4, and `broadcast` has not run. */
+const original = createTempDirectory();
+afterAll(() => original.remove());
+
+let passOutput = "";
+let failureOutput = "";
+
+beforeAll(async () => {
+  await glomers(original.path, "new", "echo");
+  await glomers(original.path, "new", "broadcast", "-w", "broadcast", "--empty");
+  await glomers(original.path, "new", "g-counter", "-w", "g-counter", "--empty");
+  passOutput = (await glomers(join(original.path, "echo"), "challenges", "1")).out;
+  failureOutput = (await glomers(join(original.path, "g-counter"), "challenges", "4")).out;
+}, 120_000);
+
+function copyFolder(): string {
+  const copy = createTempDirectory();
+  onTestFinished(() => copy.remove());
+  cpSync(original.path, copy.path, { recursive: true, verbatimSymlinks: true });
+  return copy.path;
+}
+
+const list = async (folder: string, ...args: readonly string[]): Promise<string> =>
+  (await glomers(folder, "challenges", "--list", ...args)).out;
+
+describe("the task", () => {
+  it("follows a pass in a few lines, and its hints are offered after a failure", () => {
+    const ending = passOutput.slice(passOutput.indexOf("Next is challenge 2"));
+    expect(ending).toContain("Clients ask three nodes for ids.");
+    expect(ending).toContain("glomers challenges 2 --list");
+    expect(ending.trimEnd().split("\n").length).toBeLessThan(10);
+    expect(failureOutput).toMatch(/^Hint +glomers challenges 4 --hint$/m);
+  });
+
+  it("is printed by `new`, which leads to the whole of it", async () => {
+    const { out } = await glomers(copyFolder(), "new", "kafka", "-w", "kafka", "--empty");
+    expect(out).toContain("Clients append messages to logs");
+    expect(out).toContain("glomers challenges 5a --list");
+  });
+
+  it("is the same in a folder without a program", async () => {
+    const empty = createTempDirectory();
+    onTestFinished(() => empty.remove());
+    const task = (await list(empty.path, "4")).replace(/^.*\n/, "");
+    expect(task).toContain("To pass");
+    expect(await list(original.path, "4")).toContain(task);
+  });
+});
+
+describe("--hint", () => {
+  it.each([
+    [".", "4 --hint", "Hint 1 of 3 for challenge 4,"],
+    [".", "4 --hint 3", "Hint 3 of 3 for challenge 4,"],
+    [".", "3 --hint=2", "Hint 2 of 3 for challenge 3a,"],
+    [".", "--hint", "Hint 1 of 3 for challenge 3a,"],
+    ["g-counter", "--hint", "Hint 1 of 3 for challenge 4,"],
+    ["g-counter", "--hint 2", "Hint 2 of 3 for challenge 4,"],
+    ["g-counter", "--hint 3b", "Hint 1 of 3 for challenge 3b,"],
+    ["g-counter", "--hint 5", "Hint 1 of 3 for challenge 5a,"],
+    ["g-counter", "4 --watch --hint", "Hint 1 of 3 for challenge 4,"],
+    ["echo/store", "--hint 2", "Hint 1 of 3 for challenge 2,"],
+  ])("in %s, `challenges %s` begins with %s", async (folder, line, title) => {
+    const { code, out } = await glomers(join(original.path, folder), "challenges", ...line.split(" "));
+    expect([code, out.slice(0, title.length)]).toEqual([0, title]);
+  });
+
+  it.each([
+    ["4 --hint 4", "Challenge 4 has hints 1 to 3"],
+    ["--hint x", "Which part is the hint for?"],
+    ["4 --hint --list", "Expected --hint or --list, not both"],
+    ["4 --hint=2 --json", "Expected --hint or --json, not both"],
+  ])("`challenges %s` is refused with its cause", async (line, cause) => {
+    const { code, out, err } = await glomers(original.path, "challenges", ...line.split(" "));
+    expect([code, out + err]).toEqual([254, expect.stringContaining(cause)]);
+  });
+});
+
+describe("the folder above the challenges", () => {
+  it("tells a pass, a failure and a part that never ran apart", async () => {
+    const out = await list(original.path);
+    expect(out).toMatch(/^1 +passed +--module echo\/node\.mjs/m);
+    expect(out).toMatch(/^3a–3e +not run /m);
+    expect(out).toMatch(/^4 +failed /m);
+  });
+
+  it("outdates a pass by an edit of its own code, and not by one next door", async () => {
+    const folder = copyFolder();
+    appendFileSync(join(folder, "broadcast/node.mjs"), "// edited\n");
+    expect(await list(folder)).toMatch(/^1 +passed /m);
+    appendFileSync(join(folder, "echo/maelstrom.mjs"), "// edited\n");
+    expect(await list(folder)).toMatch(/^1 +changed /m);
+  });
+
+  it("gives no pass to another program, and names the folder that has it", async () => {
+    const folder = copyFolder();
+    writeFileSync(join(folder, "glomers.json"), '{ "parts": { "1": { "module": "broadcast/node.mjs" } } }');
+    const out = await list(folder, "1");
+    expect(out).toContain("echo: not run yet");
+    expect(out).toMatch(/^In the folders below:\n.*\n1 +passed +echo$/m);
+  });
+
+  it("shows a failure after a pass, until the code that passed is back", async () => {
+    const folder = copyFolder();
+    const node = join(folder, "echo/node.mjs");
+    const solved = readFileSync(node, "utf8");
+    writeFileSync(node, solved.replace('"echo_ok", echo', '"echo_ok", echo: "wrong"'));
+    expect((await glomers(folder, "challenges", "1")).code).toBe(1);
+    expect(await list(folder)).toMatch(/^1 +failed /m);
+    writeFileSync(node, solved);
+    expect(await list(folder)).toMatch(/^1 +passed /m);
+  });
+
+  it("passes over a folder whose record or glomers.json is damaged", async () => {
+    const folder = copyFolder();
+    writeFileSync(join(folder, "g-counter/store/passed.json"), '{"/failed":7,"../node.mjs":null}');
+    writeFileSync(join(folder, "echo/glomers.json"), "{");
+    expect(await list(folder)).toMatch(/^Part +Program /);
+  });
+});
