@@ -1,4 +1,5 @@
 import type { SourceLocation } from "@gossip-glomers/history";
+import type { Chunk } from "../host/guest.ts";
 import type { Effect } from "./protocol.ts";
 
 /** The process pauses a thread for `pauseMs`, once it has passed `steps` sites in this turn. */
@@ -12,8 +13,8 @@ export interface PlannedPause {
  * each process. A method may throw a `ProtocolError`.
  */
 export interface ProcessInstrumentation {
-  /** @param messages - the ids of the messages that the turn puts on stdin */
-  beginTurn(messages: readonly number[]): PlannedPause | null;
+  /** @param input - what the turn puts on stdin */
+  beginTurn(input: Chunk): PlannedPause | null;
   /** Returns the line that has caused an effect `out`, whose items from index 2 on say where it was. */
   locate(effect: Effect): SourceLocation | undefined;
   /** Returns the place of an effect `lack` or `doubt`. Absent if the runner gives that as a file and a line. */

@@ -48,13 +48,13 @@ export class ProcessGuest implements Guest {
     this.input(NO_INPUT);
   }
 
-  input({ text, messages }: Chunk): void {
+  input(chunk: Chunk): void {
     const system = this.#system;
-    const pause = this.#options.instrumentation.beginTurn(messages);
+    const pause = this.#options.instrumentation.beginTurn(chunk);
     const now = system.readClock();
     const [wallMs, wallNs] = system.toWallTime(now);
     const head = `turn ${now} ${wallMs} ${Math.round(wallNs)} ${pause?.steps ?? -1} ${pause?.pauseMs ?? 0}`;
-    const { clock, wakeAt } = this.#request(head, text);
+    const { clock, wakeAt } = this.#request(head, chunk.text);
     system.noteReading(clock);
     if (wakeAt !== (this.#timer?.at ?? null)) this.#setTimer(wakeAt, Math.max(now, clock));
   }

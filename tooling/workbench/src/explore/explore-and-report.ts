@@ -16,7 +16,7 @@ import type { ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
 import { exploreGuests } from "../run/run-guests.ts";
-import { isServer, runTest } from "../run/run-test.ts";
+import { defersSourceLines, runTest } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
 import { isPreemptible, noteIgnoredPreemption, withSubjectDefaults } from "../run/test.ts";
 import { getScript } from "../shrink/changes.ts";
@@ -77,7 +77,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  const config = { ...scenario, again, signal, omitsSourceLines: isServer(subject) };
+  const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(subject) };
   const result = await exploreGuests(subject.pool, config, limits, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));

@@ -6,7 +6,13 @@ import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { prepareStore } from "../files.ts";
 import { withExperiments } from "./experiments.ts";
-import { type CompletedRun, isServer, type RunControls, runTrial, withSourceLines } from "./run-test.ts";
+import {
+  type CompletedRun,
+  defersSourceLines,
+  type RunControls,
+  runTrial,
+  withSourceLines,
+} from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
 
 export interface StoreConfig {
@@ -45,7 +51,7 @@ export async function runAndStore(
   { onJudged, ...config }: RunAndStoreConfig,
   storeConfig: StoreConfig,
 ): Promise<StoredRun> {
-  const controls = { ...config, omitsSourceLines: isServer(test.subject) };
+  const controls = { ...config, omitsSourceLines: defersSourceLines(test.subject) };
   const unsaved = await runIntoStore(test, controls, storeConfig);
   try {
     onJudged?.(unsaved.run);

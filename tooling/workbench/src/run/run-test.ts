@@ -65,7 +65,7 @@ export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
 /** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
-  const run = await runTrial(test, { ...controls, omitsSourceLines: isServer(test.subject) });
+  const run = await runTrial(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
   return withSourceLines(run, controls);
 }
 
@@ -89,7 +89,7 @@ export async function runTrial(given: Test, controls: RunControls = {}): Promise
  * message is a sixth of a program's run, and more of a server's. Go's stacks cost far less than a repeat would.
  */
 export function hasCostlyLines(subject: TestSubject): boolean {
-  if (isServer(subject)) return true;
+  if (defersSourceLines(subject)) return true;
   if (subject.kind !== "guest") return false;
   const { program } = subject.pool;
   // A process with a thread of its own always takes its stacks.
@@ -97,11 +97,12 @@ export function hasCostlyLines(subject: TestSubject): boolean {
 }
 
 /**
- * Even a server's single run begins without source lines. That of a program has them from the start, so that they
- * are on the page of a pass, and in the trace of a run that an interruption or a limit has ended.
+ * Whether even a single run begins without source lines, as that of a server or of a Rust program does. Any other has them
+ * from the start, so that they are on the page of a pass, and in the trace of a run that an interruption or a limit has ended.
  */
-export function isServer(subject: TestSubject): boolean {
-  return subject.kind === "function" || (subject.kind === "guest" && subject.pool.language === "server");
+export function defersSourceLines(subject: TestSubject): boolean {
+  if (subject.kind !== "guest") return subject.kind === "function";
+  return subject.pool.language === "server" || subject.pool.language === "rust";
 }
 
 /** Adds the source lines if the run's report can cite any. */

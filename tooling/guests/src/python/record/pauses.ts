@@ -33,9 +33,10 @@ export class Pauses {
     this.#schedule.notePause(this.#start, pauseMs);
   }
 
-  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy">): void {
+  /** @param pause - null if it is not to be reported */
+  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy"> | null): void {
     this.#isPausing = false;
-    this.#unreported = { ...pause, duration: this.#measure() };
+    this.#unreported = pause && { ...pause, duration: this.#measure() };
   }
 
   /** Reports the latest pause, unless that has been done. */

@@ -1,39 +1,62 @@
-/** The simulator's half of the shim's instrumentation. */
-import { resolve } from "node:path";
-import type { SourceLine } from "@gossip-glomers/history";
-import type { GuestSystem } from "../../host/guest.ts";
+/**
+ * The simulator's half of the shim's instrumentation. It passes each effect to the part that knows it:
+ *
+ *     stack ID OFFSETS             names a stack: its return addresses in the executable, innermost first
+ *     out BYTES [STACK]            has a stack only in the repeat of a failure, and only if it begins a line
+ *     lack ACTION STACK            and so `doubt`
+ *     ran THREAD                   the effects that follow are this thread's
+ *     read                         it has read from stdin
+ *     pause MS, resume STACK       it is preempted; it goes on
+ *     inspecting, inspected        between these, the run is over, and each thread reports:
+ *     blocked STACK HAS_DEADLINE   where it waits
+ */
+import type { SourceLocation } from "@gossip-glomers/history";
+import type { Chunk, GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
-import { type Effect, ProtocolError, readNumber } from "../../process/protocol.ts";
+import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
 import { Pauses } from "../../python/record/pauses.ts";
-import type { RustProgram } from "../program.ts";
+import { type FrameTable, findCall, type Stack } from "./frames.ts";
+import { Senders, type SourceReader } from "./senders.ts";
+import { Threads } from "./threads.ts";
+import { findBlockedThreads, type Waiter } from "./waits.ts";
 
 export interface InstrumentationOptions {
-  readonly program: RustProgram;
-  /** Returns std's backtrace for one return address, given as an offset in the executable. */
-  readonly describe: (offset: number) => string;
+  readonly frames: FrameTable;
+  readonly reader: SourceReader;
   readonly maxPauseMs: number;
 }
 
 export class RustInstrumentation implements ProcessInstrumentation {
-  readonly #options: InstrumentationOptions;
+  readonly #system: GuestSystem;
+  readonly #frames: FrameTable;
+  readonly #senders: Senders;
   readonly #pauses: Pauses;
-  readonly #stacks = new Map<number, readonly number[]>();
+  readonly #threads = new Threads();
+  readonly #stacks = new Map<number, Stack>();
+  #running = 0;
+  /** Null until the run is over. */
+  #waiters: Waiter[] | null = null;
 
-  constructor(system: GuestSystem, options: InstrumentationOptions) {
-    this.#options = options;
-    this.#pauses = new Pauses(system, options.maxPauseMs);
+  constructor(system: GuestSystem, { frames, reader, maxPauseMs }: InstrumentationOptions) {
+    this.#system = system;
+    this.#frames = frames;
+    this.#senders = new Senders(reader);
+    this.#pauses = new Pauses(system, maxPauseMs);
   }
 
-  beginTurn(): PlannedPause | null {
+  beginTurn(input: Chunk): PlannedPause | null {
+    this.#threads.beginTurn(this.#system.now(), input);
     return this.#pauses.plan();
   }
 
-  locate(): undefined {
-    return undefined;
+  locate(effect: Effect): SourceLocation | undefined {
+    this.#threads.noteSend();
+    if (effect[2] === undefined) return undefined;
+    return this.#senders.find(readString(effect, 1), this.#readStack(effect, 2));
   }
 
-  locateLack(effect: Effect): SourceLine | undefined {
-    return this.#findOwnLine(readNumber(effect, 2));
+  locateLack(effect: Effect): SourceLocation | undefined {
+    return findCall(this.#readStack(effect, 2))?.source;
   }
 
   answer(): never {
@@ -43,30 +66,61 @@ export class RustInstrumentation implements ProcessInstrumentation {
   apply(effect: Effect): void {
     switch (effect[0]) {
       case "stack":
-        this.#stacks.set(readNumber(effect, 1), Array.isArray(effect[2]) ? effect[2].map(Number) : []);
+        this.#stacks.set(readNumber(effect, 1), this.#frames.resolve(readOffsets(effect, 2)));
+        break;
+      case "ran":
+        this.#running = readNumber(effect, 1);
+        if (this.#waiters === null) this.#threads.noteRun(this.#running);
+        break;
+      case "read":
+        this.#threads.noteRead();
         break;
       case "pause":
         this.#pauses.begin(readNumber(effect, 1));
+        this.#threads.beginPause();
         break;
-      case "resume": {
-        const source = this.#findOwnLine(readNumber(effect, 1)) ?? { file: "a library", line: 1, text: "" };
-        this.#pauses.end({ source, message: null, overtakenBy: [] });
-        this.#pauses.report(null);
+      case "resume":
+        this.#reportPause(this.#readStack(effect, 1));
         break;
-      }
+      case "inspecting":
+        this.#waiters = [];
+        break;
+      case "blocked":
+        this.#addWaiter(this.#readStack(effect, 1), readNumber(effect, 2) === 1);
+        break;
+      case "inspected":
+        for (const fault of findBlockedThreads(this.#waiters ?? [], this.#system.now()))
+          this.#system.reportFault(fault);
+        break;
+      default:
+        throw new ProtocolError(`the effect "${effect[0]}" is unknown`);
     }
   }
 
-  #findOwnLine(stack: number): SourceLine | undefined {
-    const { program, describe } = this.#options;
-    for (const offset of this.#stacks.get(stack) ?? []) {
-      for (const [, path = "", digits] of describe(offset).matchAll(/^ +at (.+?):(\d+)(?::\d+)?$/gm)) {
-        const source = program.sources.get(resolve(program.root, path));
-        const line = Number(digits);
-        if (source !== undefined)
-          return { file: source.file, line, text: source.text.split("\n")[line - 1]?.trim() ?? "" };
-      }
-    }
-    return undefined;
+  /** A pause within the runtime has no line of the author's, so the trace leaves it out. */
+  #reportPause(stack: Stack): void {
+    const source = findCall(stack)?.source;
+    const pause = this.#threads.endPause();
+    this.#pauses.end(source === undefined ? null : { ...pause, source });
+    this.#pauses.report(null);
   }
+
+  #addWaiter(stack: Stack, hasDeadline: boolean): void {
+    const call = findCall(stack);
+    if (call !== undefined)
+      this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline });
+  }
+
+  #readStack(effect: Effect, index: number): Stack {
+    const stack = this.#stacks.get(readNumber(effect, index));
+    if (stack === undefined)
+      throw new ProtocolError(`item ${index} of the effect "${effect[0]}" is no stack`);
+    return stack;
+  }
+}
+
+function readOffsets(effect: Effect, index: number): number[] {
+  const offsets = effect[index];
+  if (Array.isArray(offsets)) return offsets.map(Number);
+  throw new ProtocolError(`item ${index} of the effect "${effect[0]}" is no list`);
 }

@@ -1,5 +1,4 @@
 /** Runs an unchanged Rust program as a guest: each node is a process, forked from one that has loaded the shim. */
-import { getOrAdd } from "@gossip-glomers/history";
 import type { CreateGuest } from "../../host/guest.ts";
 import type { ForkServer, ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
@@ -7,7 +6,9 @@ import { DATA_DIRECTORY, ProcessGuest } from "../../process/process-guest.ts";
 import { ProtocolError, readString } from "../../process/protocol.ts";
 import { ServerPool } from "../../process/server-pool.ts";
 import type { RustProgram } from "../program.ts";
+import { FrameTable } from "../record/frames.ts";
 import { RustInstrumentation } from "../record/instrumentation.ts";
+import { SourceReader } from "../record/senders.ts";
 
 export interface LoadedRust {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is paused. */
@@ -19,7 +20,10 @@ export interface LoadedRust {
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
-  const descriptions = new Map<number, string>();
+  // This server forks no node. So the debug information that it loads is in no node's memory.
+  const getDescriber = (): ForkServer => servers.get("describer", () => describeServer(program, false));
+  const frames = new FrameTable(program, (offset) => describeOffset(getDescriber(), offset));
+  const reader = new SourceReader(program.sources.values());
 
   function getServer(notesSenders: boolean): ForkServer {
     return servers.get(String(notesSenders), () => describeServer(program, notesSenders));
@@ -30,9 +34,7 @@ export function loadRust(program: RustProgram): LoadedRust {
     return (system) => {
       const server = getServer(!omitsSourceLines);
       const identity = chooseIdentity(system);
-      const describe = (offset: number): string =>
-        getOrAdd(descriptions, offset, () => describeOffset(server, offset));
-      const instrumentation = new RustInstrumentation(system, { program, describe, maxPauseMs });
+      const instrumentation = new RustInstrumentation(system, { frames, reader, maxPauseMs });
       return new ProcessGuest(system, { fork: () => server.fork(identity), instrumentation, directory });
     };
   }

@@ -6,10 +6,11 @@ use crate::protocol::Item;
 use crate::scheduler::Wait;
 use crate::stacks;
 
-/// Wakes the threads that would wait for ever.
+/// Wakes all threads. One with a timeout may be what the others are waiting for.
 pub fn begin(node: &mut Node) {
-    let blocked: Vec<_> = node.scheduler.list_waits().filter(|(_, wait)| wait.deadline.is_none()).collect();
-    for (thread, _) in blocked {
+    node.effects.add("inspecting", &[]);
+    let waiting: Vec<_> = node.scheduler.list_waits().map(|(thread, _)| thread).collect();
+    for thread in waiting {
         node.scheduler.wake(thread);
     }
 }
@@ -17,8 +18,7 @@ pub fn begin(node: &mut Node) {
 /// Called by each thread that `begin` has woken.
 pub fn report_wait(node: &mut Node, wait: Wait) {
     let stack = stacks::capture(node);
-    let age = node.clocks.now() - wait.since;
-    node.effects.add("blocked", &[Item::Number(stack), Item::Number(age)]);
+    node.effects.add("blocked", &[Item::Number(stack), Item::Number(wait.deadline.is_some().into())]);
 }
 
 /// Called once all of them have reported.

@@ -27,7 +27,6 @@ pub enum Event {
 #[derive(Clone, Copy)]
 pub struct Wait {
     pub event: Event,
-    pub since: Nanoseconds,
     pub deadline: Option<Nanoseconds>,
 }
 

@@ -42,7 +42,7 @@ pub fn wait(event: Event, timeout: Timeout) -> WaitResult {
 /// Takes the running thread off the processor until the event or the timeout.
 pub fn suspend(event: Event, timeout: Timeout) -> WaitResult {
     let wait = node::with(|node| {
-        let wait = Wait { event, since: node.clocks.now(), deadline: node.clocks.to_deadline(timeout) };
+        let wait = Wait { event, deadline: node.clocks.to_deadline(timeout) };
         node.running_thread().has_timed_out = false;
         node.scheduler.suspend(wait);
         wait

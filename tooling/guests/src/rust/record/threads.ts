@@ -1,0 +1,148 @@
+/**
+ * Follows which thread of a process works for which message. A turn lasts until all threads wait. So a thread that runs
+ * after a message has been read, in the same turn, was started or woken for that message.
+ */
+import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Chunk } from "../../host/guest.ts";
+
+const MAX_OVERTAKERS = 16;
+const MAX_QUEUED_MESSAGES = 50;
+
+interface Thread {
+  /** Null if a timer has woken it since, or if several messages were read together. */
+  message: number | null;
+  /** Whether it was started for that message. A worker is woken for it. */
+  isHandler: boolean;
+  ranAt: Nanoseconds;
+  /** Whether it has written to stdout then, or just before a pause that ended then. */
+  hasSent: boolean;
+  /** For how many of the inputs it has run, and how many had been read when it last did. */
+  servedCount: number;
+  servedUpTo: number;
+}
+
+/** What is known of a thread that waits. */
+export interface ThreadSummary {
+  readonly message: number | null;
+  readonly since: Nanoseconds;
+  /** Whether it was started for its message, and has sent one just before it began to wait. */
+  readonly isInCall: boolean;
+  /** Whether it is the last to have read stdin. */
+  readonly isReader: boolean;
+  /** The first few messages that came later, if it is the node's main loop. */
+  readonly queued: readonly number[];
+}
+
+/** The messages that one read of stdin has taken: those of the inputs from `start` to `end`. */
+interface Read {
+  readonly start: number;
+  readonly end: number;
+  readonly hasReply: boolean;
+}
+
+interface Pause {
+  readonly thread: Thread;
+  /** The number of inputs that had been read when it began. */
+  readonly start: number;
+  readonly overtakers: Set<number>;
+}
+
+export class Threads {
+  readonly #threads = new Map<number, Thread>();
+  /** The ids of all messages that have been put on stdin. */
+  readonly #inputs: number[] = [];
+  #readCount = 0;
+  #hasUnreadReply = false;
+  #now: Nanoseconds = 0;
+  #running = createThread();
+  #reader: Thread | null = null;
+  #pause: Pause | null = null;
+  /** What has happened in this turn so far. */
+  #read: Read | null = null;
+  #resumed: Thread | null = null;
+
+  beginTurn(now: Nanoseconds, { messages, text }: Chunk): void {
+    this.#now = now;
+    this.#read = null;
+    this.#resumed = null;
+    this.#inputs.push(...messages);
+    this.#hasUnreadReply ||= text.includes('"in_reply_to"');
+  }
+
+  noteRun(id: number): void {
+    const known = this.#threads.get(id);
+    const thread = known ?? createThread();
+    this.#threads.set(id, thread);
+    this.#running = thread;
+    thread.hasSent &&= thread.ranAt === this.#now || thread === this.#pause?.thread;
+    thread.ranAt = this.#now;
+    if (thread === this.#pause?.thread) this.#resumed = thread;
+    else if (this.#read !== null) this.#serve(thread, this.#read);
+    // The end of a pause lets others have a lock, and they go on with their own messages.
+    else if (this.#resumed === null) thread.message = null;
+    else if (known === undefined) thread.message = this.#resumed.message;
+    if (known === undefined) thread.isHandler = thread.message !== null;
+  }
+
+  noteRead(): void {
+    this.#reader = this.#running;
+    if (this.#readCount === this.#inputs.length) return;
+    this.#read = { start: this.#readCount, end: this.#inputs.length, hasReply: this.#hasUnreadReply };
+    this.#readCount = this.#inputs.length;
+    this.#hasUnreadReply = false;
+    this.#running.isHandler = false;
+    this.#serve(this.#running, this.#read);
+  }
+
+  noteSend(): void {
+    this.#running.hasSent = true;
+  }
+
+  beginPause(): void {
+    this.#pause = { thread: this.#running, start: this.#readCount, overtakers: new Set() };
+  }
+
+  /** Returns the message of the paused thread, and those whose handlers began meanwhile. */
+  endPause(): { readonly message: number | null; readonly overtakenBy: readonly number[] } {
+    const overtakenBy = [...(this.#pause?.overtakers ?? [])].slice(0, MAX_OVERTAKERS);
+    this.#pause = null;
+    return { message: this.#running.message, overtakenBy };
+  }
+
+  summarize(id: number): ThreadSummary {
+    const thread = this.#threads.get(id) ?? createThread();
+    const { message, ranAt, isHandler, hasSent, servedUpTo } = thread;
+    return {
+      message,
+      since: ranAt,
+      isInCall: isHandler && hasSent && message !== null,
+      isReader: thread === this.#reader,
+      queued: isMainLoop(thread) ? this.#inputs.slice(servedUpTo, servedUpTo + MAX_QUEUED_MESSAGES) : [],
+    };
+  }
+
+  #serve(thread: Thread, { start, end, hasReply }: Read): void {
+    if (thread.servedUpTo === end) return;
+    const messages = this.#inputs.slice(start, end);
+    const pause = this.#pause;
+    // If the main loop is paused, the reader only queues a message for it.
+    if (pause !== null && start >= pause.start && !(thread === this.#reader && isMainLoop(pause.thread))) {
+      for (const message of messages) pause.overtakers.add(message);
+    }
+    // A handler that gets the reply to its own request still works for its message.
+    if (thread.isHandler && hasReply && thread.message !== null) return;
+    thread.message = messages.length === 1 ? (messages[0] ?? null) : null;
+    thread.isHandler = false;
+    thread.servedCount += messages.length;
+    thread.servedUpTo = end;
+  }
+}
+
+function createThread(): Thread {
+  return { message: null, isHandler: false, ranAt: 0, hasSent: false, servedCount: 0, servedUpTo: 0 };
+}
+
+/** Whether it has run for most of the input. One of several workers has not, and neither has a background thread. */
+function isMainLoop({ isHandler, servedCount, servedUpTo }: Thread): boolean {
+  return !isHandler && 2 * servedCount > servedUpTo;
+}

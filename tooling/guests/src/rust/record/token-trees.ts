@@ -1,0 +1,85 @@
+/**
+ * Splits Rust into token trees: tokens, nested by their brackets. That is how a macro sees its input, so the code within
+ * `json!` or `tokio::select!` reads like any other. A parser would skip it.
+ */
+
+interface Span {
+  /** Offsets into the text. */
+  readonly start: number;
+  readonly end: number;
+}
+
+export interface Token extends Span {
+  readonly kind: "name" | "string" | "other";
+  /** A string's is what stands between its quotes. */
+  readonly text: string;
+}
+
+export interface Group extends Span {
+  readonly kind: "group";
+  /** The opening bracket. */
+  readonly text: string;
+  readonly trees: readonly TokenTree[];
+}
+
+export type TokenTree = Token | Group;
+
+const TOKEN = new RegExp(
+  [
+    /\/\/.*|\/\*/,
+    /[bc]?r(?<hashes>#*)"(?<raw>[\s\S]*?)"\k<hashes>/,
+    /[bc]?"(?<quoted>(?:[^"\\]|\\[\s\S])*)"/,
+    /b?'(?:[^'\\]|\\.[^']*)'/u,
+    /(?<name>[\p{L}_][\p{L}\p{N}_]*)/u,
+    /\d\w*|::|=>|\|\||[-+*/%^&|!<>=.]=|\S/,
+  ]
+    .map(({ source }) => source)
+    .join("|"),
+  "gu",
+);
+
+/** Accepts any text. A bracket without a partner ends its group early, or is closed by the end of the text. */
+export function parseTokenTrees(text: string): readonly TokenTree[] {
+  const tokens = readTokens(text);
+
+  function readUntilClosed(): { trees: TokenTree[]; end: number } {
+    const trees: TokenTree[] = [];
+    for (let next = tokens.next(); !next.done; next = tokens.next()) {
+      const token = next.value;
+      if (isOneOf(token, ")", "]", "}")) return { trees, end: token.end };
+      trees.push(isOneOf(token, "(", "[", "{") ? { ...token, ...readUntilClosed(), kind: "group" } : token);
+    }
+    return { trees, end: text.length };
+  }
+
+  return readUntilClosed().trees;
+}
+
+/** Whether the tree is one of these keywords, punctuation marks or brackets, as opposed to a string that spells it. */
+export function isOneOf(tree: TokenTree | undefined, ...texts: readonly string[]): boolean {
+  return tree !== undefined && tree.kind !== "string" && texts.includes(tree.text);
+}
+
+function* readTokens(text: string): Generator<Token, void> {
+  const pattern = new RegExp(TOKEN);
+  for (let match = pattern.exec(text); match !== null; match = pattern.exec(text)) {
+    const [whole] = match;
+    const { raw, quoted, name } = match.groups ?? {};
+    const content = raw ?? quoted;
+    const span = { start: match.index, end: pattern.lastIndex };
+    if (whole === "/*") pattern.lastIndex = findEndOfComment(text, span.start);
+    else if (content !== undefined) yield { ...span, kind: "string", text: content };
+    else if (!whole.startsWith("//"))
+      yield { ...span, kind: name === undefined ? "other" : "name", text: whole };
+  }
+}
+
+/** Rust's block comments nest. */
+function findEndOfComment(text: string, start: number): number {
+  let depth = 0;
+  for (const { 0: mark, index } of text.slice(start).matchAll(/\/\*|\*\//g)) {
+    depth += mark === "/*" ? 1 : -1;
+    if (depth === 0) return start + index + mark.length;
+  }
+  return text.length;
+}
