@@ -4,12 +4,6 @@ import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } fr
 import { join, relative, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
 
-/**
- * Neither Maelstrom nor real time starts an executable file among the author's files, so a relative path must not find
- * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
- */
-export const NEUTRAL_DIRECTORY = "/";
-
 /** Reads the first bytes of a file, as UTF-8. */
 export function readHead(path: string, maxBytes: number): string {
   const file = openSync(path, "r");

@@ -53,7 +53,7 @@ async function findSource(subject: Subject, directory: string): Promise<string |
   }
   const program = resolve(directory, subject.file);
   if (isPythonProgram(program)) return program;
-  const binary = findCargoSource(program, directory);
+  const binary = findCargoSource(program);
   if (binary !== null) return (await findToolchainNeed(binary)) === null ? binary.entry : null;
   const head = readHead(program, GO_HEADER_BYTES);
   if (GO_BUILD_ID.test(head)) return findGoPackage(program, directory);
@@ -62,10 +62,10 @@ async function findSource(subject: Subject, directory: string): Promise<string |
 }
 
 /** Recognises an executable in its usual place, such as `target/release/echo`. */
-function findCargoSource(program: string, directory: string): CargoBinary | null {
+function findCargoSource(program: string): CargoBinary | null {
   const target = dirname(dirname(program));
   if (basename(target) !== "target") return null;
-  return listBinariesBelow(dirname(target), directory).find(({ name }) => name === basename(program)) ?? null;
+  return listBinariesBelow(dirname(target)).find(({ name }) => name === basename(program)) ?? null;
 }
 
 /**

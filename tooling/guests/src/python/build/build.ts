@@ -3,12 +3,18 @@ import { spawnSync } from "node:child_process";
 import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import { NEUTRAL_DIRECTORY, readSources, toUserPath } from "../../files.ts";
+import { readSources, toUserPath } from "../../files.ts";
 import { createLackError } from "../../lack.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { findInterpreter, type Interpreter } from "./interpreter.ts";
 import { planPythonStart } from "./start.ts";
+
+/**
+ * Neither Maelstrom nor real time starts an executable script among the author's files, so a relative path must not find
+ * them here either. A node cannot write, so it needs no folder of its own, and a fixed name keeps its trace the same.
+ */
+const NEUTRAL_DIRECTORY = "/";
 
 export interface PythonBuildOptions {
   readonly directory: string;

@@ -1,5 +1,6 @@
 import { readFileSync, realpathSync } from "node:fs";
-import { NEUTRAL_DIRECTORY, readSources } from "../../files.ts";
+import { dirname } from "node:path";
+import { readSources } from "../../files.ts";
 import type { RustProgram } from "../program.ts";
 import { examineExecutable } from "./examine-executable.ts";
 
@@ -36,7 +37,9 @@ export function describeProgram(
     environment: Object.fromEntries(variables.map(([name, value = ""]) => [name, value])),
     args,
     directory,
-    workingDirectory: NEUTRAL_DIRECTORY,
+    // As under Maelstrom, a relative path finds none of the author's files. `/` will not do: a backtrace shortens each
+    // path below the working directory, and those of std would then look like the author's.
+    workingDirectory: dirname(shim),
     root,
     sources: readSources(sourcePaths, directory),
   };

@@ -2,8 +2,8 @@
  * Reads a crate's binaries, by the rules in "Cargo Targets" of The Cargo Book. `cargo metadata` would know them
  * too, but may download a toolchain, and finding programs must not run anything.
  */
-import { existsSync } from "node:fs";
-import { basename, join, relative } from "node:path";
+import { existsSync, realpathSync } from "node:fs";
+import { basename, join, relative, resolve } from "node:path";
 import { parse } from "smol-toml";
 import { listAncestors } from "../../files.ts";
 import { isWithin } from "../files/project-files.ts";
@@ -22,23 +22,16 @@ export interface CargoBinary {
   readonly crate: string;
   /** The folder of its package. */
   readonly folder: string;
-  /** The folder of its workspace, or else of its package. */
+  /** The folder of its workspace, or else of its package, without links. rustc runs there. */
   readonly workspace: string;
   /** Whether the manifest names it as `default-run`. */
   readonly isDefault: boolean;
 }
 
-/**
- * @param sources - the absolute paths of the files among which Cargo's conventions may find binaries
- * @param directory - the working directory. For a crate inside it, the search for a workspace ends there.
- */
-export function listBinaries(
-  folder: string,
-  sources: readonly string[],
-  directory: string,
-): readonly CargoBinary[] {
+/** @param sources - the absolute paths of the files among which Cargo's conventions may find binaries */
+export function listBinaries(folder: string, sources: readonly string[]): readonly CargoBinary[] {
   const manifest = readManifest(folder);
-  const { name: crate, "default-run": defaultName }: Table = Object(manifest.package);
+  const { name: crate, "default-run": defaultName, workspace: namedRoot }: Table = Object(manifest.package);
   if (typeof crate !== "string") return [];
 
   const namesByEntry = new Map<string, string>();
@@ -55,7 +48,7 @@ export function listBinaries(
     if (!isInferred) namesByEntry.set(join(folder, path), name);
   }
 
-  const workspace = findWorkspace(folder, directory);
+  const workspace = findWorkspace(realpathSync(folder), namedRoot);
   return Array.from(namesByEntry, ([entry, name]) => ({
     name,
     entry,
@@ -70,10 +63,22 @@ export function hasManifest(folder: string): boolean {
   return existsSync(join(folder, MANIFEST));
 }
 
-function findWorkspace(folder: string, directory: string): string {
-  const isSearched = (parent: string): boolean => !isWithin(folder, directory) || isWithin(parent, directory);
-  const parents = listAncestors(folder).filter(isSearched).filter(hasManifest);
-  return parents.find((parent) => "workspace" in readManifest(parent)) ?? folder;
+export function isWorkspace(folder: string): boolean {
+  return hasManifest(folder) && "workspace" in readManifest(folder);
+}
+
+/** @param namedRoot - the manifest's `package.workspace` */
+function findWorkspace(folder: string, namedRoot: unknown): string {
+  if (typeof namedRoot === "string") return resolve(folder, namedRoot);
+  return listAncestors(folder).find((parent) => isWorkspace(parent) && !excludes(parent, folder)) ?? folder;
+}
+
+/** A path in `members` wins over one in `exclude`. */
+function excludes(root: string, folder: string): boolean {
+  const { exclude, members }: Table = Object(readManifest(root).workspace);
+  const covers = (paths: unknown): boolean =>
+    Array.isArray(paths) && paths.some((path) => isWithin(folder, resolve(root, String(path))));
+  return covers(exclude) && !covers(members);
 }
 
 /** Cargo explains a syntax error best, so a damaged manifest only declares nothing. */

@@ -47,6 +47,18 @@ describe("--module", () => {
     expect(find(WORKSPACE, typed)).toBe("start in echo/start.rs");
   });
 
+  it("finds the workspace also from within a member, but not for a crate that it excludes", () => {
+    const root = createProject({
+      ...WORKSPACE,
+      "Cargo.toml": '[workspace]\nmembers = ["echo"]\nexclude = ["old"]',
+      "old/Cargo.toml": manifest("echo"),
+      "old/src/main.rs": "",
+    });
+    const findWorkspace = (folder: string): string => findCargoBinary(folder, folder).workspace;
+    expect(findWorkspace(join(root, "echo"))).toBe(root);
+    expect(findWorkspace(join(root, "old"))).toBe(join(root, "old"));
+  });
+
   it("says how to choose among several binaries", () => {
     expect(() => find(SEVERAL, ".")).toThrow(
       "It has several binaries. Choose one:\n  --module src/bin/echo.rs\n  --module src/bin/kafka/main.rs",

@@ -17,23 +17,25 @@ export function isRustProgram(path: string): boolean {
 
 /**
  * @param path - absolute
+ * @param directory - the working directory, from which an error names files
  * @throws {InvalidValue} unless the path stands for exactly one binary
  */
 export function findCargoBinary(path: string, directory: string): CargoBinary {
   const place = basename(path) === MANIFEST ? dirname(path) : path;
-  const listIn = (folder: string) => listCrateBinaries(folder, directory);
   const crates = listAncestors(place).filter(hasManifest);
   if (crates.length === 0)
     throw new InvalidValue(`Must belong to a Cargo project, and no ${MANIFEST} is beside or above it`);
 
   // The nearest crate that has any binary there decides. Only a root without binaries stands for its members.
   const isInPlace = ({ entry, folder }: CargoBinary): boolean => folder === place || isWithin(entry, place);
-  const own = crates.map((folder) => listIn(folder).filter(isInPlace)).find((found) => found.length > 0);
-  const binaries = own ?? listBinariesBelow(place, directory);
+  const own = crates
+    .map((folder) => listCrateBinaries(folder).filter(isInPlace))
+    .find((found) => found.length > 0);
+  const binaries = own ?? listBinariesBelow(place);
   const [only] = binaries.length === 1 ? binaries : (own ?? []).filter(({ isDefault }) => isDefault);
   if (only !== undefined) return only;
 
-  const choices = binaries.length > 0 ? binaries : crates.flatMap(listIn);
+  const choices = binaries.length > 0 ? binaries : crates.flatMap(listCrateBinaries);
   if (choices.length === 0)
     throw new InvalidValue("Must be a Cargo project with a binary, such as src/main.rs");
   const problem = binaries.length > 0 ? "It has several binaries" : "It is not the main file of a binary";
@@ -52,18 +54,18 @@ export function tryCargoBinary(path: string, directory: string): CargoBinary | n
 }
 
 /** Lists the binaries of all crates in and below a folder. */
-export function listBinariesBelow(path: string, directory: string): readonly CargoBinary[] {
+export function listBinariesBelow(path: string): readonly CargoBinary[] {
   if (!isFolder(path)) return [];
   const manifests = listProjectFiles(path).filter((file) => basename(file) === MANIFEST);
-  return manifests.flatMap((manifest) => listCrateBinaries(join(path, dirname(manifest)), directory));
+  return manifests.flatMap((manifest) => listCrateBinaries(join(path, dirname(manifest))));
 }
 
-function listCrateBinaries(folder: string, directory: string): readonly CargoBinary[] {
+function listCrateBinaries(folder: string): readonly CargoBinary[] {
   const binFolder = join(folder, "src/bin");
   const inBinFolder = listEntries(binFolder).map(({ name }) =>
     name.endsWith(".rs") ? join(binFolder, name) : join(binFolder, name, "main.rs"),
   );
-  return listBinaries(folder, [join(folder, "src/main.rs"), ...inBinFolder].filter(isFile), directory);
+  return listBinaries(folder, [join(folder, "src/main.rs"), ...inBinFolder].filter(isFile));
 }
 
 function isFolder(path: string): boolean {

@@ -1,8 +1,6 @@
 /** Builds a Cargo binary for `--module`. One build serves both clocks. */
-import { execFile } from "node:child_process";
 import { existsSync, readFileSync, realpathSync } from "node:fs";
-import { basename, dirname, resolve } from "node:path";
-import { promisify } from "node:util";
+import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
 import { loadRustBuild, type RustBuild } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
@@ -15,10 +13,8 @@ import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-fol
 /** @throws {OptionError} with the compiler's errors */
 export async function buildCargoGuest(binary: CargoBinary, controls: BuildControls): Promise<RustBuild> {
   claimTargetFolder(binary);
-  const [executable, root] = await Promise.all([
-    runCargo(binary, planGuestBuild(binary, controls.directory), controls),
-    locateRoot(binary),
-  ]);
+  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), controls);
+  const root = binary.workspace;
   const target = realpathSync(locateTargetFolder(binary));
   const isAuthors = (path: string): boolean =>
     path.endsWith(".rs") && basename(path) !== "build.rs" && !isWithin(realpathSync(path), target);
@@ -57,18 +53,6 @@ export async function findToolchainNeed({ folder }: CargoBinary): Promise<RealTi
 
 function runCargo(binary: CargoBinary, build: Build, controls: BuildControls): Promise<string> {
   return runCargoBuild(formatBuild(planPlainBuild(binary, controls.directory)), build, controls);
-}
-
-/** rustc runs in the workspace's root, which may lie above the working directory. */
-async function locateRoot({ folder }: CargoBinary): Promise<string> {
-  const args = ["locate-project", "--workspace", "--message-format=plain"];
-  try {
-    const { stdout } = await promisify(execFile)("cargo", args, { cwd: folder });
-    return dirname(stdout.trimEnd());
-  } catch {
-    // The build fails too, and says why.
-    return folder;
-  }
 }
 
 /**

@@ -35,7 +35,7 @@ export async function findInputScope(given: Subject, store: string, directory: s
   const subject = toProcess(given, directory);
   const place = { subject, store, directory };
   if (subject.build !== undefined) {
-    // `--module` may name a Cargo project elsewhere.
+    // `--module` may name a Cargo project elsewhere, or a member of a workspace that lies above the working directory.
     const workspace = findRustGuest(given, directory)?.workspace ?? directory;
     const root = isWithin(workspace, directory) ? directory : workspace;
     return { ...place, path: resolve(directory, subject.file), root, codeRoot: root };

@@ -1,11 +1,11 @@
 /** Finds Cargo's binaries. */
 import { basename, dirname, join, relative } from "node:path";
-import { listBinaries, MANIFEST } from "../../cargo/crate.ts";
+import { isWorkspace, listBinaries, MANIFEST } from "../../cargo/crate.ts";
 import { tryCargoBinary } from "../../cargo/find-binary.ts";
 import { planProcessLaunch } from "../../cargo/plan-build.ts";
 import { isWithin } from "../../files/project-files.ts";
 import { readSource, type SourceTree } from "../../files/source-tree.ts";
-import { type Candidate, createLaunch } from "./candidate.ts";
+import { type Candidate, createLaunch, listProjectFolders } from "./candidate.ts";
 import { canReply, mentionsProtocol, readCodeSigns } from "./code-signs.ts";
 
 const MODULE_DECLARATION = /\bmod\s+\w+\s*;|\binclude!/;
@@ -25,13 +25,13 @@ function findCratePrograms(tree: SourceTree, manifestPath: string): readonly Can
   const binaries = listBinaries(
     join(root, folder),
     rustFiles.map((path) => join(root, path)),
-    root,
   );
-  const [first] = binaries;
-  if (first === undefined) return [];
+  if (binaries.length === 0) return [];
+  const parents = listProjectFolders(tree, manifestPath, MANIFEST);
+  const workspace = parents.find((parent) => isWorkspace(join(root, parent))) ?? folder;
   const entries = new Set(binaries.map(({ entry }) => relative(root, entry)));
   const workspaceFiles = rustFiles
-    .filter((path) => isWithin(join(root, path), first.workspace))
+    .filter((path) => isWithin(path, workspace))
     .map((path) => ({ path, text: readSource(tree, path) }));
   const modules = workspaceFiles.filter(({ path }) => isWithin(path, folder) && !entries.has(path));
   const workspaceHasProtocol = workspaceFiles.some(({ text }) => mentionsProtocol(text));
