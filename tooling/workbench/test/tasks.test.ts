@@ -58,6 +58,7 @@ describe("--hint", () => {
     [".", "4 --hint", "Hint 1 of 3 for challenge 4,"],
     [".", "4 --hint 3", "Hint 3 of 3 for challenge 4,"],
     [".", "3 --hint=2", "Hint 2 of 3 for challenge 3a,"],
+    [".", "3d+f --hint", "Hint 1 of 3 for challenge 3d,"],
     [".", "--hint", "Hint 1 of 3 for challenge 3a,"],
     ["g-counter", "--hint", "Hint 1 of 3 for challenge 4,"],
     ["g-counter", "--hint 2", "Hint 2 of 3 for challenge 4,"],

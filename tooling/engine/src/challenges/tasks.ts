@@ -290,13 +290,9 @@ const TASKS: Readonly<Record<string, Task>> = {
   },
 };
 
-/**
- * A variant with partitions, such as `3d+f`, has the task of its official part.
- *
- * @throws {Error} if there is no such part
- */
+/** @throws {Error} if there is no such official part */
 export function getTask(id: string): Task {
-  const task = TASKS[id.replace("+f", "")];
+  const task = TASKS[id];
   if (task === undefined) throw new Error(`challenge ${id} has no task`);
   return task;
 }

@@ -96,7 +96,7 @@ describe("a pass", () => {
   });
 });
 
-it("a failure is recorded until the row passes, and is never taken for a pass", async () => {
+it("a failure counts for its own arguments until the row passes, and is never taken for a pass", async () => {
   const { edit } = createFolder("broadcast");
   const version = await edit("sends once");
   const listFailedRows = () => listFailures(version.scope).map(({ row }) => row);
@@ -104,6 +104,7 @@ it("a failure is recorded until the row passes, and is never taken for a pass", 
   expect(listFailedRows()).toEqual(["3c"]);
   expect(listPassedRows(version)).toEqual({ current: ["3b"], outdated: [] });
   recordResults(await edit("retries"), [createResult("3c", "passed")]);
+  recordResults(await edit("retries", ["--frugal"]), [createResult("3d", "failed")]);
   expect(listFailedRows()).toEqual([]);
 });
 

@@ -56,9 +56,10 @@ export function listPasses(place: ProgramPlace): readonly Pass[] {
   return readPasses(place.store).get(getKey(place)) ?? [];
 }
 
-/** Returns the latest failure of each row that the program has not passed since. */
+/** Returns the latest failure of each row that the program has not passed since, with these arguments and variables. */
 export function listFailures(place: ProgramPlace): readonly Failure[] {
-  return readFailures(place.store).get(getKey(place)) ?? [];
+  const failures = readFailures(place.store).get(getKey(place)) ?? [];
+  return failures.filter((failure) => hasSameSettings(failure, place.subject));
 }
 
 function getKey({ subject, directory, store }: ProgramPlace): string {
@@ -143,19 +144,25 @@ function updateFailures(
   results: readonly RowResult[],
 ): readonly Failure[] {
   const { args, env } = scope.subject;
-  const failures = new Map(stored.map((failure) => [failure.row, failure]));
+  let failures = stored;
   for (const { row, outcome } of results) {
-    if (outcome === "passed") failures.delete(row.id);
+    if (outcome !== "passed" && outcome !== "failed") continue;
+    failures = failures.filter(
+      (failure) => failure.row !== row.id || !hasSameSettings(failure, scope.subject),
+    );
     if (outcome === "failed")
-      failures.set(row.id, { row: row.id, code: codeDigest, digestMethod: DIGEST_METHOD, args, env });
+      failures = [...failures, { row: row.id, code: codeDigest, digestMethod: DIGEST_METHOD, args, env }];
   }
-  return [...failures.values()];
+  return failures;
 }
 
 /** Whether a pass or a failure is of this code, with these arguments and variables. */
 export function isResultOf(result: Pass | Failure, snapshot: InputSnapshot): boolean {
-  const { args, env } = snapshot.scope.subject;
-  return hasSameCode(result, snapshot) && isDeepStrictEqual([result.args, result.env], [args, env]);
+  return hasSameCode(result, snapshot) && hasSameSettings(result, snapshot.scope.subject);
+}
+
+function hasSameSettings(result: Pass | Failure, { args, env }: Subject): boolean {
+  return isDeepStrictEqual([result.args, result.env], [args, env]);
 }
 
 function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapshot): boolean {

@@ -64,7 +64,8 @@ async function chooseAmong(
 ): Promise<Challenge> {
   const [first] = rows;
   if (first === undefined) throw new Error("a hint needs a part");
-  if (rows.length === 1) return first;
+  // A variant with partitions, such as 3d+f, has the task of its official part.
+  if (rows.length === 1) return findChallenges(first.id.replace("+f", ""))[0] ?? first;
   return (await findCurrentPart(rows, options, context)) ?? first;
 }
 
