@@ -223,15 +223,15 @@ function renderReadme(
   const virtualTime =
     virtualTestCommand === null
       ? ""
-      : `In virtual time, a run does not wait for the clock, and its seed repeats it exactly:\n\n    ${virtualTestCommand}\n\n`;
+      : `The next command uses virtual time, a simulated clock that never waits. Such a run can be repeated exactly:\n\n    ${virtualTestCommand}\n\n`;
   const sweep = sweepCommand === null ? "" : `${SWEEP_OFFER}:\n\n    ${sweepCommand}\n\n`;
   const challenge =
     challengeCommand === null
       ? ""
-      : `In this folder, this command runs its first challenge after each change. A pass names the next one:\n\n    ${challengeCommand}\n\n`;
+      : `Run the command below in this folder. It tests the node on the first part of its challenge, and again after each change. Once the node passes, the output names the next part:\n\n    ${challengeCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
-\`${language.source}\` is the node. ${challenge}To test it with options of your own, run this command where you created it:
+\`${language.source}\` is the node. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
 
     ${testCommand}
 
@@ -239,6 +239,6 @@ Add \`--watch\` to test again after each ${trigger}.${unitTest}
 
 ${virtualTime}${sweep}${next}
 
-\`glomers workloads ${workload}\` prints the JSON of this workload's messages. \`glomers workloads seq-kv\` and \`glomers workloads lin-kv\` print that of the services.
+\`glomers workloads ${workload}\` prints the JSON of this workload's messages. \`glomers workloads seq-kv\` and \`glomers workloads lin-kv\` print the messages of the key-value stores that a node may use.
 `;
 }
