@@ -111,7 +111,7 @@ jobs:
       - run: npx -y pnpm@12 run test:browsers
 
   workflows:
-    name: Workflows, shell and Python
+    name: Workflows, shell, Python and Rust
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
@@ -135,6 +135,11 @@ jobs:
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/linters" --override-channels -c conda-forge --file .ci/python-linters.txt
           echo "$RUNNER_TEMP/linters/bin" >>"$GITHUB_PATH"
       - run: bash .ci/python --need-tools
+      - name: rustfmt and Clippy
+        run: |
+          "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/rust" --override-channels -c conda-forge --file .ci/rust-linters.txt
+          echo "$RUNNER_TEMP/rust/bin" >>"$GITHUB_PATH"
+      - run: bash .ci/rust --need-tools
 
   bins:
     # The toolchain has its own Node, so this job runs the built programs on the versions that
