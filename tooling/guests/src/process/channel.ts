@@ -1,5 +1,6 @@
 /** The simulator's connection to one process. The pipes of `spawn` cannot be read synchronously, so it uses FIFOs. */
 import { closeSync, writeSync } from "node:fs";
+import { readCpuMs } from "../worker/thread-timer.ts";
 import { type Keeper, TICKS_PER_SECOND } from "./keeper.ts";
 import { untrackMemory } from "./memory.ts";
 import { readProcessState } from "./process-state.ts";
@@ -61,12 +62,13 @@ export class Channel {
 
   /**
    * Sends a request, and blocks until its reply has come.
+   * @param maxCpuMs - a process that has used more in all is taken to ignore its requests
    * @throws {ProcessLost | ProtocolError}
    */
-  exchange(head: string, payload: string | Uint8Array = ""): Reply {
+  exchange(head: string, payload: string | Uint8Array = "", maxCpuMs = Number.POSITIVE_INFINITY): Reply {
     try {
       this.#send(head, payload);
-      const reply = parseReply(this.#receive());
+      const reply = parseReply(this.#receive(maxCpuMs));
       this.#closePlaceholder();
       return reply;
     } catch (error) {
@@ -115,7 +117,7 @@ export class Channel {
     }
   }
 
-  #receive(): string {
+  #receive(maxCpuMs: number): string {
     const ticks = { all: 0, awake: 0, asleep: 0, ended: 0 };
     let line = "";
     for (;;) {
@@ -130,6 +132,7 @@ export class Channel {
       ticks[readProcessState(this.#pid)] += 1;
       if (ticks.ended >= MAX_ENDED_TICKS) throw new ProcessLost("ended");
       if (ticks.asleep >= MAX_ASLEEP_TICKS) throw new ProcessLost("asleep", this.interrupt());
+      if (readCpuMs(this.#pid) > maxCpuMs) throw new ProcessLost("asleep");
     }
   }
 

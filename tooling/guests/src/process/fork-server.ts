@@ -6,6 +6,9 @@ import { type Keeper, openPlaceholder } from "./keeper.ts";
 import { trackMemory } from "./memory.ts";
 import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
+/** A program whose runner has not loaded may loop for ever. The limit on a step would then blame a node. */
+const MAX_START_CPU_MS = 3_000;
+
 export interface ServerCommand {
   readonly executable: string;
   readonly args: readonly string[];
@@ -91,7 +94,8 @@ export class ForkServer {
 
   #connect(): Channel {
     if (this.#launcherPid === undefined) throw new ServerFailed("its executable does not start");
-    const reply = new Channel(this.#keeper, this.#launcherPid, this.#requestFd).exchange("start");
+    const launcher = new Channel(this.#keeper, this.#launcherPid, this.#requestFd);
+    const reply = launcher.exchange("start", "", MAX_START_CPU_MS);
     return new Channel(this.#keeper, readPid(reply), this.#requestFd);
   }
 }

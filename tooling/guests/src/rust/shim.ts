@@ -18,6 +18,8 @@ export function listShimArguments(output: string): string[] {
     "--cap-lints=allow",
     "-Copt-level=2",
     "-Cpanic=abort",
+    // A walk of the stack begins in the shim. Older compilers leave out the tables if a panic aborts.
+    "-Cforce-unwind-tables=yes",
     `-Clink-arg=-Wl,${wrapped.join(",")}`,
     "-o",
     output,

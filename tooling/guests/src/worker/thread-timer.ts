@@ -84,6 +84,11 @@ export class ThreadTimer {
   }
 }
 
+/** Returns the CPU time that another process has used, or 0 if that is unknown. */
+export function readCpuMs(pid: number): number {
+  return readThread("/proc", pid)?.cpuMs ?? 0;
+}
+
 function readProcessCpuMs(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1000;

@@ -11,7 +11,7 @@ pub enum Site {
     /// After the thread has woken or started another, or has written a line.
     Call,
     Allocation,
-    /// After a `Mutex` or `RwLock` is locked, and before it is unlocked.
+    /// After a `Mutex` is locked, and before it is unlocked. The same goes for the write lock of an `RwLock`.
     Lock,
 }
 

@@ -1,0 +1,86 @@
+/** Builds the programs in `fixtures`, and runs them in this thread. */
+import { execFile } from "node:child_process";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { canTest } from "@gossip-glomers/config/languages";
+import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
+import { onTestFinished } from "vitest";
+import { readSource } from "../../src/files.ts";
+import { asGuests } from "../../src/host/environment.ts";
+import { examineExecutable } from "../../src/rust/build/examine-executable.ts";
+import type { RustProgram } from "../../src/rust/program.ts";
+import { loadRust } from "../../src/rust/run/rust-guest.ts";
+import { listShimArguments, SHIM_FOLDER } from "../../src/rust/shim.ts";
+
+const FIXTURES = join(import.meta.dirname, "fixtures");
+
+const DEBIAN_CRATES = "/usr/share/cargo/registry";
+
+const TEST = "-w unique-ids --node-count 1 --time-limit 1";
+
+export const canTestRust: boolean =
+  process.platform === "linux" && process.arch === "x64" && canTest("cargo");
+
+/** @param flags - those of `glomers test`, after the ones for one node of unique-ids and one second */
+type Run = (flags?: string, seed?: number) => Promise<RunOutcome>;
+
+async function execute(command: string, args: readonly string[], cwd: string): Promise<void> {
+  await promisify(execFile)(command, args, { cwd });
+}
+
+/** Returns the path of the shim. */
+export async function compileShim(folder: string): Promise<string> {
+  const shim = join(folder, "shim.so");
+  await execute("rustc", listShimArguments(shim), SHIM_FOLDER);
+  return shim;
+}
+
+/** Compiles `fixtures/NAME/main.rs` in an empty folder. */
+export async function compileFixture(name: string, root: string, shim: string): Promise<RustProgram> {
+  cpSync(join(FIXTURES, name), root, { recursive: true });
+  await execute("rustc", ["main.rs", "--edition=2021", "-g", "--cap-lints=allow"], root);
+  return describeFixture(join(root, "main"), root, shim);
+}
+
+/** Builds `fixtures/crates` in an empty folder, with Debian's crates if it has tokio. */
+export async function buildCrates(folder: string, shim: string): Promise<RustProgram> {
+  cpSync(FIXTURES, folder, { recursive: true });
+  const root = join(folder, "crates");
+  if (existsSync(DEBIAN_CRATES) && readdirSync(DEBIAN_CRATES).some((crate) => crate.startsWith("tokio-"))) {
+    mkdirSync(join(root, ".cargo"));
+    const config = `source.crates-io.replace-with = "debian"\nsource.debian.directory = "${DEBIAN_CRATES}"\n`;
+    writeFileSync(join(root, ".cargo/config.toml"), config);
+  }
+  await execute("cargo", ["build", "--quiet", "--target-dir", "target"], root);
+  return describeFixture(join(root, "target/debug/crates"), root, shim);
+}
+
+function describeFixture(executable: string, root: string, shim: string): RustProgram {
+  const paths = readdirSync(root)
+    .filter((name) => name.endsWith(".rs"))
+    .map((name) => join(root, name));
+  return {
+    language: "rust",
+    executable,
+    shim,
+    lockHook: examineExecutable(readFileSync(executable)),
+    environment: {},
+    args: [],
+    directory: root,
+    root,
+    sources: new Map(paths.map((path) => [path, readSource(path, root)])),
+  };
+}
+
+/** Loads the program, with a fork server of its own, until the current test ends. */
+export function load(program: RustProgram, ...args: string[]): Run {
+  const loaded = loadRust({ ...program, args });
+  onTestFinished(loaded.close);
+  return (flags = "", seed = 1) => {
+    const words = `${TEST} ${flags}`.trim().split(" ");
+    const options = parseTestArguments([...words, "--module", program.root]);
+    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, true));
+    return runAndJudge({ options, seed, again: "", environment });
+  };
+}
