@@ -48,6 +48,15 @@ describe("glomers challenges", () => {
     expect(code).toBe(0);
   });
 
+  it("says that it simulates, and shows the limits of a passed part only with --verbose", async () => {
+    const brief = await glomers(directory.path, "challenges", "1", "--virtual");
+    expect(brief.out).toContain("This is a simulation");
+    expect(brief.out.match(/^.*\becho\b.*$/gm)).toHaveLength(1);
+    expect(brief.out).not.toContain("Limit ");
+    const verbose = await glomers(directory.path, "challenges", "1", "--virtual", "--verbose");
+    expect(verbose.out).toMatch(/^1 +echo: pass, .*\n {2}Limit +valid$/m);
+  });
+
   it("prints the generated seed, because passing virtual runs are not stored", async () => {
     const { out } = await glomers(directory.path, "challenges", "1", "--virtual");
     expect(out).toMatch(/\nAgain {3}glomers challenges 1 --virtual --seed \d+\n$/);

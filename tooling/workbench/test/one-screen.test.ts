@@ -36,11 +36,16 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   expect(checked.out).toMatch(/^INVALID .*^Messages /ms);
 });
 
+it("says so if the other nodes stop answering too", async () => {
+  const { out } = await run("challenges 3b", "goes-silent.mjs");
+  expect(out).toMatch(/^✗ 3b +n\d stopped answering.*^ +The same happened at (n\d, ){2}n\d and n\d\.$/ms);
+});
+
 it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
   expect(out).toMatch(/^The same failure in a smaller run/m);
-  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom's own checker overlooks this.)"]);
+  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom misses this bug.)"]);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);

@@ -96,6 +96,16 @@ export function renderAlsoFound({ story }: Finding, style: Style): string {
   return renderStatusLine("", quoteSentence(`Also found: ${story.headline}`), style);
 }
 
+/** A headline names one silent node, and a reader would look for what sets that node apart. */
+export function renderOtherSilentNodes(
+  { kind, story: { alsoAt = [] } }: Finding,
+  style: Style,
+): readonly string[] {
+  if (kind !== "unresponsive" || alsoAt.length === 0) return [];
+  const nodes = alsoAt.length > MAX_CASE_LABELS ? `${alsoAt.length} other nodes` : joinWithAnd(alsoAt);
+  return [renderStatusLine("", quoteSentence(`The same happened at ${nodes}.`), style)];
+}
+
 export function renderWarning({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), renderHeadline(story, style.palette), style);
 }

@@ -21,7 +21,7 @@ import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { quoteSentence } from "./escape.ts";
-import { renderAlsoFound, renderBeneathLead, renderQuotes } from "./findings.ts";
+import { renderAlsoFound, renderBeneathLead, renderOtherSilentNodes, renderQuotes } from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { countRows, joinParagraphs, wrapText } from "./text.ts";
@@ -70,7 +70,7 @@ interface Content extends Omit<Screen, "shrunk"> {
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
   const { shrunk, reservedRows } = screen;
   const shrunkFinding = shrunk?.judged.findings[0];
-  const opening = [screen.lead];
+  const opening = [screen.lead, ...renderOtherSilentNodes(screen.finding, style)];
   for (const { sentence, isEcho } of describeLoggedErrors(judged.run, screen.finding)) {
     // Correct nodes log refusals and missing keys too, and the line does not say which call it is about.
     if (!isEcho) opening.push(renderBeneathLead(sentence, style));

@@ -43,7 +43,7 @@ import { createProgramArgsError } from "../cli/operands.ts";
 import { findNearestExisting, prepareStore } from "../files.ts";
 import { announceProgram, formatSubject, printChoice } from "../program/describe-program.ts";
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
-import { resultOptions, verboseOption } from "../result/options.ts";
+import { resultOptions } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
 
 export const challenges = defineCommand({
@@ -79,7 +79,10 @@ export const challenges = defineCommand({
         "run only the parts that your program has not passed with its present code, data, arguments and environment",
     }),
     watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
-    verbose: verboseOption,
+    verbose: flag({
+      flags: "--verbose",
+      description: "print the whole report of a failure, and the limits of each part",
+    }),
     bin: textOption(
       "--bin <file>",
       'run these parts on your program: a file, or a command line such as "python3 main.py"',
