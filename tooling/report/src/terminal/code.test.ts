@@ -140,3 +140,11 @@ it("writes notes as comments of Python, and does not take its division for one",
   const [listing] = renderExecutedLines(steps, code, runOfEvents([]), createStyle(false), 1);
   expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
 });
+
+it("leaves the legend out of a listing that programs read", () => {
+  const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [summing] };
+  const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
+  const style = { ...createStyle(false), omitsLegends: true };
+  const [listing] = renderExecutedLines(steps, code, runOfEvents([]), style, 3);
+  expect(listing).toMatch(/^ {2}n0 handles message 1\n {2}⋮ a\.go:5/);
+});

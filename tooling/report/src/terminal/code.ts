@@ -102,7 +102,7 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
   const { columns, palette } = layout.style;
   const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
   const rows: string[] = [];
-  let isSkipExplained = false;
+  let needsLegend = layout.style.omitsLegends !== true;
   for (const { execution, lines, ambiguousLines, concurrentLines } of excerpts) {
     const listed = lines.filter((line) => shown.has(line));
     if (listed.length === 0) continue;
@@ -116,9 +116,9 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       const earlier = statements.slice(0, statements.indexOf(line));
       const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
       const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
-      if (marker === SKIP_MARKER && hasRoomForLegend && !isSkipExplained) {
+      if (marker === SKIP_MARKER && hasRoomForLegend && needsLegend) {
         rows[titleIndex] += palette.dim(SKIP_LEGEND);
-        isSkipExplained = true;
+        needsLegend = false;
       }
       const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
       const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);

@@ -10,6 +10,8 @@ export type Palette = ReturnType<typeof picocolors.createColors>;
 export interface Style {
   readonly columns: number;
   readonly palette: Palette;
+  /** For text that goes into `--json` and JUnit, where programs read it. */
+  readonly omitsLegends?: boolean;
 }
 
 export function createStyle(colours: boolean, columns: number = DEFAULT_COLUMNS): Style {

@@ -51,7 +51,7 @@ export function describeTest(
 }
 
 function listCodeLines(outcome: RunOutcome, code: RunCode): readonly string[] {
-  const style = createStyle(false);
+  const style = { ...createStyle(false), omitsLegends: true };
   const paragraphs =
     outcome.kind === "crashed"
       ? renderSetupCode(code, runOfEvents(outcome.events), style)
