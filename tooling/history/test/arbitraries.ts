@@ -160,6 +160,7 @@ const fault: fc.Arbitrary<NodeFault> = fc.oneof(
     handlers: fc.array(fc.record({ message: fc.nat(), age: time }), { minLength: 1 }),
     wait,
     holder: fc.option(fc.record({ lock: lockCall, hasEnded: fc.boolean(), wait: fc.option(wait) })),
+    queued: fc.array(fc.nat(), { minLength: 1 }),
   }),
   fc.record({ fault: fc.constant<"repeated">("repeated"), of: name, count: fc.nat() }),
 );
@@ -175,6 +176,7 @@ export const event: fc.Arbitrary<TraceEvent> = fc.oneof(
       source,
       message,
       overtakenBy: fc.array(fc.nat()),
+      mayBeInGap: fc.boolean(),
       gap: fc.option(
         fc.record(
           { mutex: text, unlock: source, lock: source, unlockCaller: source, lockCaller: source },

@@ -462,6 +462,19 @@ describe("a preemption", () => {
     });
   });
 
+  test.each([1, 2])("whose gap is unknown is shown only if no other is as likely (of %i)", (count) => {
+    const run = startRun();
+    const calls = [generate(run), generate(run)];
+    for (const call of calls) answer(run, call, 1);
+    for (const { request, invocation } of calls.slice(0, count)) {
+      const pause = { age: 0, duration: NS_PER_MS, source: line(12), message: null, overtakenBy: [request] };
+      const preemption = { ...pause, gap: null, mayBeInGap: true };
+      run.events.push({ kind: "preempt", at: invocation.time, node: "n0", preemption });
+    }
+    const [finding] = diagnoseAfter("passed", run);
+    expect(finding?.story.because.includes("preempted at main.go:12")).toBe(count === 1);
+  });
+
   test("is no finding by itself", () => {
     expect(explain(interleave({ mutex: "s.mu", unlock: line(11), lock: line(12) }, 2))).toEqual([]);
   });

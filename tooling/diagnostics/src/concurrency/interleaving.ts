@@ -69,7 +69,9 @@ export function findInterleaving(run: Run, story: Story): Interleaving | undefin
     const interleaving = interleavings.find(isRelevant);
     if (interleaving !== undefined) return interleaving;
   }
-  return undefined;
+  // Where gaps are unknown, nothing speaks for one of several preemptions into which an update has fallen.
+  const candidates = interleavings.filter((each) => each.preemption.mayBeInGap && each.overtakingUpdate);
+  return candidates.length === 1 ? candidates[0] : undefined;
 }
 
 function collectShownMessages(run: Run, { steps }: Story): ReadonlySet<number> {

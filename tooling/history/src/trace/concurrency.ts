@@ -142,4 +142,6 @@ export type Preemption = {
   readonly overtakenBy: readonly number[];
   /** Set if the preemption fell into such a gap. */
   readonly gap: LockGap | null;
+  /** Set if the hooks cannot tell one mutex from another, as in Rust. `gap` is then null. */
+  readonly mayBeInGap?: boolean;
 };

@@ -208,11 +208,12 @@ const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
     handlers: listOf(objectWith({ message: nullable(NUMBER), age: NUMBER }), 1),
     wait: GOROUTINE_WAIT,
     holder: nullable(objectWith({ lock: LOCK_CALL, hasEnded: BOOLEAN, wait: nullable(GOROUTINE_WAIT) })),
-    queued: optional(listOf(NUMBER)),
+    queued: optional(listOf(NUMBER, 1)),
   },
 };
 
 const PREEMPTION_SCHEMA: Schema = {
+  mayBeInGap: optional(BOOLEAN),
   unit: UNIT,
   age: NUMBER,
   duration: NUMBER,

@@ -34,7 +34,7 @@ export class Pauses {
   }
 
   /** @param pause - null if it is not to be reported */
-  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy"> | null): void {
+  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy" | "mayBeInGap"> | null): void {
     this.#isPausing = false;
     this.#unreported = pause && { ...pause, duration: this.#measure() };
   }

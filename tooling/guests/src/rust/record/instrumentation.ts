@@ -8,7 +8,7 @@
  *     read                         it has read from stdin
  *     pause MS, resume STACK       it is preempted; it goes on
  *     inspecting, inspected        between these, the run is over, and each thread reports:
- *     blocked STACK HAS_DEADLINE   where it waits
+ *     blocked STACK TIMED LOCKS    where it waits, 1 if it has a deadline, and how often it has locked or unlocked
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { Chunk, GuestSystem } from "../../host/guest.ts";
@@ -86,7 +86,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
         this.#waiters = [];
         break;
       case "blocked":
-        this.#addWaiter(this.#readStack(effect, 1), readNumber(effect, 2) === 1);
+        this.#addWaiter(effect);
         break;
       case "inspected":
         for (const fault of findBlockedThreads(this.#waiters ?? [], this.#system.now()))
@@ -101,14 +101,16 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #reportPause(stack: Stack): void {
     const source = findCall(stack)?.source;
     const pause = this.#threads.endPause();
-    this.#pauses.end(source === undefined ? null : { ...pause, source });
+    this.#pauses.end(source === undefined ? null : { ...pause, source, mayBeInGap: true });
     this.#pauses.report(null);
   }
 
-  #addWaiter(stack: Stack, hasDeadline: boolean): void {
-    const call = findCall(stack);
-    if (call !== undefined)
-      this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline });
+  #addWaiter(effect: Effect): void {
+    const call = findCall(this.#readStack(effect, 1));
+    if (call === undefined) return;
+    const hasDeadline = readNumber(effect, 2) === 1;
+    const seemsToHoldLock = readNumber(effect, 3) % 2 === 1;
+    this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline, seemsToHoldLock });
   }
 
   #readStack(effect: Effect, index: number): Stack {

@@ -14,6 +14,8 @@ export interface Waiter extends ThreadSummary {
   readonly call: Call;
   /** Whether a timer may still end the wait. */
   readonly hasDeadline: boolean;
+  /** The lock hook cannot tell a lock from an unlock, and has other callers. So this only orders the waits. */
+  readonly seemsToHoldLock: boolean;
 }
 
 /** The functions of std, parking_lot and crossbeam in which a thread waits. The first that is on the stack counts. */
@@ -28,13 +30,16 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
   const measure = ({ since }: Waiter): Nanoseconds => Math.floor(now) - Math.floor(since);
   const idleFunctions = new Set(waiters.filter(mayWaitForWork).map(({ call }) => call.caller));
   const blocked = waiters.filter((waiter) => {
-    if (waiter.hasDeadline || measure(waiter) < MIN_WAIT_NS || mayWaitForWork(waiter)) return false;
+    if (waiter.hasDeadline || mayWaitForWork(waiter)) return false;
     // The workers of a pool share a `Mutex<Receiver>`. One waits for work, and the others for that one.
     return classify(waiter) !== "mutex" || !idleFunctions.has(waiter.call.caller);
   });
+  // Once one wait is long, all are listed. The one that has closed a deadlock is the youngest in it.
+  if (blocked.every((waiter) => measure(waiter) < MIN_WAIT_NS)) return [];
   const oldestFirst = blocked.toSorted((a, b) => a.since - b.since);
+  const groups = [...groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()];
   const faults: BlockedHandler[] = [];
-  for (const group of groupBy(oldestFirst, ({ call }) => toLineKey(call.source)).values()) {
+  for (const group of groups.sort(compareLines)) {
     const [oldest] = group;
     const on = oldest && classify(oldest);
     if (oldest === undefined || on === undefined) continue;
@@ -47,8 +52,13 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
       ...(queued.length > 0 && { queued }),
     });
   }
-  // The threads of a deadlock each hold a lock, so each is alone at its line. Bystanders pile up.
-  return faults.sort((a, b) => a.handlers.length - b.handlers.length);
+  return faults;
+}
+
+/** The threads of a deadlock each hold a lock, and so each is alone at its line. Bystanders hold none, and pile up. */
+function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
+  const hasHolder = (group: readonly Waiter[]): boolean => group.some((waiter) => waiter.seemsToHoldLock);
+  return Number(hasHolder(b)) - Number(hasHolder(a)) || a.length - b.length;
 }
 
 function classify({ call }: Waiter): GoroutineWait["on"] | undefined {

@@ -18,7 +18,9 @@ pub fn begin(node: &mut Node) {
 /// Called by each thread that `begin` has woken.
 pub fn report_wait(node: &mut Node, wait: Wait) {
     let stack = stacks::capture(node);
-    node.effects.add("blocked", &[Item::Number(stack), Item::Number(wait.deadline.is_some().into())]);
+    let has_deadline = i64::from(wait.deadline.is_some());
+    let lock_count = node.running_thread().lock_count;
+    node.effects.add("blocked", &[stack, has_deadline, lock_count].map(Item::Number));
 }
 
 /// Called once all of them have reported.

@@ -29,6 +29,8 @@ pub struct Thread {
     /// Whether the deadline has ended its latest wait.
     pub has_timed_out: bool,
     pub effort: Effort,
+    /// How often it has locked or unlocked, as far as the lock hook can tell.
+    pub lock_count: i64,
 }
 
 pub struct Node {

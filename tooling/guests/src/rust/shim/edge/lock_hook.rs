@@ -9,6 +9,7 @@ use std::slice;
 use std::sync::OnceLock;
 
 use super::{gate, images, kernel};
+use crate::node;
 use crate::numbers::SYS_MPROTECT;
 use crate::pauses::{self, Site};
 use crate::polling::{self, Work};
@@ -44,6 +45,7 @@ pub unsafe fn install(hook: &LockHook) {
 
 extern "C" fn on_lock() -> bool {
     if let Some(_entry) = gate::enter() {
+        node::with(|node| node.running_thread().lock_count += 1);
         pauses::pass_site(Site::Lock);
         polling::spend(Work::Lock);
     }
