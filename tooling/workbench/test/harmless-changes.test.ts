@@ -5,7 +5,7 @@ import { canTest } from "@gossip-glomers/config/languages";
 import { beforeAll, describe, expect, it } from "vitest";
 import { MAX_FOLDERS } from "../src/program/files/project-files.ts";
 import { useDebianCrates } from "./debian-crates.ts";
-import { glomers, glomersWithEnv, useTempDirectories } from "./glomers.ts";
+import { glomers, glomersInChild, glomersWithEnv, useTempDirectories } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";
 
 const createDirectory = useTempDirectories();
@@ -80,9 +80,10 @@ for (const template of TEMPLATES) {
       // This mistake ends a run at once, also in real time.
       writeFiles(folder, { [source]: solved.replaceAll("topology", "topolgy") });
       change(folder, template, solved);
-      // The copies share the build of serde_json.
+      // The copies share the build of serde_json. Only in a child do all of its builds see these variables.
+      const run = tool === "cargo" ? glomersInChild : glomersWithEnv;
       const env = { CARGO_TARGET_DIR: join(path, "target"), CARGO_BUILD_BUILD_DIR: join(path, "build") };
-      const { code, out } = await glomersWithEnv(env, folder, "challenges", "3a", "--seed", "1", "--json");
+      const { code, out } = await run(env, folder, "challenges", "3a", "--seed", "1", "--json");
       return { code, program: JSON.parse(out).tests[0]?.program };
     }
 
