@@ -11,6 +11,7 @@ export const BUDGETS: { readonly [language in GuestProgram["language"]]: Simulat
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
   python: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },
-  rust: { messages: 300_000, megabytes: 100, timersPerSecond: 20_000 },
+  // With tokio, each message passes through further threads, and costs more than the benchmark's do.
+  rust: { messages: 80_000, megabytes: 60, timersPerSecond: 13_000 },
   server: { messages: 700_000, megabytes: 250 },
 };
