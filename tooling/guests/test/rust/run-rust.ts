@@ -23,7 +23,7 @@ export const canTestRust: boolean =
   process.platform === "linux" && process.arch === "x64" && canTest("cargo");
 
 /** @param flags - those of `glomers test`, after the ones for one node of unique-ids and one second */
-type Run = (flags?: string, seed?: number) => Promise<RunOutcome>;
+export type Run = (flags?: string, seed?: number) => Promise<RunOutcome>;
 
 async function execute(command: string, args: readonly string[], cwd: string): Promise<void> {
   await promisify(execFile)(command, args, { cwd });

@@ -8,7 +8,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { describeEnd, readReports } from "../python/run-python.ts";
 import { useTempDirectories } from "../temp-directories.ts";
-import { buildCrates, canTestRust, compileFixture, compileShim, load } from "./run-rust.ts";
+import { buildCrates, canTestRust, compileFixture, compileShim, load, type Run } from "./run-rust.ts";
 
 const BUILD_TIMEOUT_MS = 600_000;
 
@@ -35,6 +35,15 @@ const createDirectory = useTempDirectories();
 
 function listTrace({ events }: RunOutcome): string[] {
   return events.map(traceLine);
+}
+
+/** Each compiler gives a program other sites, so no single seed is sure to find a race. */
+async function findFailure(run: Run): Promise<string> {
+  for (let seed = 1; seed <= 20; seed++) {
+    const end = describeEnd(await run(BUSY, seed));
+    if (end !== "valid") return end;
+  }
+  return "valid";
 }
 
 function expectLack(outcome: RunOutcome, reason: string): void {
@@ -104,7 +113,7 @@ describe.runIf(canTestRust)("a Rust program", () => {
       ["either-order", "blocked-handler"],
     ])("fails if it has a race (%s), and passes without pauses", async (variant, finding) => {
       const run = load(threads, "race", variant);
-      expect(describeEnd(await run(BUSY))).toContain(finding);
+      expect(await findFailure(run)).toContain(finding);
       expect(describeEnd(await run(`${BUSY} --preempt 0`))).toBe("valid");
     });
 
@@ -114,9 +123,9 @@ describe.runIf(canTestRust)("a Rust program", () => {
       expect(outcome.events.some(({ kind }) => kind === "preempt")).toBe(true);
     });
 
-    test("runs without the hook at locks", async () => {
+    test("still has its race at an allocation found without the hook at locks", async () => {
       const run = load({ ...threads, lockHook: null }, "race", "allocation");
-      expect(describeEnd(await run(BUSY))).toBe("duplicate-id");
+      expect(await findFailure(run)).toBe("duplicate-id");
     });
   });
 

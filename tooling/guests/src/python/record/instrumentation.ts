@@ -17,6 +17,9 @@ import { PythonRecorder } from "./python-recorder.ts";
 import { readChoice, readMessage, SourceFiles } from "./source-files.ts";
 import { findBlockedHandlers, findDeadlocks, type Hold, RELEASES, type Waiter } from "./waits.ts";
 
+/** A turn passes few sites. */
+const SITE_COUNT = 100;
+
 export interface InstrumentationOptions {
   readonly program: PythonProgram;
   readonly compiler: Compiler;
@@ -45,7 +48,7 @@ export class PythonInstrumentation implements ProcessInstrumentation {
   beginTurn(): PlannedPause | null {
     this.#turnTimes.push(this.#system.now());
     this.#recorder?.beginTurn();
-    return this.#pauses.plan();
+    return this.#pauses.plan(SITE_COUNT);
   }
 
   locate(effect: Effect): SourceLocation | undefined {

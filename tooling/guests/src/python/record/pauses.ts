@@ -5,9 +5,6 @@ import type { GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause } from "../../process/instrumentation.ts";
 import type { Frame } from "./source-files.ts";
 
-/** A turn passes few sites, and the schedule prefers the early ones. */
-const SITE_COUNT = 100;
-
 export class Pauses {
   readonly #system: GuestSystem;
   readonly #schedule: PreemptionSchedule;
@@ -22,8 +19,9 @@ export class Pauses {
     this.#schedule = new PreemptionSchedule(maxPauseMs, system.sharedRandom.split("preemption"));
   }
 
-  plan(): PlannedPause | null {
-    return this.#isPausing ? null : this.#schedule.plan(Math.floor(this.#system.now()), SITE_COUNT);
+  /** @param siteCount - about the most that a turn passes; the schedule prefers the early ones */
+  plan(siteCount: number): PlannedPause | null {
+    return this.#isPausing ? null : this.#schedule.plan(Math.floor(this.#system.now()), siteCount);
   }
 
   begin(pauseMs: number): void {

@@ -20,6 +20,9 @@ import { Senders, type SourceReader } from "./senders.ts";
 import { Threads } from "./threads.ts";
 import { findBlockedThreads, type Waiter } from "./waits.ts";
 
+/** The shim's `pauses.rs` divides these among the kinds of site. A turn passes a hundred allocations or more. */
+const SITE_COUNT = 600;
+
 export interface InstrumentationOptions {
   readonly frames: FrameTable;
   readonly reader: SourceReader;
@@ -46,7 +49,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
 
   beginTurn(input: Chunk): PlannedPause | null {
     this.#threads.beginTurn(this.#system.now(), input);
-    return this.#pauses.plan();
+    return this.#pauses.plan(SITE_COUNT);
   }
 
   locate(effect: Effect): SourceLocation | undefined {

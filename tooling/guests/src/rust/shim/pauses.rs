@@ -15,8 +15,9 @@ pub enum Site {
     Lock,
 }
 
-/// A turn has far more allocations than other sites, so a plan counts the sites of one kind only.
-const KINDS: [Site; 3] = [Site::Lock, Site::Call, Site::Allocation];
+/// A turn has far more allocations than other sites, so a plan counts the sites of one kind only. Threads share most
+/// of their data under locks, so those get half of the plans.
+const KINDS: [Site; 4] = [Site::Lock, Site::Call, Site::Lock, Site::Allocation];
 
 /// Few turns pass more calls or locks than this, so a larger number of steps starts again from 0.
 const MAX_SPARSE_STEPS: usize = 16;
@@ -71,6 +72,9 @@ fn pause(duration_ms: i64) {
     node::with(|node| node.effects.add("pause", &[Item::Number(duration_ms)]));
     turns::suspend(Event::Deadline, Timeout::After(duration_ms * NS_PER_MS));
     node::with(|node| {
+        // No site lies between two critical sections. So a thread that has waited for this one's lock must get it as
+        // soon as it is released, and go on from there.
+        node.scheduler.demote();
         let stack = stacks::capture(node);
         node.effects.add("resume", &[Item::Number(stack)]);
     });

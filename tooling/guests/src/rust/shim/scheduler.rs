@@ -43,6 +43,8 @@ pub struct Scheduler {
     timers: BTreeMap<(Nanoseconds, Ticket), ThreadId>,
     next_ticket: Ticket,
     choices: Random,
+    /// This thread runs only while no other is ready.
+    demoted: Option<ThreadId>,
 }
 
 impl Scheduler {
@@ -55,6 +57,7 @@ impl Scheduler {
             timers: BTreeMap::new(),
             next_ticket: 0,
             choices: Random::new(0),
+            demoted: None,
         }
     }
 
@@ -62,8 +65,14 @@ impl Scheduler {
         self.running
     }
 
-    pub fn reseed(&mut self, seed: u64) {
+    pub fn begin_turn(&mut self, seed: u64) {
         self.choices = Random::new(seed);
+        self.demoted = None;
+    }
+
+    /// Gives the running thread the lowest priority, until the turn ends or another thread is demoted.
+    pub fn demote(&mut self) {
+        self.demoted = Some(self.running);
     }
 
     pub fn add_ready(&mut self, thread: ThreadId) {
@@ -72,7 +81,7 @@ impl Scheduler {
 
     /// Whether the running thread should let the scheduler choose again, as it does at every other opportunity.
     pub fn draw_switch(&mut self) -> bool {
-        !self.ready.is_empty() && self.choices.draw_below(2) == 0
+        !self.ready.is_empty() && (self.demoted == Some(self.running) || self.choices.draw_below(2) == 0)
     }
 
     /// Makes one of the ready threads the running one.
@@ -80,7 +89,10 @@ impl Scheduler {
         if self.ready.is_empty() {
             return None;
         }
-        let index = self.choices.draw_below(self.ready.len());
+        let mut index = self.choices.draw_below(self.ready.len());
+        if self.demoted == Some(self.ready[index]) {
+            index = (index + 1) % self.ready.len();
+        }
         self.running = self.ready.swap_remove(index);
         Some(self.running)
     }

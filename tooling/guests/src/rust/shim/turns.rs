@@ -70,6 +70,13 @@ pub fn give_way() {
     switch();
 }
 
+/// Lets all other ready threads go first, as the running one may spin until one of them has acted.
+pub fn yield_to_others() {
+    polling::spend(Work::Poll);
+    node::with(|node| node.scheduler.demote());
+    give_way();
+}
+
 /// Registers a thread that libc has created, and that waits for this baton.
 pub fn add_thread(handle: usize, baton: Arc<Baton>) {
     node::with(|node| {
@@ -146,7 +153,7 @@ fn begin_turn(node: &mut Node, turn: Turn, input: &[u8]) {
     node.clocks.set_wall_offset(turn.wall_time - turn.now);
     node.pauses.plan(turn.pause);
     // The choices do not depend on earlier turns, so a turn keeps its order when the shrinker removes others.
-    node.scheduler.reseed(node.identity.seed ^ (turn.now / CHOICE_PERIOD_NS) as u64);
+    node.scheduler.begin_turn(node.identity.seed ^ (turn.now / CHOICE_PERIOD_NS) as u64);
     while let Some(id) = node.scheduler.wake_overdue(node.clocks.now()) {
         node.threads.get_mut(&id).expect("a waiting thread has not ended").has_timed_out = true;
     }

@@ -61,8 +61,7 @@ pub unsafe fn dispatch(number: i64, arguments: Arguments) -> Outcome {
         match number {
             SYS_FUTEX => futex(a as _, b as u32 as usize, c as u32, d as _),
             SYS_SCHED_YIELD => {
-                polling::spend(Work::Poll);
-                turns::give_way();
+                turns::yield_to_others();
                 Ok(0)
             }
 
