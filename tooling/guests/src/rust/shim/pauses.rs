@@ -19,9 +19,6 @@ pub enum Site {
 /// of their data under locks, so those get half of the plans.
 const KINDS: [Site; 4] = [Site::Lock, Site::Call, Site::Lock, Site::Allocation];
 
-/// Few turns pass more calls or locks than this, so a larger number of steps starts again from 0.
-const MAX_SPARSE_STEPS: usize = 16;
-
 struct Plan {
     site: Site,
     steps_left: usize,
@@ -35,11 +32,10 @@ pub struct Pauses {
 
 impl Pauses {
     pub fn plan(&mut self, pause: Option<PlannedPause>) {
-        self.plan = pause.map(|PlannedPause { steps, duration_ms }| {
-            let site = KINDS[steps % KINDS.len()];
-            let steps = steps / KINDS.len();
-            let steps_left = if site == Site::Allocation { steps } else { steps % MAX_SPARSE_STEPS };
-            Plan { site, steps_left, duration_ms }
+        self.plan = pause.map(|PlannedPause { steps, duration_ms }| Plan {
+            site: KINDS[steps % KINDS.len()],
+            steps_left: steps / KINDS.len(),
+            duration_ms,
         });
     }
 
