@@ -179,7 +179,7 @@ function getMainFile(node: string): string {
 /** Returns a line that no cache has seen. */
 function createEdit(node: string): string {
   if (node.endsWith(".go")) return `var editedAt${Date.now()} = true`;
-  return node.endsWith(".rs") ? `const _EDITED_AT: u64 = ${Date.now()};` : `edited_at = ${Date.now()}`;
+  return node.endsWith(".rs") ? `const _: u64 = ${Date.now()};` : `edited_at = ${Date.now()}`;
 }
 
 function measurePass(bin: string, row: Row, project: string): number {
