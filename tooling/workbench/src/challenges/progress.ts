@@ -115,12 +115,13 @@ async function readStandings(
     const { current, outdated } = classifyPasses(passes, inputs && (await addOlderDigests(inputs, passes)));
     for (const { id } of rows) {
       const failure = failures.find(({ row }) => row === id);
+      // The same code may have passed with other arguments or variables.
+      const hasCurrentFailure = failure !== undefined && inputs !== null && isResultOf(failure, inputs);
       let status: PartStatus = "not run";
-      if (current.includes(id)) status = "passed";
+      if (current.includes(id) && !hasCurrentFailure) status = "passed";
       else if (failure !== undefined) status = "failed";
       else if (outdated.includes(id)) status = "changed";
-      const isCurrent =
-        status === "passed" || (failure !== undefined && inputs !== null && isResultOf(failure, inputs));
+      const isCurrent = status === "passed" || hasCurrentFailure;
       standings.push({ id, status, folder, program: resolve(directory, entry.file), isCurrent });
     }
   }
