@@ -59,6 +59,7 @@ describe("--hint", () => {
     [".", "4 --hint 3", "Hint 3 of 3 for challenge 4,"],
     [".", "3 --hint=2", "Hint 2 of 3 for challenge 3a,"],
     [".", "3d+f --hint", "Hint 1 of 3 for challenge 3d,"],
+    ["echo/store", "3d+f 3e+f --hint", "Hint 1 of 3 for challenge 3d,"],
     [".", "--hint", "Hint 1 of 3 for challenge 3a,"],
     ["g-counter", "--hint", "Hint 1 of 3 for challenge 4,"],
     ["g-counter", "--hint 2", "Hint 2 of 3 for challenge 4,"],
@@ -73,7 +74,9 @@ describe("--hint", () => {
 
   it.each([
     ["4 --hint 4", "Challenge 4 has hints 1 to 3"],
-    ["--hint x", "Which part is the hint for?"],
+    ["--hint x", '"x" is neither a part nor the number of a hint'],
+    ["--hint 0", '"0" is neither a part nor the number of a hint'],
+    ["--hint --solutions", "Which part is the hint for?"],
     ["4 --hint --list", "Expected --hint or --list, not both"],
     ["4 --hint=2 --json", "Expected --hint or --json, not both"],
   ])("`challenges %s` is refused with its cause", async (line, cause) => {
@@ -114,6 +117,18 @@ describe("the folder above the challenges", () => {
     expect((await glomers(folder, "challenges", "1")).code).toBe(1);
     expect(await list(folder)).toMatch(/^1 +failed /m);
     writeFileSync(node, solved);
+    expect(await list(folder)).toMatch(/^1 +passed /m);
+  });
+
+  it("shows the failure of code that has passed only with other arguments", async () => {
+    const folder = join(copyFolder(), "echo");
+    const node = join(folder, "node.mjs");
+    const reply = '"echo_ok", echo: process.argv.includes("--wrong") ? "wrong" : echo';
+    writeFileSync(node, readFileSync(node, "utf8").replace('"echo_ok", echo', reply));
+    expect((await glomers(folder, "challenges", "1")).code).toBe(0);
+    expect((await glomers(folder, "challenges", "1", "--", "--wrong")).code).toBe(1);
+    expect(await list(folder, "--", "--wrong")).toMatch(/^1 +failed /m);
+    writeFileSync(join(folder, "glomers.json"), '{ "parts": { "1": { "module": "node.mjs" } } }');
     expect(await list(folder)).toMatch(/^1 +passed /m);
   });
 

@@ -50,8 +50,12 @@ export async function printHint(
       output.print(`If you meant challenge ${value}: ${getCliName()} challenges ${value} --hint`);
   } else if (namedByValue.length > 0) {
     output.print(renderHint(await chooseAmong(namedByValue, options, context), 1, output));
-  } else {
+  } else if (isHintNumber) {
     throw new OptionError(`Which part is the hint for? Name it, as in: ${getCliName()} challenges 3b --hint`);
+  } else {
+    throw new OptionError(
+      `"${value}" is neither a part nor the number of a hint, from 1 to ${HINT_COUNT}. Name both, as in: ${getCliName()} challenges 3b --hint 2`,
+    );
   }
   return exitCode.valid;
 }
@@ -62,11 +66,13 @@ async function chooseAmong(
   options: ChallengesOptions,
   context: Context,
 ): Promise<Challenge> {
-  const [first] = rows;
-  if (first === undefined) throw new Error("a hint needs a part");
   // A variant with partitions, such as 3d+f, has the task of its official part.
-  if (rows.length === 1) return findChallenges(first.id.replace("+f", ""))[0] ?? first;
-  return (await findCurrentPart(rows, options, context)) ?? first;
+  const officialIds = rows.map(({ id }) => id.replace("+f", ""));
+  const parts = CHALLENGES.filter(({ id }) => officialIds.includes(id));
+  const [first] = parts;
+  if (first === undefined) throw new Error("a hint needs a part");
+  if (parts.length === 1) return first;
+  return (await findCurrentPart(parts, options, context)) ?? first;
 }
 
 /**
