@@ -65,7 +65,9 @@ test.each([
   ["polls-stale-records", "kafka", '1s n0 send [[:send "1" 11]]'],
 ])("a stale read is named if a node %s", async (mode, workload, write) => {
   const { out } = await report(mode, `-w ${workload} --node-count 2 --seq-kv oldest`, [write]);
-  expect(out).toContain("seq-kv answered n1's read with nothing, although n0 had stored 11 there");
+  expect(out).toContain(
+    `seq-kv answered n1's read with "key does not exist", although n0 had stored 11 there`,
+  );
   expect(out).not.toContain("never written");
 });
 

@@ -7,6 +7,7 @@
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
+  bodyField,
   exchangeOf,
   isClient,
   isKvService,
@@ -14,7 +15,7 @@ import {
   type Operation,
   type Run,
 } from "@gossip-glomers/history";
-import { isStaleRead, type ServiceCall } from "../evidence/service-calls.ts";
+import { isStaleRead, KEY_DOES_NOT_EXIST, type ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { bodyValue, phrase } from "../wording/phrase.ts";
 
@@ -35,6 +36,7 @@ export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause 
     service,
     ...(key === undefined ? {} : { key }),
     value: bodyValue(read.value),
+    ...(bodyField(reply, "code") === KEY_DOES_NOT_EXIST ? { isMissing: true as const } : {}),
     by: missed.node,
     lost: bodyValue(missed.value),
     time: reply.at - missed.reply.at,

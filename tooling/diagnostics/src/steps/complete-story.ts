@@ -25,7 +25,7 @@ import { quoteHandlers } from "./handler-steps.ts";
 import { addKeyChanges, quoteUndrawnChanges } from "./key-changes.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
-import { findStoryFaults } from "./story-faults.ts";
+import { annotateUndrawnHeals, findStoryFaults } from "./story-faults.ts";
 
 export interface CompletedStory {
   /** In order, and with a root cause marked. */
@@ -59,7 +59,7 @@ export function completeStory(run: Run, ownSteps: readonly Step[], subject: Stor
     ...past,
   ]);
   const sorted = sortSteps(run, addKeyChanges(run, selected, subject.key));
-  const steps = markRootCause(annotateArrivals(run, sorted));
+  const steps = markRootCause(annotateArrivals(run, annotateUndrawnHeals(run, sorted)));
   const omissions = [
     ...describeReusedId(run, steps),
     ...warnOfOtherRequests(run, selected, withChanges),

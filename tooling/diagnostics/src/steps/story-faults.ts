@@ -77,6 +77,23 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
   };
 }
 
+/** A full story has no room for the end of a cut, which would then seem to last. So its start says when it ends. */
+export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly Step[] {
+  const lastAt = Math.max(...steps.map(({ at }) => at));
+  const partitions = listFaults(run).filter(isPartition);
+  return steps.map((step) => {
+    if (step.role !== "cut" || step.node !== undefined) return step;
+    const partition = partitions.find(({ from }) => from === step.at);
+    if (partition === undefined || partition.endedBy === null || partition.to > lastAt) return step;
+    const isEndDrawn = steps.some(
+      ({ role, at }) => (role === "healed" || role === "cut") && at === partition.to,
+    );
+    return isEndDrawn
+      ? step
+      : { ...step, phrase: phrase("step-lasting-until", { step: step.phrase, at: partition.to }) };
+  });
+}
+
 function listRelevantFaults(
   run: Run,
   steps: readonly Step[],

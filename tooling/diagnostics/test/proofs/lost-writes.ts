@@ -49,6 +49,14 @@ export const LOST_WRITE_PROOFS: Proofs = {
       return attempts.length === fact.attemptCount && wereAllLost;
     }),
   ),
+
+  "write-also-lost": (fact, raw, shown) =>
+    listWrites(fact, shown).some((write) => {
+      const lost = raw
+        .to(fact.to)
+        .filter((message) => surelyCarries(raw, message, write, fact) && wasLost(raw, message, null));
+      return fact.senders.every((sender) => lost.some(({ src }) => src === sender));
+    }),
 };
 
 /** A story of a set has room for the last reads of only two nodes, so the read may have no step. */

@@ -12,7 +12,7 @@ import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { REACTION_NS } from "../../evidence/handler-exchanges.ts";
 import { joinCauses } from "../../finding/cause.ts";
-import { phrase } from "../../wording/phrase.ts";
+import { type Phrase, phrase } from "../../wording/phrase.ts";
 import type { MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainStoppedResending } from "./stopped-resending.ts";
@@ -50,12 +50,25 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   if (!isOver || stop === undefined)
     return {
       ...lost,
+      facts: [
+        ...lost.facts,
+        ...(isOver && attempts.length === 1 ? describeOtherAttempts(fact.params, otherAttempts) : []),
+      ],
       node,
       messages: [...listShown([...carriers, ...otherAttempts]), ...listLastResend(loss, last)],
     };
   // The words that this saves go to the second sentence, which implies them.
   const shortened = { ...lost, facts: [phrase("write-lost", { ...fact.params, isFinal: false })] };
   return { ...joinCauses(shortened, stop), endsInSilence: true, node, messages: listShown(otherAttempts) };
+}
+
+/** Without this fact, "n3 told n0 once" suggests that only one node tried. */
+function describeOtherAttempts(
+  { value, to }: { readonly value: string; readonly to: string },
+  attempts: readonly SendEvent[],
+): readonly Phrase[] {
+  const senders = attempts.map(({ src }) => src);
+  return senders.length === 0 ? [] : [phrase("write-also-lost", { value, senders, to })];
 }
 
 /** The sender's last message with the value, if it came later. It shows where the value went instead. */

@@ -105,8 +105,8 @@ export const CAUSE_WORDING = {
     return `${first}, and then ${second}. The older request was carried out last.`;
   },
 
-  "stale-service-read": (p: StaleRead): string => {
-    const stale = formatBodyValue(p.value, p.lost, p.key);
+  "stale-service-read": (p: StaleRead & { isMissing?: true }): string => {
+    const stale = p.isMissing ? '"key does not exist"' : formatBodyValue(p.value, p.lost, p.key);
     const newer = formatBodyValue(p.lost, p.value, p.key);
     return `${p.service} answered ${p.node}'s read with ${stale}, although ${p.by} had stored ${newer} there ${formatTimeBefore(p.time)}.`;
   },
@@ -131,6 +131,8 @@ export const CAUSE_WORDING = {
       ? `Several nodes were told of ${formatWrite(p)}, but none had told ${p.to} of it.`
       : `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
   "write-lost": (p: LostAttempts): string => formatLostAttempts(p),
+  "write-also-lost": (p: WriteName & { senders: readonly string[]; to: string }): string =>
+    `The network also lost it on the way from ${p.senders.length === 1 ? p.senders[0] : `${p.senders.length} other nodes`}.`,
   /** The message may or may not carry the write, so the sentence does not say that it does. */
   "write-possibly-lost": (p: Route & Message & Loss): string =>
     `${formatOrigin(p)}, but ${formatMessage(p)} to ${p.to} was lost${formatCircumstance(p)}.`,
@@ -142,8 +144,9 @@ export const CAUSE_WORDING = {
       ? `${p.to} was given ${p.value}, but answered without it.`
       : `${p.from} told ${p.to} of ${p.value}, but ${p.to} answered without it.`,
 
-  "no-messages-between-nodes": (p: { node: string }): string =>
-    `These nodes never send each other anything, so ${p.node} knows only what its own clients gave it.`,
+  /** The node may be the one that has the value or one that lacks it, so the sentence names neither. */
+  "no-messages-between-nodes": (_: { node: string }): string =>
+    "These nodes never send each other anything, so each knows only what its own clients gave it.",
 
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,

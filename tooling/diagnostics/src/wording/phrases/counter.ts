@@ -85,7 +85,7 @@ export const COUNTER_WORDING = {
     sums: readonly { node: string; count: number; sum: number }[];
   }): string => {
     const parts = p.sums.map(
-      ({ node, count, sum }) => `${pluralize(count, "add")} by ${node}, ${sum} in total`,
+      ({ node, count, sum }) => `${node} added ${sum} in ${pluralize(count, "request")}`,
     );
     return `acknowledged: ${parts.join("; ")}`;
   },

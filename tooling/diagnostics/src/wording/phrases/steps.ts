@@ -176,6 +176,8 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, msg_id ${p.msgId}`,
   "step-with-outcome": (p: InnerStep & { to: string; outcome: StepOutcome }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, ${formatOutcome(p.outcome, p.to)}`,
+  "step-lasting-until": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, until ${formatTime(p.at)}`,
   "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, arriving at ${formatTime(p.at)}`,
   "step-delivered-twice": (p: LateArrival & { firstAt: Nanoseconds }, renderer: Renderer): string =>
