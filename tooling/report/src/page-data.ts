@@ -36,7 +36,7 @@ export type PageData = {
 };
 
 export type ShrunkPage = {
-  /** For example "The same failure in a smaller run on 2 nodes". */
+  /** For example "The same failure in a simpler run on 2 nodes". */
   readonly caption: string;
   readonly data: PageData;
   /** The lines of its trace. */

@@ -21,7 +21,7 @@ describe.runIf(canTest("cargo"))("a crate", () => {
       "echo/target/release/echo": "#!/bin/sh\necho old build >&2",
     });
     const { out } = await glomers(path, "challenges", "1");
-    expect(out).toMatch(/^Program {2}--module echo\/src\/main\.rs {3}\(by its name\)$/m);
+    expect(out).toMatch(/^Program {2}--module echo\/src\/main\.rs {3}\(its name fits the challenge\)$/m);
     expect(out).toContain("fresh build");
     const named = await glomers(path, "test", "-w", "echo", "--bin", "echo/src/main.rs");
     expect(named.err).toMatch(

@@ -52,9 +52,9 @@ describe("glomers challenges", () => {
     const brief = await glomers(directory.path, "challenges", "1", "--virtual");
     expect(brief.out).toContain("This is a simulation");
     expect(brief.out.match(/^.*\becho\b.*$/gm)).toHaveLength(1);
-    expect(brief.out).not.toContain("Limit ");
+    expect(brief.out).not.toContain("To pass ");
     const verbose = await glomers(directory.path, "challenges", "1", "--virtual", "--verbose");
-    expect(verbose.out).toMatch(/^1 +echo: pass, .*\n {2}Limit +valid$/m);
+    expect(verbose.out).toMatch(/^1 +echo: pass, .*\n {2}To pass +correct results$/m);
   });
 
   it("prints the generated seed, because passing virtual runs are not stored", async () => {

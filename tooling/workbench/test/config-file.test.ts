@@ -147,7 +147,7 @@ describe("a draft from --save", () => {
     ["test.sh", "$(cabal list-bin echo)", '"bin": "", "build": ""'],
   ])("has the executable that %s names as %s", async (file, bin, fields) => {
     const { text } = await save({ "Echo/Main.hs": "", [file]: `maelstrom test -w echo --bin ${bin}` });
-    expect(text).toContain(`// Draft for 1: as in ${file}:1.\n    // "1": { ${fields} },\n`);
+    expect(text).toContain(`// Draft for 1: a command in ${file}:1 runs it.\n    // "1": { ${fields} },\n`);
   });
 
   it("does not run until it is finished, and is written once", async () => {

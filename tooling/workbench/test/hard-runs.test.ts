@@ -121,7 +121,14 @@ async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } 
     overlapsWith: "none",
     store: "store",
     storesPassingRuns: false,
-    presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
+    presentation: {
+      colours: false,
+      columns: 100,
+      interactive: false,
+      isVerbose: false,
+      isOwnProgram: true,
+      offersHint: false,
+    },
   };
   const context = { directory: directory.path, interruption: new Interruption(() => {}), version: "0" };
   const subject = await resolveSubject(task.subject, directory.path);

@@ -544,7 +544,7 @@ describe("commands", () => {
   it("a program that uses our library names the handler behind a reply", async () => {
     const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
     const { code, out, events } = await runEcho(createDirectory(), bin);
-    expect([code, out]).toEqual([0, expect.stringContaining("real time (--bin) decides")]);
+    expect([code, out]).toEqual([0, expect.stringContaining("higher in real time (--bin)")]);
     expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
       source: { file: expect.stringMatching(/^\.\..*\/packages\/echo\/src\/server\.ts$/) },
     });

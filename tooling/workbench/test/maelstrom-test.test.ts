@@ -47,7 +47,9 @@ describe.concurrent("a finished run", () => {
       /^Maelstrom {3}starting the JVM\nMaelstrom {3}starting nodes\nMaelstrom {3}running {3}0 s of 1 s/,
     );
     expect(out).toContain("VALID    Maelstrom's verdict is valid (exit code 0).");
-    expect(out).toContain("Stored      VALID: the same verdict and the same figures");
+    expect(out).toContain(
+      "Stored      VALID was saved with the run. This check gives the same verdict and the same figures",
+    );
     expect(out).not.toContain("Relative time begins now");
     expect(readlinkSync(latest)).toMatch(/^echo\/\d{8}T/);
     expect(readFileSync(join(latest, "output.log"), "utf8")).toMatch(
@@ -90,7 +92,9 @@ describe.concurrent("a finished run", () => {
       "UNKNOWN  Maelstrom could not decide (exit code 2): it could not draw its graphs, because gnuplot",
     );
     expect(out).toMatch(/\nVALID {4}echo in store\//);
-    expect(out).toContain("Stored      UNKNOWN: the same figures, and another verdict for the reason above");
+    expect(out).toContain(
+      "Stored      UNKNOWN was saved with the run. This check gives the same figures, and another verdict for the reason above",
+    );
   });
 
   it("warns of a muted node and quotes its line, even if it is valid", async () => {

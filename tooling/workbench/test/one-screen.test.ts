@@ -27,7 +27,7 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   expect(out.match(/invalid|\bfail(ed)?\b/gi)).toEqual(["failed"]);
   expect(out).toMatch(/^✗ 3c +n\d.* never heard of/m);
   expect(out).toMatch(
-    /^Challenge 3c failed in the healed partition run, a short test before the official one\./m,
+    /^Challenge 3c failed in the healed partition run, a short test before Fly\.io's official one\./m,
   );
   expect(rows.slice(-3).map((row) => row.split(" ")[0])).toEqual(["Page", "More", "Again"]);
 
@@ -44,7 +44,7 @@ it("says so if the other nodes stop answering too", async () => {
 it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
-  expect(out).toMatch(/^The same failure in a smaller run/m);
+  expect(out).toMatch(/^The same failure in a simpler run/m);
   expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom misses this bug.)"]);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);

@@ -32,7 +32,7 @@ describe("only a node runs unasked:", () => {
     async (word) => {
       const path = createProject({ "echo.mjs": ECHO, "scripts/logs.py": `open("ran", "w")\n${word}` });
       const { code, out } = await glomers(path, "challenges");
-      expect(out).toMatch(/^5a–5c +none +--module scripts\/logs\.py/m);
+      expect(out).toMatch(/^5a–5c +none found +--module scripts\/logs\.py/m);
       expect([code, existsSync(join(path, "ran"))]).toEqual([0, false]);
     },
   );

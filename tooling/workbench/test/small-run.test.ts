@@ -36,7 +36,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   async (args) => {
     const { code, out } = await glomers(directory.path, ...args);
     expect(code).toBe(1);
-    expect(out).toMatch(/^The same failure in a smaller run on 2 nodes: /m);
+    expect(out).toMatch(/^The same failure in a simpler run on 2 nodes: /m);
     const deltas = [...out.matchAll(/ to add (\d+)/g)].map(([, delta]) => delta);
     expect(deltas).toHaveLength(2);
     expect(new Set([...deltas, "0"]).size).toBe(3);
@@ -47,7 +47,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
     // `check` has written the page anew.
     expect(readFileSync(latest("page.html"), "utf8")).toContain(
-      "The same failure in a smaller run on 2 nodes",
+      "The same failure in a simpler run on 2 nodes",
     );
     expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toMatch(/^INVALID /);
   },
@@ -84,7 +84,7 @@ test("a log that hides a key's only message is shrunk to one send, under the sam
   const args = ["-w", "kafka", "--node-count", "1", "--rate", "20", "--time-limit", "1", ...program];
   const { out } = await glomers(directory.path, "test", ...args);
   expect(out).toMatch(/^INVALID +No successful poll showed value/m);
-  expect(out).toMatch(/^The same failure in a smaller run on 1 node:/m);
+  expect(out).toMatch(/^The same failure in a simpler run on 1 node:/m);
   expect(out).not.toContain("No poll ever");
   expect(out.match(/ to send \d+/g)).toHaveLength(1);
   expect(out).toMatch(/poll_ok.*\d+ more/);
@@ -165,5 +165,5 @@ test.each([
     ..."challenges 4 --module server.mjs --seed 1".split(" "),
   );
   expect(out).toMatch(/✗ invalid in the smoke run.*but the adds sum to/s);
-  expect([code, out.includes("in a smaller run")]).toEqual([1, true]);
+  expect([code, out.includes("in a simpler run")]).toEqual([1, true]);
 });

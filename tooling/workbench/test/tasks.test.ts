@@ -51,6 +51,24 @@ describe("the task", () => {
     expect(task).toContain("To pass");
     expect(await list(original.path, "4")).toContain(task);
   });
+
+  it.each([
+    ["echo", "4", "cd ../g-counter && glomers challenges 4"],
+    ["echo", "2", "glomers new ../unique-ids --lang js -w unique-ids --empty"],
+    [".", "5a", "glomers new kafka --lang js -w kafka --empty"],
+  ])("in %s, which has no node for %s, names no program and leads to one", async (folder, id, command) => {
+    const out = await list(join(original.path, folder), id);
+    expect(out).not.toContain("node.mjs");
+    expect(out).toContain(`Begin   ${command}\n`);
+  });
+
+  it("that follows a pass is the first that has not passed, here or next door", async () => {
+    const folder = copyFolder();
+    await glomers(folder, "new", "unique-ids", "-w", "unique-ids");
+    expect((await glomers(join(folder, "unique-ids"), "challenges", "2")).code).toBe(0);
+    const { out } = await glomers(join(folder, "echo"), "challenges", "1");
+    expect(out).toMatch(/Next is challenge 3a.*\ncd \.\.\/broadcast && glomers challenges 3a\n$/s);
+  });
 });
 
 describe("--hint", () => {
@@ -91,6 +109,7 @@ describe("the folder above the challenges", () => {
     expect(out).toMatch(/^1 +passed +--module echo\/node\.mjs/m);
     expect(out).toMatch(/^3a–3e +not run /m);
     expect(out).toMatch(/^4 +failed /m);
+    expect(out).toContain("To begin challenge 5a: glomers new kafka --lang js -w kafka --empty");
   });
 
   it("outdates a pass by an edit of its own code, and not by one next door", async () => {

@@ -60,7 +60,14 @@ function createTask(row: Challenge, file: string, changes: Partial<ChallengeTask
     overlapsWith: "none",
     store: "store",
     storesPassingRuns: false,
-    presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
+    presentation: {
+      colours: false,
+      columns: 100,
+      interactive: false,
+      isVerbose: false,
+      isOwnProgram: true,
+      offersHint: false,
+    },
     ...changes,
   };
 }

@@ -110,7 +110,7 @@ describe("in a folder with code, challenges", () => {
         "test.sh": `maelstrom test -w echo --bin ${bin} --node-count 1`,
       });
       const { code, out } = await glomers(path, "challenges", "1");
-      expect(out).toContain("(as in test.sh:1)");
+      expect(out).toContain("(a command in test.sh:1 runs it)");
       expect(out.includes("only a guess")).toBe(expected === 254);
       expect(code).toBe(expected);
     },
@@ -166,7 +166,7 @@ describe("challenges without rows", () => {
       serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
   };
   const table =
-    /^1 +--module echo\.mjs +by its name\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–3e +not attempted\n4–6c +none$/m;
+    /^1 +--module echo\.mjs +its name fits the challenge\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–3e +not attempted\n4–6c +none found$/m;
 
   it("prints the table, runs every part that has a program, and ends with the verdicts and the first failure", async () => {
     const { code, out } = await glomers(createProject(repository), "challenges", "--seed", "1");
@@ -227,7 +227,9 @@ describe("the commands in a repository's files", () => {
     const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo"), [name]: text });
     writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });
     const { out } = await glomers(path, "challenges");
-    expect(out).toMatch(new RegExp(`^1 +--module echo\\.mjs +as in ${name}:\\d+$.*^Passed +1$`, "ms"));
+    expect(out).toMatch(
+      new RegExp(`^1 +--module echo\\.mjs +a command in ${name}:\\d+ runs it$.*^Passed +1$`, "ms"),
+    );
     expect(existsSync(join(path, "ran"))).toBe(false);
   });
 

@@ -101,14 +101,14 @@ const RECIPES: readonly Recipe[] = [
   {
     name: "stale reads",
     difference:
-      "seq-kv answers from the oldest state that Maelstrom's could: a node sees the last 31 writes of others only after it has changed a value itself.",
+      "In this run, seq-kv is as stale as it may be: a node sees the recent writes of others only after it has changed a value itself.",
     appliesTo: ({ workload }) => workload === "g-counter",
     plan: () => ({ rate: CALM_RATE, seconds: 1, changes: { seqKv: "oldest" } }),
   },
   {
     name: "last add",
     difference:
-      "Only n0 takes the last adds, and seq-kv answers the other nodes from the oldest state that Maelstrom's could.",
+      "In this run, the last adds all go to n0, and seq-kv gives the other nodes values that are as stale as they may be.",
     appliesTo: ({ workload }) => workload === "g-counter",
     plan: () => ({
       rate: CALM_RATE,
@@ -146,19 +146,19 @@ const RECIPES: readonly Recipe[] = [
   },
   {
     name: "healed partition",
-    difference: "A partition cuts n0 off while it takes requests, and heals shortly before the load ends.",
+    difference: "In this run, n0 is cut off from the other nodes until shortly before the clients stop.",
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "0.5-2.5s cut n0"),
   },
   {
     name: "final partition",
-    difference: "A partition cuts n1 off from 1 s until the load ends.",
+    difference: "In this run, n1 is cut off from the other nodes from 1 s until the clients stop.",
     appliesTo: mustToleratePartitions,
     plan: (official) => planPartition(official, "1-3s cut n1"),
   },
   {
     name: "rolling partition",
-    difference: "Partitions cut off every node in turn, while many values are in flight.",
+    difference: "In this run, one node or group after another is cut off, while clients send many values.",
     appliesTo: (official, challenge) =>
       official.workload === "broadcast" && mustToleratePartitions(official, challenge),
     plan: planRollingPartition,

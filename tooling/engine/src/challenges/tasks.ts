@@ -32,12 +32,13 @@ const OWN_MESSAGES =
 const EVERY_NUMBER_ARRIVES =
   "After a pause at the end of the run, a read on any node returns every acknowledged number, and none that no client has sent. Earlier reads may miss some.";
 
-const OWN_NUMBERS = "A node answers from its own memory, and not from a key-value service.";
+const OWN_NUMBERS =
+  "A node answers from its own memory, and does not use the databases that the test offers for later challenges.";
 
 const EFFICIENT_BROADCAST: Pick<Task, "details" | "conditions"> = {
   details: [
     "`topology` suggests a grid of five by five, but you may ignore it: any node can send to any other.",
-    "An *operation* is a client’s request, and about half of them are reads. Every message between two nodes counts, including replies. A number’s *latency* is the time from its acknowledgement to the last read, on any node, that misses it.",
+    "An *operation* is a client’s request, and about half of them are reads. Every message between two nodes counts, including replies. A number’s *latency* is how long it takes to reach all nodes. The test measures it from the reply to `broadcast` until the last read, on any node, that still lacks the number.",
   ],
   conditions: [
     EVERY_NUMBER_ARRIVES,
@@ -85,7 +86,7 @@ const TASKS: Readonly<Record<string, Task>> = {
     ],
   },
   "2": {
-    goal: "Clients ask three nodes for ids. An id may be a number or a string, and no two may ever be equal. A node must answer even while the network cuts it off from the others. Such a cut is called a *partition*.",
+    goal: "Clients ask three nodes for ids. An id may be any JSON value, such as a number or a string, and no two may ever be equal. A node must answer even while the network cuts it off from the others. Such a cut is called a *partition*.",
     details: [
       "Each node is a separate copy of your program, with its own variables. Its first message, `init`, tells it its name: n0, n1 or n2.",
     ],
@@ -173,10 +174,11 @@ const TASKS: Readonly<Record<string, Task>> = {
     ],
   },
   "4": {
-    goal: "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. They share a small database, the *store* `seq-kv`, and an add should be in the store before it is acknowledged.",
+    goal: "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. The nodes share a small database, the *store* `seq-kv`, in which they can keep the counter.",
     details: [
       "`seq-kv` is a key-value *service*, which the test runs for you. Nodes send it requests by that name, as they would to another node. It starts empty. Partitions cut nodes off from each other, but never from the store.",
-      "The store is only *sequentially consistent*: it may answer a node’s read with a *stale* value, which another node has since replaced, and it may go on doing so. But a node never sees a state from before its own last change to the store, whichever key it changed.",
+      "The store is only *sequentially consistent*: it may answer a node’s read with a *stale* value, which another node has since replaced, and it may go on doing so. But a node never sees a state from before its own last change to the store, whichever key it changed. Writing the value that a key already has is no change.",
+      "The challenge means each add to be in the store before it is acknowledged. The test does not check that: it checks only the replies to clients.",
     ],
     service: "seq-kv",
     conditions: [
@@ -184,8 +186,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "No add is counted twice.",
     ],
     question:
-      "Two nodes both read 10 from the store. One adds 1, and the other adds 2. What does each write, and what is left in the store?",
-    idea: "A write that is based on a read is right only if nothing has changed since that read. No node can check that, as the answer would again be old when it arrives. The store must do it: write only if the value is still the one that was read, and otherwise start over.",
+      "Two nodes both read 10 from the store. One adds 1, and the other adds 2. What does each write, and what is left in the store? And if the store keeps answering a third node with 10, what can that node do to see the newer value?",
+    idea: "There are two problems. First, an add must not overwrite another. So let the store write only if the value is still the one that was read, and otherwise start over. Second, a read may be stale. But a node never sees a state from before its own last change, so change something else in the store before you read the total.",
     outline: [
       "Keep the total in the store, under the key `total`. If a read of it fails with error 20, the total is still 0.",
       "On `add`, read the total. Then send a `cas` from that value to the value plus `delta`, with `create_if_not_exists`. If that fails with error 22, another add came first: read again, and repeat. Reply once the `cas` has succeeded.",

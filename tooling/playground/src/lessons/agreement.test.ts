@@ -47,7 +47,14 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     overlapsWith: "none",
     store: "store",
     storesPassingRuns: false,
-    presentation: { colours: false, columns: 100, interactive: false, isVerbose: false, isOwnProgram: true },
+    presentation: {
+      colours: false,
+      columns: 100,
+      interactive: false,
+      isVerbose: false,
+      isOwnProgram: true,
+      offersHint: false,
+    },
   };
   const server = loadServer(compiled.code, NULL_OBSERVER);
   const context = {

@@ -4,7 +4,7 @@ import { groupDigits, truncate } from "../format.ts";
 
 export const CONVERSATION_HEADINGS: readonly string[] = [
   "type",
-  "route",
+  "from → to",
   "sent",
   "lost",
   "repeated",
@@ -45,8 +45,15 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
     cell("always-lost", "all", lost, groupDigits(lost)),
     cell("always-repeated", "all", repeated, groupDigits(repeated)),
     cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
-    cell("always-refused", `all: ${refusals}`, refused.size, isRequest ? refusals : NOT_APPLICABLE),
+    cell("always-refused", describeTotalRefusal(row), refused.size, isRequest ? refusals : NOT_APPLICABLE),
   ];
+}
+
+/** `all, with error code 10` */
+function describeTotalRefusal(row: ConversationRow): string {
+  const [code, ...otherCodes] = row.refused.keys();
+  if (code === undefined || otherCodes.length > 0) return `all: ${formatRefusals(row)}`;
+  return `all, with error code ${truncate(code, MAX_CODE_LENGTH)}`;
 }
 
 export function formatType(type: string): string {

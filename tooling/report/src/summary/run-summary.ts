@@ -169,5 +169,5 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
 
 /** The number of operations would say little, because the final phase may repeat one a hundred times. */
 export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
-  return `The same failure in a smaller run on ${pluralize(header.nodes.length, "node")}`;
+  return `The same failure in a simpler run on ${pluralize(header.nodes.length, "node")}`;
 }

@@ -24,15 +24,17 @@ describe("renderResults", () => {
     expect(
       renderResults(createResults("2", figures), options),
     ).toContain(`2     unique ids under partitions: pass, 31.3 s
-  Limit     valid, available
-  Target    valid, available, server messages ≤ 0
-  Result    no messages between nodes, 100 % available
+  To pass   correct results, no failed request
+  Target    correct results, no failed request, server messages ≤ 0
+  Result    no messages between nodes, 100 % of requests succeeded
 `);
   });
 
   it("shows each missed requirement", () => {
     const text = renderResults(createResults("2", [["server messages", 3]]), options);
-    expect(text).toMatch(/partitions: FAIL, .* 3 messages between nodes\n +✗ server messages ≤ 0, not 3\n/s);
+    expect(text).toMatch(
+      /partitions: FAIL, .* 3 messages among nodes and stores\n +✗ server messages ≤ 0, not 3\n/s,
+    );
   });
 
   it("does not mark a row as failed if the machine was too busy", () => {

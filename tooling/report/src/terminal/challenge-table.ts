@@ -107,8 +107,11 @@ function renderTitle({ id, what }: Challenge): string {
 }
 
 function renderRequirements(row: Challenge, columns: number): readonly string[] {
-  const lines = [renderField("  Limit", describeLimit(row), columns)];
-  if (hasTarget(row)) lines.push(renderField("  Target", describeRequirements(row, row.targets), columns));
+  const basics = requiresAvailability(row) ? ["correct results", "no failed request"] : ["correct results"];
+  const renderList = (label: string, requirements: readonly Requirement[]): string =>
+    renderField(label, [...basics, ...requirements.map(describeRequirement)].join(", "), columns);
+  const lines = row.limit === null ? [] : [renderList("  To pass", row.limit)];
+  if (hasTarget(row)) lines.push(renderList("  Target", row.targets));
   return lines;
 }
 
@@ -119,7 +122,7 @@ function hasTarget(row: Challenge): boolean {
 
 function renderLegend(rows: readonly Challenge[], columns: number): readonly string[] {
   const sentences = [
-    "msgs/op: messages between nodes per client operation.",
+    "msgs/op: messages among nodes and key-value stores, per request of a client.",
     "latency: time from a value's acknowledgement until every read has it.",
   ];
   if (rows.some(hasTarget)) {

@@ -98,8 +98,8 @@ export function describeNarrowPass(pass: NarrowPass | null): ResultFinding | nul
   const headline = `${describeMeasure("msgs/op", pass.messagesPerOp)} are close to the limit of ${pass.limit}.`;
   const projected = formatMetric("msgs/op", pass.projectedMessagesPerOp, 3);
   const cause =
-    `Maelstrom makes fewer operations on some machines. With ${pass.fewerOperationsPercent} % fewer, ` +
-    `these messages would be ${projected} per operation.`;
+    `On some machines, Maelstrom's clients send fewer requests. If they sent ${pass.fewerOperationsPercent} % fewer ` +
+    `and your nodes still sent as many messages, that would be ${projected} per operation.`;
   return { ...describeMessage("narrow-pass", headline), severity: "warning", cause };
 }
 

@@ -141,7 +141,9 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
   }
   if (unfinished !== null) return [`${verdict}: no verdict to compare with, because ${unfinished.why}`];
   const expectedFields = expected.map(({ field }) => field);
-  return [`${verdict}: ${describeAgreement(checked, storedValid, expectedFields)}`];
+  return [
+    `${verdict} was saved with the run. This check gives ${describeAgreement(checked, storedValid, expectedFields)}`,
+  ];
 }
 
 /** @param expectedFields - fields that differ for a known reason, which a finding above explains */

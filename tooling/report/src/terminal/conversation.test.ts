@@ -21,15 +21,15 @@ function render(valid: boolean, type = "gossip", maxLines?: number): string {
 test("shows only the rows in which something always or never happens", () => {
   expect(render(false).split("\n")).toEqual([
     "Patterns in the messages of the whole run:",
-    "  type    route          sent  answered  refused",
+    "  type    from → to      sent  answered  refused",
     "  gossip  node → node    2     none      0",
-    "  cas     node → lin-kv  1     0         all: 1 with code 22",
-    "  write   client → node  1     0         all: 1 with code 11",
+    "  cas     node → lin-kv  1     0         all, with error code 22",
+    "  write   client → node  1     0         all, with error code 11",
   ]);
 });
 
 test("a valid run shows its rows too, except for clients and for messages that may expect no reply", () => {
-  expect(render(true)).toContain("all: 1 with code 22");
+  expect(render(true)).toContain("all, with error code 22");
   expect(render(true)).not.toMatch(/gossip|client/);
 });
 

@@ -27,7 +27,7 @@ export function requiresAvailability(row: Challenge): boolean {
   return row.args.includes("--availability");
 }
 
-/** `1.65 messages per operation, 901.8 kB between nodes, max latency 299 ms` */
+/** `1.65 messages per operation, 901.8 kB in all, max latency 299 ms` */
 export function describeMeasures(row: Challenge, measures: Metrics): string {
   // Two measures say that there were no messages.
   return [...new Set(selectMeasures(row, measures).map(describeMeasure))].join(", ");
@@ -41,12 +41,13 @@ function describeMeasure([name, value]: Measure): string {
     case "msgs/op":
       return value === 0 ? NO_MESSAGES : `${amount} messages per operation`;
     case "server messages":
-      return value === 0 ? NO_MESSAGES : `${amount} messages between nodes`;
+      return value === 0 ? NO_MESSAGES : `${amount} messages among nodes and stores`;
     case "server bytes":
-      return `${amount} between nodes`;
+      // The bytes of the same messages, which include those to and from services.
+      return `${amount} in all`;
     case "availability":
       // Rounding to the nearest would turn a few failures into 100 %.
-      return `${Math.floor(value * 10_000) / 100} % available`;
+      return `${Math.floor(value * 10_000) / 100} % of requests succeeded`;
     case "median latency":
     case "max latency":
       return `${name} ${amount}`;

@@ -39,7 +39,10 @@ export function renderOverviewFigures(row: Challenge, measures: Metrics): string
 
 /** Explains the words that the lines of these rows have. */
 export function renderOverviewLegend(rows: readonly Challenge[], columns: number): string {
-  const sentences = ["An operation is one request of a client. Only messages between nodes are counted."];
+  const sentences = [
+    "An operation is one request of a client.",
+    "Messages per operation (msgs/op) counts those among nodes and key-value stores.",
+  ];
   if (rows.some(limitsLatency)) sentences.push("Latency is the time until every node shows a new value.");
   if (rows.some(({ what }) => what.includes("partitions"))) sentences.push("A partition splits the network.");
   if (rows.some(({ limit }) => limit === null))

@@ -38,6 +38,9 @@ const MARKS: { readonly [role in StepRole]: string } = {
   silence: "…",
 };
 
+/** The history has entries for faults too, but to a learner an operation is a client's request. */
+const FAULT_ROLES: readonly StepRole[] = ["cut", "healed", "killed", "restarted"];
+
 /**
  * Returns the lines of the diagram. If there are too many nodes to fit, it has only the sentences.
  *
@@ -52,7 +55,7 @@ export function renderSequenceDiagram(
 }
 
 /**
- * Saves rows: a step that cites a message does without its operation, and the lanes are narrow if that helps.
+ * Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that helps.
  *
  * @param preferredRows - if the diagram is longer, the references that would take a row of their own are left out
  */
@@ -63,7 +66,7 @@ export function renderCompactDiagram(
 ): readonly string[] {
   const terse = steps.map((step) => {
     const { operation: _, ...withoutOperation } = step;
-    return step.message === undefined ? step : withoutOperation;
+    return step.message === undefined && !FAULT_ROLES.includes(step.role) ? step : withoutOperation;
   });
   const referenced = drawInFewestRows(terse, style, false);
   return referenced.length <= preferredRows ? referenced : drawInFewestRows(terse, style, true);

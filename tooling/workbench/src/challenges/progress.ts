@@ -4,7 +4,7 @@
  * A folder's results are always judged as `--list` would judge them there, with that folder's own program and inputs.
  * Seen from above, the same program has another build command and other neighbours, so its digests would not match.
  */
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { isAbsolute, join, relative, resolve } from "node:path";
 import { type Challenge, OptionError } from "@gossip-glomers/engine";
 import type { PartStatus } from "@gossip-glomers/report/terminal";
@@ -79,6 +79,27 @@ export async function readProgress(
     if (best !== undefined && rank(best.status) > rank(statuses.get(id) ?? "not run")) elsewhere.push(best);
   }
   return { statuses, elsewhere };
+}
+
+/**
+ * Returns the ids of the rows that have passed in any of the folders, even if their code was edited since.
+ *
+ * @param folders - absolute paths, which need not exist
+ */
+export async function listPassedIds(
+  rows: readonly Challenge[],
+  folders: readonly string[],
+  storeName: string,
+  place: Place,
+): Promise<readonly string[]> {
+  const disk = new DiskCache();
+  const standings: Standing[] = [];
+  for (const directory of new Set(folders.filter(existsSync))) {
+    const there = { ...place, directory };
+    const table = chooseForRecordedRows(rows, storeName, there);
+    standings.push(...(await readStandings(table, ".", storeName, there, disk)));
+  }
+  return standings.filter(({ status }) => status === "passed" || status === "changed").map(({ id }) => id);
 }
 
 /** As within one store, a failure of the present code undoes its pass. */

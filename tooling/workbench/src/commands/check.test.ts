@@ -54,7 +54,9 @@ describe("checking one run", () => {
     const { code, out } = await check(["echo/015"]);
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^INVALID {2}n0 refused to echo "Please echo 101"\.\n/);
-    expect(out).toMatch(/\n\nStored {6}INVALID: the same verdict and the same figures$/);
+    expect(out).toMatch(
+      /\n\nStored {6}INVALID was saved with the run\. This check gives the same verdict and the same figures$/,
+    );
   });
 
   test("lists the fields in which the stored results differ", async () => {

@@ -207,6 +207,24 @@ export function planProject(
   return { files, folders, ...commands };
 }
 
+const OPTION_MEANINGS: Readonly<Record<string, string>> = {
+  "--rate": "is the number of requests per second",
+  "--time-limit": "is how many seconds the clients send requests",
+  "--recovery": "is the pause before the last reads, in seconds",
+  "--availability total": "demands that every request succeeds",
+  "--nemesis partition": "cuts the network between the nodes now and then",
+};
+
+function explainOptions(options: string): string {
+  const sentences = [
+    "`-w` names the workload, and `--bin` runs the node as ordinary processes, in real time.",
+  ];
+  for (const [option, meaning] of Object.entries(OPTION_MEANINGS)) {
+    if (options.includes(option)) sentences.push(`\`${option}\` ${meaning}.`);
+  }
+  return sentences.join(" ");
+}
+
 function renderReadme(
   language: Language,
   workload: WorkloadName,
@@ -223,7 +241,7 @@ function renderReadme(
   const virtualTime =
     virtualTestCommand === null
       ? ""
-      : `The next command uses virtual time, a simulated clock that never waits. Such a run can be repeated exactly:\n\n    ${virtualTestCommand}\n\n`;
+      : `With \`--module\` in place of \`--bin\`, the test uses virtual time, a simulated clock that never waits. Such a run can be repeated exactly:\n\n    ${virtualTestCommand}\n\n`;
   const sweep = sweepCommand === null ? "" : `${SWEEP_OFFER}:\n\n    ${sweepCommand}\n\n`;
   const challenge =
     challengeCommand === null
@@ -231,11 +249,11 @@ function renderReadme(
       : `Run the command below in this folder. It tests the node on the first part of its challenge, and again after each change. Once the node passes, the output names the next part:\n\n    ${challengeCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
-\`${language.source}\` is the node. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
+\`${language.source}\` is the node. A *workload* is a problem that nodes must solve: the requests that clients send, and the rules for the replies. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
 
     ${testCommand}
 
-Add \`--watch\` to test again after each ${trigger}.${unitTest}
+${explainOptions(exercises[workload].options)} Add \`--watch\` to test again after each ${trigger}.${unitTest}
 
 ${virtualTime}${sweep}${next}
 

@@ -17,16 +17,16 @@ export function describeEvidence(evidence: Evidence | null): string {
     case "command": {
       const { file, line, variables } = evidence.command;
       const omission = variables.omitted.length === 0 ? "" : `, but without ${variables.omitted.join(", ")}`;
-      return `as in ${file}:${line}${omission}`;
+      return `a command in ${file}:${line} runs it${omission}`;
     }
     case "template":
       if (evidence.rival === null) return "this project's node";
       return `this project's node; ${evidence.rival} runs only if you name it`;
     case "name":
     case "name alone":
-      return "by its name";
+      return "its name fits the challenge";
     case "messages":
-      return "by the messages that it handles";
+      return "it handles the challenge's messages";
     case "earlier part":
       return "the program of the latest part here";
     case undefined:

@@ -16,7 +16,7 @@ import { isCommandLine, listNamedFiles } from "./command-line.ts";
 import { formatPythonProcess } from "./python-process.ts";
 
 export const REAL_TIME_NOTE =
-  "Code takes no time on this simulated clock, so real time (--bin) decides the limits.";
+  "Code takes no time on this simulated clock, so latencies may be higher in real time (--bin).";
 
 /** Go's linker puts a build id this close to the start of an executable. */
 const GO_HEADER_BYTES = 32_768;

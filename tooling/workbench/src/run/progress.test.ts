@@ -29,7 +29,7 @@ describe("a line of progress after the time limit", () => {
 
   it("mentions the recovery once no operation is pending", () => {
     const line = formatProgress(after(12, 9), after(11, 9), seconds(10));
-    expect(line).toBe("12.0 s   0.0 ops/s   9 succeeded   letting the nodes catch up");
+    expect(line).toBe("12.0 s   0.0 ops/s   9 succeeded   pausing before the last requests");
   });
 });
 

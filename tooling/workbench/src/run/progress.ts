@@ -79,7 +79,7 @@ export function formatProgress(
 }
 
 function describeWait(inFlight: number): string {
-  if (inFlight === 0) return "letting the nodes catch up";
+  if (inFlight === 0) return "pausing before the last requests";
   return `waiting for ${inFlight} ${inFlight === 1 ? "reply" : "replies"}`;
 }
 

@@ -139,7 +139,7 @@ export function describeSolutions(context: Pick<Context, "directory" | "installD
   if (usesShippedSolutions(context))
     return "Program  the solutions that come with glomers, and no node of yours";
   const folder = join(findWorkspace(context.directory) ?? context.directory, "packages");
-  return `Program  the solutions in ${displayPath(folder, context.directory)}`;
+  return `Program  the solutions in the folder ${displayPath(folder, context.directory)}/`;
 }
 
 type ProgramLookup =

@@ -21,8 +21,16 @@ import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
 import { getGoal, getWorkload, listNodes } from "../challenge-options.ts";
 import type { ChallengeResult, DecidedRow } from "../challenge-result.ts";
+import { listPassedIds } from "../progress.ts";
 import type { TestedProgram } from "../run/run-rows.ts";
-import { findLastMissedRow, planNextStep, type SharedWords } from "./next-step.ts";
+import {
+  buildStepCommand,
+  findLastMissedRow,
+  listLaterRows,
+  locateNodeFolder,
+  planNextStep,
+  type SharedWords,
+} from "./next-step.ts";
 import { buildHintCommand, nameChallenge, offerTask, renderGoal } from "./render-task.ts";
 
 /**
@@ -30,39 +38,61 @@ import { buildHintCommand, nameChallenge, offerTask, renderGoal } from "./render
  *
  * @param isOnlyPart - whether one part ran alone. The results of several leave no room for the next task.
  */
-export function concludePass(
+export async function concludePass(
   { program, attempts }: TestedProgram,
   results: readonly RowResult[],
   sharedWords: SharedWords,
   isOnlyPart: boolean,
   context: Context,
-): readonly string[] {
+): Promise<readonly string[]> {
   const { subject, path } = program;
   const rows = results.map(({ row }) => row);
   const last = rows.at(-1);
   if (last === undefined) return [];
   const lines: string[] = [];
-  const limited = rows.findLast(({ limit }) => limit !== null && limit.length > 0);
+  const limited = rows.findLast(hasLimits);
   if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
-    lines.push(REAL_TIME_NOTE, ...listRealTimeCommand(limited, program, context));
+    const command = listRealTimeCommand(limited, program, context);
+    const offer = command.length === 0 ? "" : " If you want to measure them there:";
+    lines.push(
+      ...wrapText(`This pass counts. ${REAL_TIME_NOTE}${offer}`, context.output.columns),
+      ...command,
+    );
   }
   if (subject.kind === "module" && (isGoProgram(path) || isRustProgram(path))) {
     const isSingleNode = listNodes(last).length === 1;
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
   }
-  const next = planNextStep(last, program, sharedWords, context);
-  if (next === null) return [...lines, "", "No challenge comes after this one."];
+  const laterRows = listLaterRows(last);
+  if (laterRows.length === 0) return [...lines, "", "No challenge comes after this one."];
+  const folders = [context.directory, ...laterRows.map((row) => locateNodeFolder(row, path, context))];
+  const [, store = "store"] = sharedWords.store;
+  const passedIds = await listPassedIds(laterRows, folders, store, context);
+  const [row, ...otherOpenRows] = laterRows.filter(({ id }) => !passedIds.includes(id));
+  if (row === undefined) return [...lines, "", "You have passed all later parts, too."];
   const { output } = context;
+  const planStepTo = (next: Challenge): string => buildStepCommand(last, next, program, sharedWords, context);
+  // A part with limits asks only for efficiency, and no later challenge builds on it.
+  const afterLimits = hasLimits(row) ? otherOpenRows.find((other) => !hasLimits(other)) : undefined;
+  const detour =
+    afterLimits === undefined
+      ? []
+      : [layOutCommand(`To skip to challenge ${afterLimits.id}: ${planStepTo(afterLimits)}`, output)];
   return [
     ...lines,
     "",
-    `Next is ${nameChallenge(next.row)}.`,
-    ...(isOnlyPart ? renderGoal(next.row, output) : []),
-    offerTask(next.row, output),
-    "To begin:",
-    layOutCommand(next.command, output),
+    `Next is ${nameChallenge(row)}.`,
+    ...(isOnlyPart ? renderGoal(row, output) : []),
+    offerTask(row, output),
+    ...detour,
+    `To begin ${row.id}:`,
+    layOutCommand(planStepTo(row), output),
   ];
+}
+
+function hasLimits({ limit }: Challenge): boolean {
+  return limit !== null && limit.length > 0;
 }
 
 function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
@@ -130,7 +160,9 @@ export async function concludeFailure(
     const lastMissed = findLastMissedRow(row, new Map(decided?.verdict.metrics));
     const command = planNextStep(lastMissed, program, sharedWords, context)?.command;
     if (command !== undefined)
-      offers.push(`The run is valid, so you may also leave the limits for later: ${command}`);
+      offers.push(
+        `The results are correct, and only a limit is missed. To skip this part for now: ${command}`,
+      );
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
@@ -145,7 +177,7 @@ export async function concludeFailure(
 function stateVerdict({ id }: Challenge, { verdict: { run } }: DecidedRow): string {
   if (run === "official") return `Challenge ${id} failed.`;
   const when = run === "healthy cluster" ? "a test after" : "a short test before";
-  return `Challenge ${id} failed in the ${run} run, ${when} the official one.`;
+  return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official one.`;
 }
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {

@@ -71,10 +71,21 @@ export function planNextStep(
 ): NextStep | null {
   const next = findNextRow(passed);
   if (next === undefined) return null;
+  return { row: next, command: buildStepCommand(passed, next, program, shared, context) };
+}
+
+/** Returns the command that leads from a row to any later one. */
+export function buildStepCommand(
+  passed: Challenge,
+  next: Challenge,
+  program: Pick<Program, "entry" | "origin" | "path">,
+  shared: SharedWords,
+  context: Surroundings,
+): string {
   const words = listNextWords(passed, next, program, shared, context);
-  if (words === null) return { row: next, command: buildStartCommand(next, program.path, context) };
+  if (words === null) return buildStartCommand(next, program.path, context);
   const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
-  return { row: next, command: `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}` };
+  return `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}`;
 }
 
 /** Passes over the next rows of the same workload, as long as these metrics miss their limits too. */
@@ -88,8 +99,12 @@ export function findLastMissedRow(row: Challenge, metrics: Metrics): Challenge {
 }
 
 export function findNextRow(row: Challenge): Challenge | undefined {
+  return listLaterRows(row)[0];
+}
+
+export function listLaterRows(row: Challenge): readonly Challenge[] {
   const officialId = row.id.replace("+f", "");
-  return PATH[PATH.findIndex(({ id }) => id === officialId) + 1];
+  return PATH.slice(PATH.findIndex(({ id }) => id === officialId) + 1);
 }
 
 /** Returns the options of the next row's command, or null if this folder has no program for it. */
@@ -125,9 +140,19 @@ function findOwnProgram(
 }
 
 /** Another workload needs a new node, which goes beside the old one. */
-function buildStartCommand(row: Challenge, program: string, context: Surroundings): string {
-  const { language, folder: oldFolder } = identifyProgram(program);
-  const path = join(oldFolder === null ? context.directory : dirname(oldFolder), row.challenge);
+export function locateNodeFolder(row: Challenge, oldProgram: string, { directory }: Surroundings): string {
+  const { folder } = identifyProgram(oldProgram);
+  return join(folder === null ? directory : dirname(folder), row.challenge);
+}
+
+/**
+ * Returns the command that creates a row's node, or enters its folder if it has one.
+ *
+ * @param program - the absolute path of another node, whose language the new one gets
+ */
+export function buildStartCommand(row: Challenge, program: string, context: Surroundings): string {
+  const { language } = identifyProgram(program);
+  const path = locateNodeFolder(row, program, context);
   const folder = relative(context.directory, path) || ".";
   if (findTemplateLanguage(path) !== null) return buildLoopCommand(row, folder, context);
   const repository = findRepository(context.directory);

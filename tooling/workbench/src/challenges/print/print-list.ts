@@ -1,4 +1,5 @@
 /** `challenges --list`: the task of one part, or the programs and the progress of several. */
+import { resolve } from "node:path";
 import { CHALLENGES, type Challenge, withoutTargets } from "@gossip-glomers/engine";
 import {
   alignColumns,
@@ -8,9 +9,11 @@ import {
   wrapText,
 } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
+import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context, Output } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import { CONFIG_FILE } from "../../program/find/config/config.ts";
+import { Folder } from "../../program/find/folder.ts";
 import {
   listAssignments,
   listOpenQuestions,
@@ -19,25 +22,31 @@ import {
 } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { type FolderResult, type Progress, readProgress } from "../progress.ts";
+import { buildStartCommand, type NextStep } from "./next-step.ts";
 import { renderProgramTable } from "./render-program-table.ts";
 import { renderTask } from "./render-task.ts";
 
 const NO_PROGRESS: Progress = { statuses: new Map(), elsewhere: [] };
 
-/** @param table - null if the folder has no program of the user's */
+/** @param choices - null if the folder has no program of the user's */
 export async function printList(
   options: ChallengesOptions,
-  table: ProgramTable | null,
+  choices: ProgramTable | null,
   context: Context,
 ): Promise<ExitCode> {
   const { output } = context;
   const rows =
-    table === null
+    choices === null
       ? CHALLENGES.filter(({ id }) => options.ids.includes(id))
-      : [...table.keys()].map(withoutTargets);
-  const { statuses, elsewhere } = options.solutions
+      : [...choices.keys()].map(withoutTargets);
+  const progress = options.solutions
     ? NO_PROGRESS
-    : await readProgress(rows, table ?? new Map(), options.store, context);
+    : await readProgress(rows, choices ?? new Map(), options.store, context);
+  const { elsewhere } = progress;
+  const borrowedIds = listBorrowedIds(choices ?? new Map(), progress.statuses);
+  const table = choices && withoutPrograms(choices, borrowedIds);
+  const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
+  const start = table && planStart(table, elsewhere, context);
   const [first, ...others] = rows;
   const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
   const hasTable = table !== null && options.flags.named === null;
@@ -47,20 +56,59 @@ export async function printList(
     const hasCandidates =
       table !== null && listAssignments(table).length + listOpenQuestions(table).length > 0;
     if (hasTable && hasCandidates) paragraphs.push(renderTable(table, statuses));
-    paragraphs.push(renderElsewhere(elsewhere), renderTask(first, statuses.get(first.id), output));
+    paragraphs.push(
+      renderElsewhere(elsewhere),
+      renderTask(first, statuses.get(first.id), output, start?.command),
+    );
   } else {
     if (hasTable) paragraphs.push(renderTable(table, statuses));
     // A whole repository gets only its table, which fits on one screen.
     if (!hasTable || options.hasRows) paragraphs.push(renderRows(rows, output, statuses));
+    const isNewChallenge = start?.row.id === first?.id;
     const advice = [
       ...explainChanged(statuses, output),
-      ...(hasTable ? adviseOnGaps(table) : []),
+      ...(hasTable && !isNewChallenge ? adviseOnGaps(table) : []),
       ...offerFirstOpenTask(rows, { statuses, elsewhere }),
     ];
+    if (start !== null)
+      advice.push(layOutCommand(`To begin challenge ${start.row.id}: ${start.command}`, output));
     paragraphs.push(renderElsewhere(elsewhere), advice.join("\n"));
   }
   output.print(paragraphs.filter((paragraph) => paragraph !== "").join("\n\n"));
   return exitCode.valid;
+}
+
+/** A template's node would be run on any row that is asked for, but it is not the program of another challenge. */
+function listBorrowedIds(table: ProgramTable, statuses: Progress["statuses"]): readonly string[] {
+  const ids: string[] = [];
+  for (const [{ id }, choice] of table) {
+    const guess = "subject" in choice ? choice.guess : null;
+    if (guess?.isTemplate && guess.evidence === null && statuses.get(id) === "not run") ids.push(id);
+  }
+  return ids;
+}
+
+function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTable {
+  const none = { ranked: [], contenders: [] };
+  return new Map([...table].map(([row, choice]) => [row, ids.includes(row.id) ? none : choice]));
+}
+
+/** Leads a learner, whose nodes come from `glomers new`, to the first challenge after those that have one. */
+function planStart(
+  table: ProgramTable,
+  elsewhere: readonly FolderResult[],
+  context: Context,
+): NextStep | null {
+  const official = [...table].filter(([{ limit }]) => limit !== null);
+  const lastBegun = official.findLastIndex(
+    ([row, choice]) =>
+      "subject" in choice || choice.contenders.length > 0 || elsewhere.some(({ id }) => id === row.id),
+  );
+  const [row] = official[lastBegun + 1] ?? [];
+  if (row === undefined) return null;
+  const [template] = new Folder(context).contents.templates.keys();
+  if (template === undefined) return null;
+  return { row, command: buildStartCommand(row, resolve(context.directory, template), context) };
 }
 
 /** Until something has run, the table has no column for the status. */

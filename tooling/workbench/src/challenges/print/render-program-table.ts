@@ -36,7 +36,7 @@ export function renderProgramTable(
     else lines.push(line);
   }
   const cells = [
-    { parts: "Part", program: "Program", reason: "Why", mark: "Status" },
+    { parts: "Part", program: "Program", reason: "Why this program", mark: "Status" },
     ...lines.map((line) => ({ ...line, parts: formatRange(line.ids) })),
   ];
   const partsWidth = Math.max(...cells.map(({ parts }) => parts.length));
@@ -56,7 +56,7 @@ function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<
     return { ids: [id], program: formatSubject(choice.entry), reason: explainChoice(choice) };
   const { contenders } = choice;
   if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
-  if (contenders.length === 0) return { ids: [id], program: "none", reason: offerNamesake(choice) };
+  if (contenders.length === 0) return { ids: [id], program: "none found", reason: offerNamesake(choice) };
   const names = contenders.map(({ candidate, args }) => {
     const variables = Object.entries(candidate.launch.options.env ?? {}).map((pair) => pair.join("="));
     return [...variables, candidate.entry, ...args].join(" ");

@@ -58,8 +58,17 @@ export function buildHintCommand({ id }: Challenge, number = 1): string {
   return `${getCliName()} challenges ${id} --hint${number === 1 ? "" : ` ${number}`}`;
 }
 
-/** Renders all that a learner must know to solve an official part. */
-export function renderTask(row: Challenge, status: PartStatus | undefined, screen: Screen): string {
+/**
+ * Renders all that a learner must know to solve an official part.
+ *
+ * @param startCommand - leads to a node for the part, if this folder has none
+ */
+export function renderTask(
+  row: Challenge,
+  status: PartStatus | undefined,
+  screen: Screen,
+  startCommand?: string,
+): string {
   const { goal, details, service, conditions } = getTask(row.id);
   const { bold } = createStyle(screen.colours).palette;
   const workload = getWorkload(row);
@@ -86,7 +95,9 @@ export function renderTask(row: Challenge, status: PartStatus | undefined, scree
   const requirements = [...conditions, ...(row.limit ?? []).map(describeLimit)];
   sections.push([bold("To pass"), ...requirements.flatMap((text) => renderProse(text, screen, "  - "))]);
   sections.push([
-    labelCommand("Run", `${getCliName()} challenges ${row.id}`, screen),
+    startCommand === undefined
+      ? labelCommand("Run", `${getCliName()} challenges ${row.id}`, screen)
+      : labelCommand("Begin", startCommand, screen),
     labelCommand("Hint", buildHintCommand(row), screen),
     labelCommand("Details", `${getCliName()} workloads ${workload}`, screen),
     labelCommand("Source", `https://fly.io/dist-sys/${row.id}/`, screen),

@@ -59,7 +59,7 @@ function classifyGap({ contenders, isUnattempted }: NoChoice): Gap {
   return contenders.length > 0 ? "unclear" : "not found";
 }
 
-/** Many rows have the same note. */
+/** Lists the notes of rows that have passed, and says that they have: a note may begin with "not tested". Many rows have the same note. */
 export function listNotes(results: readonly RowResult[]): readonly string[] {
   const idsByNote = new Map<string, readonly string[]>();
   for (const result of results) {
@@ -68,7 +68,7 @@ export function listNotes(results: readonly RowResult[]): readonly string[] {
     for (const note of [...unjudged, ...result.notes])
       idsByNote.set(note, [...(idsByNote.get(note) ?? []), result.row.id]);
   }
-  return [...idsByNote].map(([note, ids]) => `${ids.join(" ")}: ${note}`);
+  return [...idsByNote].map(([note, ids]) => `${ids.join(" ")} passed; ${note}`);
 }
 
 export interface Headline {

@@ -35,7 +35,7 @@ import { readCodeFile } from "../../store/code-file.ts";
 import { writePage } from "../../store/write-page.ts";
 import type { Report } from "../challenge-result.ts";
 
-/** The program's line above the screen; and below it a blank line, the verdict, Page, More and Again. */
+/** The program's line above the screen; and below it a blank line, the verdict, Page, More and Again. A learner also gets Hint. */
 const SURROUNDING_ROWS = 7;
 
 /** How a failure is printed. It must survive JSON, because a child process may render it. */
@@ -43,6 +43,8 @@ export interface Presentation extends Pick<Output, "colours" | "columns" | "inte
   readonly isVerbose: boolean;
   /** The output for the user's own program ends with a conclusion, and the one command to run again. */
   readonly isOwnProgram: boolean;
+  /** Whether that conclusion offers a hint. */
+  readonly offersHint: boolean;
 }
 
 interface Failure {
@@ -161,7 +163,8 @@ function renderBriefly(
   const isFirst = finding === judged.findings[0];
   const code = isFirst || finding?.kind === "disqualified" ? readCodeFile(folder) : null;
   const shrunk = isFirst ? failure.shrunk : null;
-  const reservedRows = SURROUNDING_ROWS + (basis === "" ? 0 : countRows(wrap(basis, presentation)));
+  const basisRows = basis === "" ? 0 : countRows(wrap(basis, presentation));
+  const reservedRows = SURROUNDING_ROWS + basisRows + (presentation.offersHint ? 1 : 0);
   const screen =
     finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
   if (presentation.isOwnProgram) return screen;

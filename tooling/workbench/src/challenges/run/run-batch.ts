@@ -127,7 +127,7 @@ async function runHere(
 
 function describeTask(
   row: Challenge,
-  { subject, path, origin }: Program,
+  { subject, path, origin, guess }: Program,
   { seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {
@@ -141,6 +141,13 @@ function describeTask(
     isOfficialOnly: official,
     isVirtualOnly: virtual,
     store,
-    presentation: { colours, columns, interactive, isVerbose: verbose, isOwnProgram: origin !== "solutions" },
+    presentation: {
+      colours,
+      columns,
+      interactive,
+      isVerbose: verbose,
+      isOwnProgram: origin !== "solutions",
+      offersHint: guess?.isTemplate === true,
+    },
   };
 }
