@@ -160,6 +160,11 @@ describe.runIf(canTestRust)("a Rust program", () => {
     },
   );
 
+  test("gets no warning for a loop that polls only during the last millisecond of a wait", async () => {
+    const outcome = await load(threads, "loop", "round")("--rate 20");
+    expect(outcome).toMatchObject({ judged: { valid: true, findings: [] } });
+  });
+
   describe("needs real time, and is not blamed,", () => {
     test.each(LACKS)(
       "for a lack, which is named with its line and has no effect (%s)",

@@ -11,6 +11,9 @@ const EFFORT_BETWEEN_NAPS: u32 = 20_000;
 /// A turn costs more than a real poll, so the naps grow while nothing happens.
 const NAP_GROWTH_NS: Nanoseconds = NS_PER_MS / 4;
 const MAX_NAP_NS: Nanoseconds = 4 * NS_PER_MS;
+/// A loop that rounds its timeout down to whole milliseconds polls during the last one. The naps before this one last
+/// 2.5 ms in all, so they end such a loop, and delay a thread no more than a real scheduler may.
+const DOUBTED_NAP_NS: Nanoseconds = 5 * NAP_GROWTH_NS;
 
 /// Each value is an effort. It is higher for work that is more typical of a loop that only waits.
 #[derive(Clone, Copy)]
@@ -46,7 +49,7 @@ impl Effort {
 
 pub fn spend(work: Work) {
     let Some(nap) = node::with(|node| node.running_thread().effort.add(work)) else { return };
-    if nap == NAP_GROWTH_NS {
+    if nap == DOUBTED_NAP_NS {
         // The loop may be doing work, which then takes far longer than it would.
         lacks::doubt("polls at full speed");
     }
