@@ -70,6 +70,7 @@ describe.runIf(canTestRust)("a Rust program", () => {
       expect(readReports(outcome)).toMatchObject({
         sleep: "30",
         condvar: "20",
+        timestamps: "100",
         destructor: "ran",
         panic: "true",
         panicking: "false, false",

@@ -7,7 +7,9 @@ pub const NS_PER_MS: Nanoseconds = 1_000_000;
 pub const NS_PER_SECOND: Nanoseconds = 1_000_000_000;
 
 /// Programs use readings as ids, so no two are the same.
-const READING_NS: Nanoseconds = 100;
+const MONOTONIC_READING_NS: Nanoseconds = 100;
+/// An id may have whole microseconds only, since a real process takes longer than that to handle a request.
+const WALL_READING_NS: Nanoseconds = 1_000;
 /// A program may subtract from an `Instant`, so the machine has been up for a day.
 const UPTIME_NS: Nanoseconds = 86_400 * NS_PER_SECOND;
 /// Linux's default timer slack. Without it, a loop of tiny sleeps would take more turns than it really has rounds.
@@ -52,7 +54,10 @@ impl Clocks {
 
     /// Reads a clock on behalf of the program.
     pub fn read(&mut self, clock: Clock) -> Nanoseconds {
-        self.now += READING_NS;
+        self.now += match clock {
+            Clock::Monotonic => MONOTONIC_READING_NS,
+            Clock::Wall => WALL_READING_NS,
+        };
         self.show(clock)
     }
 
