@@ -17,6 +17,7 @@ export {
 } from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
+export { createLackError } from "./lack.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";

@@ -113,11 +113,9 @@ describe.runIf(isSupported)("a Cargo project", () => {
   });
 
   it("is not run if it does not compile, and shows Cargo's error", async () => {
-    const { code, err } = await glomers(
-      createCrate(ECHO.replace("// start", "missing();")),
-      "challenges",
-      "1",
-    );
+    const folder = createCrate(ECHO.replace("// start", "missing();"));
+    const { code, err } = await glomers(folder, "challenges", "1");
+    expect(readdirSync(folder)).not.toContain("target");
     expect(err).toMatch(
       /The build failed with exit code 101: cargo build --release --bin=echo\nerror\[E0425\]/,
     );
@@ -161,6 +159,52 @@ describe.runIf(isSupported)("a Cargo project", () => {
       expect(readdirSync(folder)).not.toContain("target");
     },
   );
+
+  it.each([
+    [
+      "its flags conflict with our settings",
+      {
+        "Cargo.toml": `${MANIFEST}[profile.release]\nlto = true`,
+        ".cargo/config.toml": '[build]\nrustflags = ["-Clto"]',
+      },
+      /not for virtual time \(error: options/,
+    ],
+    [
+      "it looks for a file from the path of its executable",
+      {
+        "src/main.rs": WRONG_ECHO.replace(
+          "// start",
+          'std::fs::read(std::env::current_exe().unwrap().with_file_name("../../Cargo.toml")).unwrap();',
+        ),
+      },
+      /Only in virtual time/,
+    ],
+  ])("moves to real time with the owner's own build if %s", async (_what, files, reason) => {
+    const { code, out } = await glomers(createCrate(WRONG_ECHO, files), "challenges", "1");
+    expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(reason)]);
+    expect(out).toContain('"wrong"');
+    expect(code).toBe(exitCode.invalid);
+  });
+
+  it("shows the error of a build script that fails in the owner's own build too", async () => {
+    const folder = createCrate(ECHO, { "build.rs": 'fn main() { panic!("no schema") }' });
+    const { code, err } = await glomers(folder, "challenges", "1");
+    expect(err).toContain("no schema");
+    expect(code).toBe(exitCode.badArguments);
+  });
+
+  it("runs as with --bin if no program can be started from the cache", async () => {
+    // To `access`, every file under a `noexec` mount looks like this one.
+    const cache = createProject({ "glomers/rust/probe": "" });
+    const { code, out } = await glomersInChild(
+      { XDG_CACHE_HOME: cache },
+      createCrate(WRONG_ECHO),
+      "challenges",
+      "1",
+    );
+    expect(out).toContain("Rust runs in real time here. Virtual time cannot write and run programs in");
+    expect(code).toBe(exitCode.invalid);
+  });
 
   it("moves to real time if the shim does not compile, which doctor tells too", async () => {
     const env = wrapRustc('case "$*" in *glomers_shim*) echo "error: no linker" >&2; exit 1;; esac');

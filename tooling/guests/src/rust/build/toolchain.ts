@@ -1,6 +1,7 @@
 /** Checks that this machine and a project's compiler can run Rust in virtual time, and compiles with that compiler. */
 import { execFile } from "node:child_process";
-import { accessSync, constants, mkdirSync } from "node:fs";
+import { accessSync, constants, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { findCacheFolder } from "../../go/build/build-cache.ts";
 import { createLackError } from "../../lack.ts";
@@ -51,11 +52,14 @@ function assertUsableCache(folder: string): void {
     throw createLackError(
       `Virtual time cannot preload a library from a path with a space or colon: ${advice}.`,
     );
+  // On a file system that is mounted with `noexec`, no file counts as executable, whatever its mode.
+  const probe = join(folder, "probe");
   try {
     mkdirSync(folder, { recursive: true });
-    accessSync(folder, constants.W_OK);
+    writeFileSync(probe, "", { mode: 0o755 });
+    accessSync(probe, constants.X_OK);
   } catch {
-    throw createLackError(`Virtual time cannot write to ${folder}: ${advice}.`);
+    throw createLackError(`Virtual time cannot write and run programs in ${folder}: ${advice}.`);
   }
 }
 

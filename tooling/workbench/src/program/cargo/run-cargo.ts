@@ -1,8 +1,8 @@
-/** Builds a Cargo binary for `--module`. One build serves both clocks. */
+/** Builds a Cargo binary for `--module`. One build usually serves both clocks. */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
-import { loadRustBuild, type RustBuild } from "@gossip-glomers/guests/node";
+import { createLackError, loadRustBuild, type RustBuild } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
 import { type Build, formatBuild } from "../find/discovery/candidate.ts";
 import { type BuildControls, runCargoBuild } from "../run-build.ts";
@@ -10,16 +10,25 @@ import type { CargoBinary } from "./crate.ts";
 import { planGuestBuild, planPlainBuild, planProcessLaunch } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
 
-/** @throws {OptionError} with the compiler's errors */
+/** rustc puts a file and a line beneath an error in the code. */
+const ERROR_IN_CODE = /^error.*\n +--> /m;
+
+/**
+ * @throws {OptionError} with the compiler's errors
+ * @throws {NeedsRealTime} if only the owner's own build succeeds
+ */
 export async function buildCargoGuest(binary: CargoBinary, controls: BuildControls): Promise<RustBuild> {
-  claimTargetFolder(binary);
-  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), controls);
-  const root = binary.workspace;
-  const target = realpathSync(locateTargetFolder(binary));
-  const isAuthors = (path: string): boolean =>
-    path.endsWith(".rs") && basename(path) !== "build.rs" && !isWithin(realpathSync(path), target);
-  const sourcePaths = readDependencies(`${executable}.d`, root).filter(existsSync).filter(isAuthors);
-  return { executable: keepVersion(binary, executable), root, sourcePaths };
+  try {
+    const built = await runGuestBuild(binary, controls);
+    return { ...built, executable: keepVersion(binary, built.executable) };
+  } catch (error) {
+    if (!(error instanceof Error) || controls.signal?.aborted || ERROR_IN_CODE.test(error.message))
+      throw error;
+    // Our settings or our folder may be the cause, as with a build script that looks for `target`, or a full cache.
+    await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
+    const cause = /^error.*/m.exec(error.message)?.[0] ?? error.message.split("\n")[0];
+    throw createLackError(`The program builds as usual, but not for virtual time (${cause}).`);
+  }
 }
 
 /**
@@ -31,11 +40,30 @@ export async function buildCargoProcess(
   binary: CargoBinary,
   directory: string,
 ): Promise<Required<Pick<Subject, "file" | "build">>> {
-  const hasGuestBuild = (await findToolchainNeed(binary)) === null;
-  const build = hasGuestBuild
-    ? planGuestBuild(binary, directory)
-    : planProcessLaunch(binary, directory).build;
-  return { file: await runCargo(binary, build, { directory, env: process.env }), build: formatBuild(build) };
+  const controls = { directory, env: process.env };
+  const isSupported = (await findToolchainNeed(binary)) === null;
+  // If this build fails, the owner's either succeeds or shows the error.
+  const guest = isSupported ? await runGuestBuild(binary, controls).catch(() => null) : null;
+  if (guest !== null && !dependsOnItsPlace(guest))
+    return { file: guest.executable, build: formatBuild(planGuestBuild(binary, directory)) };
+  const { build } = planProcessLaunch(binary, directory);
+  return { file: await runCargo(binary, build, controls), build: formatBuild(build) };
+}
+
+async function runGuestBuild(binary: CargoBinary, controls: BuildControls): Promise<RustBuild> {
+  claimTargetFolder(binary);
+  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), controls);
+  const root = binary.workspace;
+  const target = realpathSync(locateTargetFolder(binary));
+  const isAuthors = (path: string): boolean =>
+    path.endsWith(".rs") && basename(path) !== "build.rs" && !isWithin(realpathSync(path), target);
+  const sourcePaths = readDependencies(`${executable}.d`, root).filter(existsSync).filter(isAuthors);
+  return { executable, root, sourcePaths };
+}
+
+/** A node's working directory has none of the project's files, so it may look for them from its executable's path. */
+function dependsOnItsPlace({ sourcePaths }: RustBuild): boolean {
+  return sourcePaths.some((path) => readFileSync(path, "utf8").includes("current_exe"));
 }
 
 /** Says why virtual time cannot run the binary on this machine, as far as that is known without a build. */
