@@ -42,7 +42,7 @@ describe("a row fails", () => {
   it("if its node needs a fresh seq-kv, with the reason and a command that repeats the hard run", async () => {
     const { code, out } = await run("challenges 4 --verbose", "plain-read", LUCKY_COUNTER_SEED);
     expect(out).toContain("invalid in the stale reads run");
-    expect(out).toContain("seq-kv answers from the");
+    expect(out.replace(/\s+/g, " ")).toContain("seq-kv is as stale as it may be");
     expect(code).toBe(1);
 
     const [, command = ""] = /^This run +glomers (test .*)$/m.exec(out) ?? [];
