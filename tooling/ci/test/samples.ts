@@ -35,6 +35,7 @@ const NON_OUTPUT_LABELS: ReadonlySet<string> = new Set([
   "json input",
   "mermaid",
   "python",
+  "rust",
   "text diagram",
   "ts",
   "typescript",
