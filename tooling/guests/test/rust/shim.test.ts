@@ -91,9 +91,10 @@ describe.runIf(canTestRust)("a Rust program", () => {
       expect(readReports(other).order).not.toBe(readReports(first).order);
     });
 
-    test("has other random numbers and another process id in each node", async () => {
+    test("has other random numbers, other addresses and another process id in each node", async () => {
       const outcome = await load(threads, "probe", "")("--node-count 2");
       expect(readReports(outcome, "n0").order).not.toBe(readReports(outcome, "n1").order);
+      expect(readReports(outcome, "n0").address).not.toBe(readReports(outcome, "n1").address);
       expect(readReports(outcome, "n0").pid).not.toBe(readReports(outcome, "n1").pid);
     });
 

@@ -1,4 +1,4 @@
-//! Chooses the addresses of the program's allocations, so that they are the same in every run. A program's behaviour
+//! Chooses the addresses of the program's allocations, so that a seed repeats them. A program's behaviour
 //! may depend on them: parking_lot, and so tokio, hashes the address of each lock.
 //!
 //! This is segregated storage. Each *class*, a power of two, has a region of its own. So a block needs no header, and
@@ -13,18 +13,26 @@ const MIN_BLOCK_BYTES: usize = 16;
 /// Blocks of more than 1 MiB are left to libc, which gives their memory back to the kernel.
 const CLASS_COUNT: usize = 17;
 
-#[derive(Default)]
 struct Region {
     used_bytes: usize,
     free_blocks: Vec<usize>,
 }
 
-#[derive(Default)]
 pub struct Heap {
     regions: [Region; CLASS_COUNT],
 }
 
 impl Heap {
+    /// Begins somewhere in the first half of each region. With ASLR, a program may use an address as a random number.
+    pub fn new(seed: u64) -> Self {
+        let regions = std::array::from_fn(|class| {
+            let block_bytes = MIN_BLOCK_BYTES << class;
+            let skipped_blocks = seed as usize % (REGION_BYTES / 2 / block_bytes);
+            Region { used_bytes: skipped_blocks * block_bytes, free_blocks: Vec::new() }
+        });
+        Self { regions }
+    }
+
     /// Returns `None` if the block is too large, or its region is full.
     pub fn allocate(&mut self, size: usize) -> Option<usize> {
         let block_bytes = size.max(MIN_BLOCK_BYTES).checked_next_power_of_two()?;

@@ -73,6 +73,7 @@ impl Node {
 pub fn create(identity: Identity, settings: &Settings) {
     let node = Node {
         entropy: Random::new(!identity.seed),
+        heap: Heap::new(identity.seed),
         identity,
         threads: BTreeMap::from([(MAIN_THREAD, Thread::default())]),
         last_thread: MAIN_THREAD,
@@ -80,7 +81,6 @@ pub fn create(identity: Identity, settings: &Settings) {
         turn_count: 0,
         is_inspected: false,
         clocks: Clocks::default(),
-        heap: Heap::default(),
         stdin: Stdin::default(),
         pauses: Pauses::default(),
         effects: Effects::default(),
