@@ -1,11 +1,11 @@
 /** A learner's additions to a template's folder change neither the program that is tested nor the verdict. */
-import { cpSync, mkdirSync, readFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { extname, join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
 import { beforeAll, describe, expect, it } from "vitest";
 import { MAX_FOLDERS } from "../src/program/files/project-files.ts";
 import { useDebianCrates } from "./debian-crates.ts";
-import { glomers, glomersInChild, glomersWithEnv, useTempDirectories } from "./glomers.ts";
+import { glomers, glomersWithEnv, useTempDirectories } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";
 
 const createDirectory = useTempDirectories();
@@ -74,16 +74,16 @@ for (const template of TEMPLATES) {
     let expectedProgram: unknown;
 
     async function testCopy(change: Change) {
-      const folder = createDirectory().path;
+      // Cargo's copies have one path, and so one target folder, in which serde_json is built only once.
+      const folder = tool === "cargo" ? join(path, "copy") : createDirectory().path;
+      rmSync(folder, { recursive: true, force: true });
       cpSync(join(path, "solved"), folder, { recursive: true });
       const solved = readFileSync(join(folder, source), "utf8");
       // This mistake ends a run at once, also in real time.
       writeFiles(folder, { [source]: solved.replaceAll("topology", "topolgy") });
       change(folder, template, solved);
-      // The copies share the build of serde_json. Only in a child do all of its builds see these variables.
-      const run = tool === "cargo" ? glomersInChild : glomersWithEnv;
-      const env = { CARGO_TARGET_DIR: join(path, "target"), CARGO_BUILD_BUILD_DIR: join(path, "build") };
-      const { code, out } = await run(env, folder, "challenges", "3a", "--seed", "1", "--json");
+      const env = { CARGO_TARGET_DIR: join(path, "target") };
+      const { code, out } = await glomersWithEnv(env, folder, "challenges", "3a", "--seed", "1", "--json");
       return { code, program: JSON.parse(out).tests[0]?.program };
     }
 

@@ -67,6 +67,16 @@ describe.runIf(isSupported)("a Cargo project", () => {
     expect(await challenge(folder, "--changed")).toMatchObject({ verdict: "failed" });
   });
 
+  it("is not mistaken for a crate of the same name that shares its owner's build folder", async () => {
+    // Cargo takes a source for unchanged if it is older than the last build.
+    const wrong = createCrate(WRONG_ECHO);
+    const right = createCrate(ECHO);
+    const env = { CARGO_BUILD_BUILD_DIR: createProject({}) };
+    const test = (folder: string) => glomersInChild(env, folder, "test", "--module", ".", ...ONE_ECHO);
+    expect(await test(right)).toMatchObject({ code: 0 });
+    expect(await test(wrong)).toMatchObject({ code: exitCode.invalid });
+  });
+
   it("stays in real time with --bin, when that is remembered or configured, and with a build of the user's", async () => {
     const expected = { code: exitCode.invalid, program: { kind: "bin", name: "target/release/echo" } };
     const folder = createCrate(WRONG_ECHO);

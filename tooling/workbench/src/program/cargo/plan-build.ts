@@ -35,7 +35,10 @@ export function planGuestBuild(binary: CargoBinary, directory: string): Build {
   const plain = planPlainBuild(binary, directory);
   const profile = usesDebugProfile(binary) ? "dev" : "release";
   const settings = GUEST_SETTINGS.map((setting) => `--config=profile.${profile}.${setting}`);
-  return { ...plain, words: [...plain.words, `--target-dir=${locateTargetFolder(binary)}`, ...settings] };
+  const target = locateTargetFolder(binary);
+  // In a `build-dir` that several projects share, Cargo may take another crate of the same name for this one.
+  const folders = [`--target-dir=${target}`, `--config=build.build-dir=${JSON.stringify(target)}`];
+  return { ...plain, words: [...plain.words, ...folders, ...settings] };
 }
 
 function planBuild({ name, folder }: CargoBinary, options: readonly string[], directory: string): Build {
