@@ -307,7 +307,7 @@ it.each(["answers-init-twice", "answers-init-again-before-topology"])(
       mode,
     );
     expect(`${out}${err}`.replace(/\s+/g, " ")).toMatch(
-      /(INVALID|crashed:) n0 answered an init by c0 twice\. .* ignored from then on/,
+      /(INVALID|The test stopped:) n0 answered an init by c0 twice\. .* ignored from then on/,
     );
   },
 );

@@ -557,7 +557,7 @@ describe("commands", () => {
     });
     const args = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50"];
     const { out } = await glomers(path, ...args, "--bin=a.mjs");
-    expect(out).toMatch(/^Time +In virtual time.* test -w echo .* --module a\.mjs$/m);
+    expect(out).toMatch(/^Time +On a simulated clock \(virtual time\).* test -w echo .* --module a\.mjs$/m);
   });
 
   it("play shows why a program cannot be built, and runs it once it is fixed", async () => {

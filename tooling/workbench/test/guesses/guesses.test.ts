@@ -56,7 +56,8 @@ it.each(Object.entries(FIXTURES))("the guess is unchanged for: %s", async (_, fi
   const folder = await createFolder(fixture);
   const unasked = await listGuesses(folder);
   const asked = await listGuesses(folder, "1", "2", "3", "4", "5", "6");
-  const update = (answer: string): string => withPresentClock(answer, fixture.files ?? {});
+  const update = (answer: string): string =>
+    withPresentClock(answer, fixture.files ?? {}).replace(/: none$/, ": none found");
   expect({ unasked, asked }).toEqual({
     unasked: fixture.unasked.map(update),
     asked: fixture.asked.map(update),

@@ -43,12 +43,13 @@ export async function printList(
     ? NO_PROGRESS
     : await readProgress(rows, choices ?? new Map(), options.store, context);
   const { elsewhere } = progress;
-  const borrowedIds = listBorrowedIds(choices ?? new Map(), progress.statuses);
+  const [first, ...others] = rows;
+  const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
+  // A table of several parts says what would run. A single task leads to a node of its own instead.
+  const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
   const start = table && planStart(table, elsewhere, context);
-  const [first, ...others] = rows;
-  const isOneTask = first !== undefined && first.limit !== null && others.length === 0 && !options.solutions;
   const hasTable = table !== null && options.flags.named === null;
 
   const paragraphs: string[] = [];
@@ -104,7 +105,8 @@ function planStart(
     ([row, choice]) =>
       "subject" in choice || choice.contenders.length > 0 || elsewhere.some(({ id }) => id === row.id),
   );
-  const [row] = official[lastBegun + 1] ?? [];
+  const begunChallenge = official[lastBegun]?.[0].challenge;
+  const [row] = official.slice(lastBegun + 1).find(([{ challenge }]) => challenge !== begunChallenge) ?? [];
   if (row === undefined) return null;
   const [template] = new Folder(context).contents.templates.keys();
   if (template === undefined) return null;
