@@ -25,6 +25,21 @@ describe("the finding for", () => {
     ]);
   });
 
+  test("a loop that polls does not say that it fails, since the run goes on", () => {
+    const script = new Script();
+    script.fault(10, "n0", {
+      fault: "unsupported",
+      action: "polls at full speed",
+      advice: "",
+      isProbe: false,
+    });
+    const { valid, findings } = check(script);
+    expect(valid).toBe(true);
+    expect(findings.map(({ story }) => `${story.headline} ${story.because}`)).toEqual([
+      "n0 polls at full speed, which virtual time does not support. If the node depends on that, test it with --bin.",
+    ]);
+  });
+
   test("a second exit without output labels it with its time alone", () => {
     const script = new Script();
     for (const at of [10, 900]) {

@@ -82,10 +82,10 @@ export const FAULT_WORDING = {
   "advice-terminate-line": "End each message with a newline.",
 
   // A call that only a real process can make
-  /** `action` is a phrase such as "uses fetch at main.js:3". */
+  /** `action` is a phrase such as "uses fetch at main.js:3", which fails, or "polls at full speed", which is only slowed. */
   "call-unsupported": (p: { node: string; action: string }): string =>
-    `${p.node} ${p.action}, which fails in virtual time.`,
-  "advice-bin-if-call-is-needed": "If the node needs that call, test it with --bin.",
+    `${p.node} ${p.action}, which virtual time does not support.`,
+  "advice-bin-if-call-is-needed": "If the node depends on that, test it with --bin.",
 
   // Output that is not a message, or too much of it
   "advice-print-only-messages": "Print only messages to stdout.",
