@@ -60,3 +60,9 @@ it.each([
 ])("lists no thread that %s", (_, waiters) => {
   expect(list(...waiters)).toEqual([]);
 });
+
+it("does not list an idle receiver that waits for the lock inside its channel", () => {
+  const receiver = waitAt(2, LOCK, { since: END });
+  const call = { ...receiver.call, callees: [...receiver.call.callees, RECEIVE] };
+  expect(list(waitAt(1, LOCK), { ...receiver, call })).toEqual(["1 mutex 1"]);
+});

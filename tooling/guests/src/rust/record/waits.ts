@@ -18,11 +18,14 @@ export interface Waiter extends ThreadSummary {
   readonly seemsToHoldLock: boolean;
 }
 
-/** The functions of std, parking_lot and crossbeam in which a thread waits. The first that is on the stack counts. */
+/**
+ * The functions of std, parking_lot and crossbeam in which a thread waits. The first that is on the stack counts, so
+ * the lock inside a channel is not taken for one of the author's.
+ */
 const WAITING_FUNCTIONS: readonly (readonly [GoroutineWait["on"], RegExp])[] = [
-  ["mutex", /\b(lock|read|write)_contended\b|\bparking_lot::raw_(mutex|rwlock)\b/],
   ["receive", /\b(mpmc|mpsc|crossbeam_channel)\b.*::recv\b/],
   ["send", /\b(mpmc|mpsc|crossbeam_channel)\b.*::send\b/],
+  ["mutex", /\b(lock|read|write)_contended\b|\bparking_lot::raw_(mutex|rwlock)\b/],
 ];
 
 /** Returns one fault for each line. The diagnostics decide whether a request has suffered. */
