@@ -8,6 +8,7 @@ import { getStatus, hasFailed, type Status } from "../run/status.ts";
 import { type Breach, findBreach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
+import { hasHungHandler } from "./hung-handlers.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./judge-hard-run.ts";
 import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
@@ -38,6 +39,8 @@ export interface Evidence extends Circumstances, LoadEvidence {
   readonly breach?: Breach;
   /** Whether the problem is a data race, and no result was wrong. */
   readonly isOnlyRace?: boolean;
+  /** Whether the problem is a handler that hangs at a lock, which the run itself only warns of. */
+  readonly hasHungHandler?: boolean;
   /** Whether no delay can have caused the problem, as with a crash or a duplicate id. */
   readonly isProven?: boolean;
   /** Why a hard run that is not valid proves nothing against the node. */
@@ -117,6 +120,10 @@ export function examineRun(
   if (!hasFailed(status) && hasMalformedReply(judged.findings))
     return { ...measured, problem: "malformed reply" };
   if (measured.problem !== null) return measured;
+
+  const mustNotHang = (kind === "hard" || planned.demandsAnswers === true) && !options.maelstromCompat;
+  if (mustNotHang && hasHungHandler(judged.run, options))
+    return { ...measured, problem: "blocked handler", hasHungHandler: true, isProven: true };
 
   const ignored = kind === "hard" ? null : findIgnoredRequests(judged.run);
   const breach = findBreach(challenge, judged) ?? (planned.demandsAnswers ? ignored : null);

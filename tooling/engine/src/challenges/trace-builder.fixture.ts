@@ -2,6 +2,7 @@
 import {
   type Datum,
   keyword,
+  type NodeFault,
   type Operation,
   type Run,
   runOfEvents,
@@ -54,6 +55,11 @@ export class TraceBuilder {
       { kind: "recv", at: at * 1e9, id },
     );
     return id;
+  }
+
+  fault(at: number, node: string, fault: NodeFault): this {
+    this.#events.push({ kind: "fault", at: at * 1e9, node, fault });
+    return this;
   }
 
   /** Returns the run, with its events sorted by time. */

@@ -1,6 +1,6 @@
 /** Stores the run that a verdict names, and reports on it. Experiments and shrinking happen here, after the verdict. */
 import { explainObjection, type Finding } from "@gossip-glomers/diagnostics";
-import { listLimitWitness, type Verdict } from "@gossip-glomers/engine";
+import { type Evidence, listLimitWitness, type Verdict } from "@gossip-glomers/engine";
 import {
   describeMissedLimits,
   describeNarrowPass,
@@ -59,7 +59,7 @@ export async function explainVerdict(
   const folder = shown.save(run);
   const { planned, evidence } = shown;
   const objection = findObjection(verdict, runs, run);
-  const lead = evidence.isOnlyRace ? null : (objection ?? findMalformedReply(run));
+  const lead = evidence.isOnlyRace ? null : (objection ?? findFailingWarning(run, evidence));
   const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
   const { shortfalls } = verdict;
   const row = { challenge: task.row.id, run: planned.name, outcome, shortfalls } as const;
@@ -118,10 +118,12 @@ function withOnlyFinding(run: CompletedRun, finding: Finding): CompletedRun {
   return { ...run, outcome: { ...outcome, judged } };
 }
 
-/** The findings of a valid run are warnings, of which only a malformed reply fails a challenge. */
-function findMalformedReply({ outcome }: CompletedRun): Finding | null {
-  if (outcome.kind === "crashed" || outcome.judged.status !== "valid") return null;
-  return outcome.judged.findings.find(({ kind }) => kind === "malformed-reply") ?? null;
+/** Of a run's warnings, only a handler that hangs at a lock and a malformed reply fail a challenge. */
+function findFailingWarning({ outcome }: CompletedRun, { hasHungHandler }: Evidence): Finding | null {
+  if (outcome.kind === "crashed") return null;
+  const { status, findings } = outcome.judged;
+  if (hasHungHandler) return findings.find(({ kind }) => kind === "blocked-handler") ?? null;
+  return status === "valid" ? (findings.find(({ kind }) => kind === "malformed-reply") ?? null) : null;
 }
 
 /**

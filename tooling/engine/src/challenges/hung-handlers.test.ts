@@ -1,0 +1,59 @@
+import type { GoroutineWait } from "@gossip-glomers/history";
+import { expect, it } from "vitest";
+import { hasHungHandler } from "./hung-handlers.ts";
+import { TraceBuilder } from "./trace-builder.fixture.ts";
+
+interface Scenario {
+  readonly sender?: string;
+  readonly on?: GoroutineWait["on"];
+  readonly waitSeconds?: number;
+  readonly seqKv?: "oldest";
+  readonly slowMs?: ReadonlyMap<string, number>;
+  readonly addEvents?: (trace: TraceBuilder) => unknown;
+}
+
+const END_SECONDS = 20;
+
+/** n0's handler of a `send` still waits when the run ends. */
+function judge(scenario: Scenario): boolean {
+  const { sender = "c1", on = "mutex", waitSeconds = 19, seqKv = "wrapping", slowMs = new Map() } = scenario;
+  const trace = new TraceBuilder();
+  const message = trace.message(1, sender, "n0", { type: "send", msg_id: 7 });
+  scenario.addEvents?.(trace);
+  const age = waitSeconds * 1e9;
+  const source = { file: "src/main.rs", line: 20, text: "let logs = LOGS.lock().unwrap();" };
+  const wait = { on, callee: "", age, source };
+  trace.fault(END_SECONDS, "n0", {
+    fault: "blocked-handler",
+    handlers: [{ message, age }],
+    wait,
+    holder: null,
+  });
+  return hasHungHandler(trace.run(), { seqKv, slowMs });
+}
+
+it("finds a client's request that waits for a lock until the end of a run without faults", () => {
+  expect(judge({})).toBe(true);
+});
+
+it.each<[string, Scenario]>([
+  [
+    "has replied",
+    { addEvents: (trace) => trace.message(1, "n0", "c1", { type: "send_ok", in_reply_to: 7 }) },
+  ],
+  ["has waited for less than a client does", { waitSeconds: 4 }],
+  ["serves another node", { sender: "n1" }],
+  ["waits for a channel", { on: "receive" }],
+  ["has met a partition", { addEvents: (trace) => trace.partition(0.5, { n0: ["n1"] }).heal(2) }],
+  ["is on a slow node", { slowMs: new Map([["n0", 50]]) }],
+  ["may be waiting for a stale seq-kv", { seqKv: "oldest" }],
+  [
+    "may be waiting for a loop that virtual time has slowed",
+    {
+      addEvents: (trace) =>
+        trace.fault(1, "n0", { fault: "unsupported", action: "polls", advice: "", isProbe: false }),
+    },
+  ],
+])("does not accuse a handler that %s", (_, scenario) => {
+  expect(judge(scenario)).toBe(false);
+});
