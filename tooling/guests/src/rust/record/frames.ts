@@ -3,17 +3,19 @@ import { resolve } from "node:path";
 import { getOrAdd, type SourceFile, type SourceLine } from "@gossip-glomers/history";
 import type { RustProgram } from "../program.ts";
 
-/** A place in one of the author's files. */
+/** A place in one of the project's files. */
 export interface Place {
   readonly source: SourceLine;
   readonly file: SourceFile;
   /** The offset into the file's text. */
   readonly offset: number;
+  /** Whether the file is the template's library, and so not the author's work. */
+  readonly isInLibrary: boolean;
 }
 
 export interface Frame {
   readonly name: string;
-  /** Absent in a library, and where the compiler has merged several lines into one instruction. */
+  /** Absent in a dependency, and where the compiler has merged several lines into one instruction. */
   readonly place?: Place;
 }
 
@@ -22,6 +24,9 @@ export type Stack = readonly Frame[];
 
 /** One function in the full format of std's `Backtrace`, with its location if it has one. */
 const SYMBOL = /^ *(?:\d+:)? *(?:0x[\da-f]+ - )?(\S.*)(?:\n +at (.+?):(\d+)(?::(\d+))?$)?/gm;
+
+/** The library that `glomers new` copies beside a node. Any crate may have a `lib.rs`, so its first line identifies it. */
+const TEMPLATE_LIBRARY = /^\/\/! Reads and writes messages: one JSON object per line, on stdin and stdout\./;
 
 export class FrameTable {
   readonly #program: Pick<RustProgram, "root" | "sources">;
@@ -57,7 +62,8 @@ function findPlace(file: SourceFile, line: number, column: number): Place | unde
   if (text === undefined || text.trimStart().startsWith("#[")) return undefined;
   const beforeColumn = Buffer.from(text).toString("utf8", 0, column - 1);
   const offset = [...lines.slice(0, line - 1), beforeColumn].join("\n").length;
-  return { source: { file: file.file, line, text: text.trim() }, file, offset };
+  const source = { file: file.file, line, text: text.trim() };
+  return { source, file, offset, isInLibrary: TEMPLATE_LIBRARY.test(file.text) };
 }
 
 /** Where a thread stands in the author's code. */
@@ -73,7 +79,7 @@ export interface Call {
 export function findCall(stack: Stack): Call | undefined {
   const callees: string[] = [];
   for (const { name, place } of stack) {
-    if (place !== undefined) return { source: place.source, caller: name, callees };
+    if (place !== undefined && !place.isInLibrary) return { source: place.source, caller: name, callees };
     if (/\bblock_on\b/.test(name)) return undefined;
     callees.push(name);
   }

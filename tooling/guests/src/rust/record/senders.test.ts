@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { FrameTable, findCall } from "./frames.ts";
+import { FrameTable, findCall, type Stack } from "./frames.ts";
 import { Senders, SourceReader } from "./senders.ts";
 
 const TEXT = `fn send(body: Body) { println!("{}", encode(body)) }
@@ -9,6 +9,9 @@ fn main() { serve(Broadcast { messages }) }
 #[derive(Serialize)]
 enum Body { #[serde(rename = "values")]
   ReadOk }`;
+
+const LIBRARY_TEXT = `//! Reads and writes messages: one JSON object per line, on stdin and stdout. Log to stderr.
+fn cas(&self) { self.call(json!({ "type": "cas" })) }`;
 
 /** As std prints them. The columns count bytes. */
 const BACKTRACES = {
@@ -21,10 +24,16 @@ const BACKTRACES = {
   main: "   0:     0x55 - node::main\n      at /node/src/main.rs:4:13\n",
   derived: "   0:     0x55 - node::serialize\n      at /node/src/main.rs:5:10\n",
   merged: "   0:     0x55 - node::handle\n      at /node/src/main.rs:0\n",
+  templateCas: "   0:     0x55 - node::Kv::cas\n      at /node/src/lib.rs:2:22\n",
+  ownCas: "   0:     0x55 - kv::Kv::cas\n      at /node/kv/src/lib.rs:2:22\n",
   runtime: "   0:     0x55 - tokio::runtime::Runtime::block_on\n",
 };
 
-const sources = new Map([["/node/src/main.rs", { file: "src/main.rs", text: TEXT }]]);
+const sources = new Map([
+  ["/node/src/main.rs", { file: "src/main.rs", text: TEXT }],
+  ["/node/src/lib.rs", { file: "src/lib.rs", text: LIBRARY_TEXT }],
+  ["/node/kv/src/lib.rs", { file: "kv/src/lib.rs", text: LIBRARY_TEXT.replace(/.*/, "//! My client.") }],
+]);
 const table = new FrameTable({ root: "/node", sources }, (index) => Object.values(BACKTRACES)[index] ?? "");
 
 const reader = new SourceReader(sources.values());
@@ -64,4 +73,15 @@ it("takes the caller's line for generated code, and for code that several lines 
 
 it("has no line for a thread that is in the runtime, between tasks", () => {
   expect(findCall(toStack("write", "runtime", "main"))).toBeUndefined();
+});
+
+it("names the author's call for a message that the template's library has built, or else no line", () => {
+  const find = (stack: Stack) => new Senders(reader).find(toMessage("cas"), stack);
+  expect(find(toStack("write", "templateCas", "read", "main"))).toEqual({ file: "src/main.rs", line: 2 });
+  expect(find(toStack("write", "templateCas"))).toBeUndefined();
+  expect(find(toStack("write", "ownCas", "read"))).toEqual({ file: "kv/src/lib.rs", line: 2 });
+});
+
+it("takes the author's call for a thread that is in the template's library", () => {
+  expect(findCall(toStack("templateCas", "serve"))?.source).toMatchObject({ file: "src/main.rs", line: 3 });
 });

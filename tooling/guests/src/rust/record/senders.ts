@@ -4,6 +4,8 @@
  *
  * A helper only passes its parameter on, so it is skipped, whatever its name. Neither a writer's loop nor a loop that
  * writes what handlers return builds a message, and the code that did is not on the stack. Such a message has no line.
+ *
+ * The template's library builds messages for its caller, as in `kv.cas(..)`. Their line is that of the author's call.
  */
 import { getOrAdd, type SourceFile, type SourceLocation } from "@gossip-glomers/history";
 import type { Place, Stack } from "./frames.ts";
@@ -61,7 +63,9 @@ export class Senders {
     }
     // `run(Broadcast { .. })` seems to be given a `broadcast`, but all other messages are written within it, too.
     const unshared = places.filter((place) => this.#writtenTypes.get(place) === type);
-    const sender = unshared.find((place) => this.#reader.listTypes(place).has(type));
+    const builder = unshared.find((place) => this.#reader.listTypes(place).has(type));
+    if (builder === undefined) return undefined;
+    const sender = places.slice(places.indexOf(builder)).find(({ isInLibrary }) => !isInLibrary);
     return sender && { file: sender.source.file, line: sender.source.line };
   }
 }
