@@ -2,7 +2,7 @@
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
 import { type Datum, type Operation, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { appendDeliveryOutcome } from "../steps/quoted-steps.ts";
-import { findReusedId } from "../steps/reused-ids.ts";
+import { findMistakableReply } from "../steps/reused-ids.ts";
 import type { MessageWording, Witness, WitnessOperation } from "../steps/witness-steps.ts";
 import { historyValue, phrase } from "../wording/phrase.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
@@ -69,7 +69,7 @@ function listContext(
   const { run, nodes } = missing.flow;
   if (rootCause === undefined || (run.deliveries.has(rootCause.id) && !endsInSilence))
     return nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...missing.arrivals.values()] : [];
-  const reply = findReusedId(run, rootCause)?.nextReply;
+  const reply = findMistakableReply(run, rootCause);
   const replies = reply === undefined ? [] : [reply];
   const senders = [...cited, ...messages].filter(({ id }) => run.drops.has(id)).map(({ src }) => src);
   const readers = operations.flatMap(({ operation }) => run.operationEvents.get(operation.index)?.node ?? []);

@@ -29,25 +29,41 @@ test("a node's reply is quoted in JSON", () => {
 });
 
 describe("a msg_id that a node used twice", () => {
-  function describeSecondUse({ to = "n2", isAnswered = true, hasRestarted = false }): string {
+  const ACK = { type: "relay_ok", in_reply_to: 2 };
+
+  /** n0 sends n1 a request, and then another one with the same id. */
+  function describeFirstUse({
+    to = "n2",
+    firstReply = "none",
+    isSecondAnswered = true,
+    hasRestarted = false,
+  }): string {
     const builder = new RunBuilder();
     const first = builder.send("n0", "n1", { type: "relay", value: 4, msg_id: 2 });
-    if (isAnswered) builder.send("n1", "n0", { type: "relay_ok", in_reply_to: 2 });
+    if (firstReply === "early error") builder.send("n1", "n0", { ...ACK, type: "error", code: 11 });
     if (hasRestarted) {
       builder.kill("n0");
       builder.start("n0");
     }
     builder.send("n0", to, { type: "relay", value: 4, msg_id: 2 });
+    if (isSecondAnswered) builder.send(to, "n0", ACK);
+    if (firstReply === "late ack") builder.send("n1", "n0", ACK);
+    if (firstReply === "late error") builder.send("n1", "n0", { ...ACK, type: "error", code: 11 });
     const run = runOfEvents(builder.events);
     return render(describeReusedId(run, [messageStep(run, first)]));
   }
 
-  test("is shown", () => {
-    expect(describeSecondUse({})).toBe("n0 used msg_id 2 for 2 different requests, among them message 0.");
+  test.each(["none", "late error"])("is shown if the other reply may mislead the node: %s", (firstReply) => {
+    expect(describeFirstUse({ firstReply })).toBe(
+      "n0 used msg_id 2 for 2 different requests, among them message 0.",
+    );
   });
 
-  test.each([{ to: "n1" }, { isAnswered: false }, { hasRestarted: true }])(
-    "is not shown for a retry, without a reply, or after a restart: %j",
-    (variant) => expect(describeSecondUse(variant)).toBe(""),
-  );
+  test.each([
+    ["for a retry", { to: "n1" }],
+    ["without a reply", { isSecondAnswered: false }],
+    ["after a restart", { hasRestarted: true }],
+    ["if the first request had its reply before the second was sent", { firstReply: "early error" }],
+    ["if both replies say the same", { firstReply: "late ack" }],
+  ])("is not shown %s", (_, variant) => expect(describeFirstUse(variant)).toBe(""));
 });

@@ -13,42 +13,38 @@ import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage } from "./arrange.ts";
 
-interface ReusedId {
-  readonly msgId: number;
-  /** The number of different requests that have it. */
-  readonly count: number;
-  /** The first reply to any of them that followed the message, and that its sender may have taken for its own. */
-  readonly nextReply: SendEvent | undefined;
-}
-
-/** Returns a line about the first request among the steps that shares its id, or none. */
+/** Returns a line about the first request among the steps whose reply its sender may have mistaken, or none. */
 export function describeReusedId(run: Run, steps: readonly Step[]): readonly Phrase[] {
-  for (const message of steps.flatMap((step) => findStepMessage(run, step) ?? [])) {
-    const reused = findReusedId(run, message);
-    if (reused === undefined) continue;
-    const { msgId, count } = reused;
-    return [phrase("detail-msg-id-reused", { node: message.src, msgId, count, messageId: message.id })];
-  }
-  return [];
+  const messages = steps.flatMap((step) => findStepMessage(run, step) ?? []);
+  const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
+  if (request === undefined) return [];
+  const msgId = Number(bodyField(request, "msg_id"));
+  const count = new Set(listRequestsWithSameId(run, request).map(identify)).size;
+  return [phrase("detail-msg-id-reused", { node: request.src, msgId, count, messageId: request.id })];
 }
 
-export function findReusedId(run: Run, message: SendEvent): ReusedId | undefined {
+/** Returns a reply to another request that was open at the same time with the same id, unless it equals this one's. */
+export function findMistakableReply(run: Run, request: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
-  if (!journal.isRequest(message) || isClient(message.src)) return undefined;
-  const msgId = Number(bodyField(message, "msg_id"));
-  const sharing = journal
-    .sentBy(message.src)
-    .filter((other) => bodyField(other, "msg_id") === msgId && journal.isRequest(other))
-    .filter((other) => !hasRestartedBetween(run, message, other));
-  // A retry may keep its id, and an id that no reply names has no effect.
-  const count = new Set(sharing.map(identifyRequest)).size;
-  const replies = sharing.flatMap((request) => journal.replyTo(request) ?? []);
-  if (count === 1 || replies.length === 0) return undefined;
-  return { msgId, count, nextReply: replies.find(({ id }) => id > message.id) };
+  if (!journal.isRequest(request) || isClient(request.src)) return undefined;
+  const own = journal.replyTo(request);
+  // A retry may keep its id.
+  return listRequestsWithSameId(run, request)
+    .filter((other) => identify(other) !== identify(request) && (own === undefined || other.id < own.id))
+    .flatMap((other) => journal.replyTo(other) ?? [])
+    .find((reply) => reply.id > request.id && (own === undefined || identify(reply) !== identify(own)));
 }
 
-function identifyRequest(request: SendEvent): string {
-  return `${request.dest} ${typeOf(request)} ${fingerprintFields(request)}`;
+function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  return journal
+    .sentBy(request.src)
+    .filter((other) => bodyField(other, "msg_id") === bodyField(request, "msg_id"))
+    .filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
+}
+
+function identify(message: SendEvent): string {
+  return `${message.dest} ${typeOf(message)} ${fingerprintFields(message)}`;
 }
 
 /** A new process counts from the start again. */
