@@ -11,7 +11,7 @@ export interface Task {
   readonly goal: string;
   /** Paragraphs with the other facts that a solution needs. */
   readonly details: readonly string[];
-  /** The key-value service that the part introduces or needs. */
+  /** The key-value store that the part introduces or needs. */
   readonly service?: ServiceName;
   /** What a pass requires, apart from the challenge's limits. */
   readonly conditions: readonly string[];
@@ -33,7 +33,7 @@ const EVERY_NUMBER_ARRIVES =
   "After a pause at the end of the run, a read on any node returns every acknowledged number, and none that no client has sent. Earlier reads may miss some.";
 
 const OWN_NUMBERS =
-  "A node answers from its own memory, and does not use the databases that the test offers for later challenges.";
+  "A node answers from its own memory, and does not use the key-value stores that the test offers for later challenges.";
 
 const EFFICIENT_BROADCAST: Pick<Task, "details" | "conditions"> = {
   details: [
@@ -59,7 +59,7 @@ const LOG_CONDITIONS = [
 ];
 
 const LIN_KV =
-  "`lin-kv` is a key-value *service*: a small database that the test runs for you. Nodes send it requests by that name, as they would to another node. It is *linearizable*: a read always returns the latest value.";
+  "`lin-kv` is a *key-value store* that the test runs for you. Nodes send it requests by that name, as they would to another node. It is *linearizable*: a read always returns the latest value.";
 
 const TRANSACTION_RULES =
   'Each step of `txn` is `["r", key, null]` or `["w", key, value]`, and keys and values are integers. Execute the steps in order. A key that nobody has written reads as `null`.';
@@ -68,7 +68,7 @@ const REPLICAS_MAY_DIFFER =
   "If a partition loses a write, or both nodes write a key at once, they may end with different values. That passes, with a warning.";
 
 const ALWAYS_AVAILABLE =
-  "Every transaction succeeds, even during a partition, and without the help of a key-value service.";
+  "Every transaction succeeds, even during a partition, and without the help of a key-value store.";
 
 const WRITES_ARRIVE =
   "While the network is whole, a write on one node can soon be read on the other, also if it overwrites a value.";
@@ -144,7 +144,7 @@ const TASKS: Readonly<Record<string, Task>> = {
       "To the sender, a lost message looks just like one that arrived. What would have to happen for it to know the difference?",
     idea: "Only a reply proves that a message arrived. Sending it a few more times does not, because the partition may last longer. So send it again and again, until the receiver acknowledges it.",
     outline: [
-      "Send `gossip` as an RPC. The receiver replies with `gossip_ok`, even if it already has the number.",
+      'Pass a number on in a message of your own, such as `{"type":"gossip","message":7}`, and send that as an RPC. The receiver replies with `gossip_ok`, even if it already has the number.',
       "If no reply comes within a second, send it again. Never give up.",
       "Do that in the background, with a task or a thread for each neighbour and number, so that no reply has to wait for it.",
     ],
@@ -170,15 +170,15 @@ const TASKS: Readonly<Record<string, Task>> = {
     outline: [
       "Keep the hub of 3d. For each neighbour, keep a list of the numbers that you have yet to send it.",
       "Put a new number on those lists, instead of sending it.",
-      "Every 300 ms, send each list that is not empty as one `gossip` message, and start a new list. Retry that message until it is acknowledged, as before.",
+      "Every 300 ms, send each list that is not empty as one message, and start a new list. Retry that message until it is acknowledged, as before.",
     ],
   },
   "4": {
-    goal: "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. The nodes share a small database, the *store* `seq-kv`, in which they can keep the counter.",
+    goal: "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. The nodes share a *key-value store*, `seq-kv`, in which they can keep the counter.",
     details: [
-      "`seq-kv` is a key-value *service*, which the test runs for you. Nodes send it requests by that name, as they would to another node. It starts empty. Partitions cut nodes off from each other, but never from the store.",
+      "The test runs the store for you. Nodes send requests to the name `seq-kv`, as they would to another node. It starts empty. Partitions cut nodes off from each other, but never from the store.",
       "The store is only *sequentially consistent*: it may answer a node’s read with a *stale* value, which another node has since replaced, and it may go on doing so. But a node never sees a state from before its own last change to the store, whichever key it changed. Writing the value that a key already has is no change.",
-      "The challenge means each add to be in the store before it is acknowledged. The test does not check that: it checks only the replies to clients.",
+      "A node should write each add to the store before it acknowledges that add. The test does not check that: it checks only the replies to clients.",
     ],
     service: "seq-kv",
     conditions: [

@@ -72,7 +72,7 @@ Exit codes:
     if (row === undefined) {
       lines.push("Test it with", project.testCommand);
     } else {
-      lines.push("README.md shows how to send messages, run periodic tasks and call the key-value services.");
+      lines.push("README.md shows how to send messages, run periodic tasks and call the key-value stores.");
       lines.push(
         "This command tests it, and with --watch again after each change:",
         buildLoopCommand(row, folder, context),

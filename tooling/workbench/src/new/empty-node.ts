@@ -90,7 +90,7 @@ function renderServer(title: string, requests: readonly Request[], workload: Wor
   });
   return `/**
  * ${title} A handler may be async, and returns the fields of its reply, without
- * \`type\`. README.md shows messages of your own, RPCs, timers and the key-value services.
+ * \`type\`. README.md shows messages of your own, RPCs, timers and the key-value stores.
  */
 import { ${contract}, type Node, RpcError } from "@gossip-glomers/protocol";
 

@@ -1,4 +1,4 @@
-/** Shows the JSON of a key-value service in the nodes of the challenges that use one. */
+/** Shows the JSON of a key-value store in the nodes of the challenges that use one. */
 import type { ServiceName, WorkloadName } from "@gossip-glomers/protocol";
 import { formatExamples, serviceReferences } from "@gossip-glomers/protocol/reference";
 
@@ -12,12 +12,12 @@ export const SERVICE_OF_WORKLOAD: { readonly [workload in WorkloadName]?: Servic
 export function renderServiceComment(service: ServiceName, marker: string): string {
   const examples = serviceReferences[service].rpcs.flatMap(formatExamples);
   const lines = [
-    `Nodes can share state in the key-value service "${service}". README.md shows the library's client for it.`,
+    `Nodes can share state in the key-value store "${service}". README.md shows the library's client for it.`,
     "These are the bodies of its messages:",
     "",
     ...examples.map((example) => `  ${example}`),
     "",
-    "`glomers workloads seq-kv` and `glomers workloads lin-kv` print what each service guarantees.",
+    "`glomers workloads seq-kv` and `glomers workloads lin-kv` print what each store guarantees.",
   ];
   return lines.map((line) => `${`${marker} ${line}`.trimEnd()}\n`).join("");
 }

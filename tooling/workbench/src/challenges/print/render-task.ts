@@ -145,7 +145,7 @@ export function renderHint(row: Challenge, number: number, screen: Screen): stri
   const nextTitle = HINT_TITLES[number];
   const ending =
     nextTitle === undefined
-      ? `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a service in your language.`
+      ? `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a key-value store in your language.`
       : layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(row, number + 1)}`, screen);
   return [
     bold(`Hint ${number} of ${HINT_COUNT} for ${nameChallenge(row)}: ${HINT_TITLES[number - 1]}`),
