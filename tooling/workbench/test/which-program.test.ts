@@ -99,18 +99,18 @@ describe("in a folder with code, challenges", () => {
   });
 
   it.each([
-    ["echo.mjs", 1],
-    ["./echo.mjs", 1],
-    ["~/bin/echo", 254],
+    ["echo.mjs", 1, "a command in test.sh:1 runs it"],
+    ["./echo.mjs", 1, "a command in test.sh:1 runs it"],
+    ["~/bin/echo", 254, "a command in test.sh:1 points to it"],
   ])(
     "calls a program that does not start a guess, unless the owner's command has its path: %s",
-    async (bin, expected) => {
+    async (bin, expected, reason) => {
       const path = createProject({
         "echo.mjs": LIBRARY,
         "test.sh": `maelstrom test -w echo --bin ${bin} --node-count 1`,
       });
       const { code, out } = await glomers(path, "challenges", "1");
-      expect(out).toContain("(a command in test.sh:1 runs it)");
+      expect(out).toContain(`(${reason})`);
       expect(out.includes("only a guess")).toBe(expected === 254);
       expect(code).toBe(expected);
     },
@@ -228,7 +228,7 @@ describe("the commands in a repository's files", () => {
     writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });
     const { out } = await glomers(path, "challenges");
     expect(out).toMatch(
-      new RegExp(`^1 +--module echo\\.mjs +a command in ${name}:\\d+ runs it$.*^Passed +1$`, "ms"),
+      new RegExp(`^1 +--module echo\\.mjs +a command in ${name}:\\d+ points to it$.*^Passed +1$`, "ms"),
     );
     expect(existsSync(join(path, "ran"))).toBe(false);
   });

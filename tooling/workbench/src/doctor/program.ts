@@ -28,7 +28,7 @@ function examineTable(folder: Folder, directory: string): readonly Finding[] {
   const findings = listAssignments(table).map(({ program, rows: own }) => {
     const error = program.entry.build === undefined ? findPathError(program, directory) : null;
     if (error !== null) return failed("program", { what: error.message });
-    return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program)}`);
+    return ok("program", `for ${own.map(({ id }) => id).join(", ")}: ${describeProgram(program, true)}`);
   });
   const unclear = listOpenQuestions(table).map(([row]) => row.id);
   if (unclear.length === 0) return findings;

@@ -1,4 +1,5 @@
 /** Says which program was chosen, and why. */
+import { basename } from "node:path";
 import { type Subject, shellQuote, toSubjectArguments } from "@gossip-glomers/engine";
 import type { ResultProgram } from "@gossip-glomers/report/terminal";
 import type { Context } from "../cli/context.ts";
@@ -12,12 +13,15 @@ export function formatSubject(subject: Subject): string {
   return [...toSubjectArguments(subject), ...args].map(shellQuote).join(" ");
 }
 
-export function describeEvidence(evidence: Evidence | null): string {
+/** @param source - the module that is tested. The owner's command may run a build of it, or a script that starts it. */
+export function describeEvidence(evidence: Evidence | null, source?: string): string {
   switch (evidence?.kind) {
     case "command": {
-      const { file, line, variables } = evidence.command;
-      const omission = variables.omitted.length === 0 ? "" : `, but without ${variables.omitted.join(", ")}`;
-      return `a command in ${file}:${line} runs it${omission}`;
+      const { file, line, bin, variables } = evidence.command;
+      const isIndirect = source !== undefined && basename(source) !== basename(bin);
+      const reason = `a command in ${file}:${line} ${isIndirect ? "points to it" : "runs it"}`;
+      if (variables.omitted.length === 0) return reason;
+      return `${reason}, but ${isIndirect ? "it runs " : ""}without ${variables.omitted.join(", ")}`;
     }
     case "template":
       if (evidence.rival === null) return "this project's node";
@@ -34,20 +38,27 @@ export function describeEvidence(evidence: Evidence | null): string {
   }
 }
 
-/** Returns why the program was chosen, and each tool that its options do not show. May be empty. */
-export function explainChoice({ origin, configLine, guess, entry, subject, build }: ChosenProgram): string {
+/**
+ * Returns why the program was chosen, and each tool that its options do not show. May be empty.
+ *
+ * @param isForJson - keeps the wording that `doctor --json` has released
+ */
+export function explainChoice(program: ChosenProgram, isForJson = false): string {
+  const { origin, configLine, guess, entry, subject, build } = program;
+  const source = entry.kind === "module" && !isForJson ? entry.file : undefined;
   const notes: string[] = [];
   if (configLine !== undefined) notes.push(`${CONFIG_FILE}:${configLine}`);
   if (origin === "remembered") notes.push("remembered for this folder");
-  if (guess?.isTemplate) notes.push(describeEvidence(guess.evidence ?? { kind: "template", rival: null }));
-  else if (guess !== null) notes.push(describeEvidence(guess.evidence));
+  if (guess?.isTemplate)
+    notes.push(describeEvidence(guess.evidence ?? { kind: "template", rival: null }, source));
+  else if (guess !== null) notes.push(describeEvidence(guess.evidence, source));
   if (build !== null && entry.build === undefined) notes.push(`built with ${build.words[0]}`);
   else if (entry.file !== subject.file) notes.push(`run with ${subject.file.split(" ")[0]}`);
   return notes.join("; ");
 }
 
-export function describeProgram(program: ChosenProgram): string {
-  const explanation = explainChoice(program);
+export function describeProgram(program: ChosenProgram, isForJson = false): string {
+  const explanation = explainChoice(program, isForJson);
   return formatSubject(program.entry) + (explanation === "" ? "" : `   (${explanation})`);
 }
 
