@@ -19,6 +19,7 @@ export {
 } from "./challenges/evidence.ts";
 export {
   type Baseline,
+  describeMeasure,
   formatRequirement,
   type Grade,
   gradeRun,

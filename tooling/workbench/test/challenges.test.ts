@@ -71,7 +71,7 @@ describe("glomers challenges", () => {
   it("fails if one row does", async () => {
     const { code, out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual");
     expect(out).toMatch(/^3b .*: FAIL, /m);
-    expect(out).toContain("✗ invalid");
+    expect(out).toContain("✗ incorrect behaviour");
     expect(out).toContain("1 part passed, 1 failed.");
     expect(code).toBe(1);
   });
@@ -97,7 +97,7 @@ describe("glomers challenges", () => {
       "current",
       "latest",
     ]);
-    expect(out).toMatch(/✗ 3b .*invalid in the smoke run\n\n✗ 3b +No client ever read/);
+    expect(out).toMatch(/✗ 3b .*incorrect behaviour in the smoke run\n\n✗ 3b +No client ever read/);
     expect(out).toMatch(/More {8}glomers check kept\/broadcast\//);
   });
 });

@@ -41,7 +41,7 @@ function run(command: string, mode: string, seed = 1) {
 describe("a row fails", () => {
   it("if its node needs a fresh seq-kv, with the reason and a command that repeats the hard run", async () => {
     const { code, out } = await run("challenges 4 --verbose", "plain-read", LUCKY_COUNTER_SEED);
-    expect(out).toContain("invalid in the stale reads run");
+    expect(out).toContain("incorrect behaviour in the stale reads run");
     expect(out.replace(/\s+/g, " ")).toContain("seq-kv is as stale as it may be");
     expect(code).toBe(1);
 
@@ -52,18 +52,22 @@ describe("a row fails", () => {
   });
 
   it.each([
-    ["4", "lost-update", /invalid in the (smoke|stale reads|contention) run/],
-    ["3c", "no-retry", /invalid in the healed partition run/],
-    ["3d", "no-retry", /invalid in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
-    ["3e", "no-retry", /invalid in the healed partition run.*\sbuilds\son\s3d,\swhose\spage\sasks/s],
-    ["3b", "hangs-late", /✗ 3b .* invalid$.*n1 (stopped answering|never answered)/ms],
+    ["4", "lost-update", /incorrect behaviour in the (smoke|stale reads|contention) run/],
+    ["3c", "no-retry", /incorrect behaviour in the healed partition run/],
+    ["3d", "no-retry", /incorrect behaviour in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
+    [
+      "3e",
+      "no-retry",
+      /incorrect behaviour in the healed partition run.*\sbuilds\son\s3d,\swhose\spage\sasks/s,
+    ],
+    ["3b", "hangs-late", /✗ 3b .* incorrect behaviour$.*n1 (stopped answering|never answered)/ms],
     ["6b", "waits-for-service", /transactions through a service in the \w+ run.*not totally available/s],
     ["3c", "values-in-service", /values kept in a service in the smoke run/],
     ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
-    ["4", "fails-on-missing-key", /invalid in the smoke run.*never written gives error 20/s],
+    ["4", "fails-on-missing-key", /incorrect behaviour in the smoke run.*never written gives error 20/s],
     ["4", "ignores-adds", /in the healthy cluster run.*n1 and n2 never answered an add\./s],
-    ["5b", "steps-over-gap", /invalid in the slow node run/],
-    ["3a", "unwritten", /invalid in the smoke run/],
+    ["5b", "steps-over-gap", /incorrect behaviour in the slow node run/],
+    ["3a", "unwritten", /incorrect behaviour in the smoke run/],
     ["1", "sometimes-malformed", /✗ 1 .* malformed reply$/m],
   ])("%s: %s", async (row, mode, reason) => {
     const { code, out } = await run(`challenges ${row} --verbose`, mode);
@@ -79,7 +83,7 @@ describe("a row fails", () => {
 
   it("only in the official run with --official", async () => {
     const { out } = await run("challenges 3a --official --verbose", "unwritten");
-    expect(out).toMatch(/✗ 3a .* invalid$/m);
+    expect(out).toMatch(/✗ 3a .* incorrect behaviour$/m);
   });
 });
 

@@ -61,7 +61,7 @@ describe.concurrent("glomers maelstrom challenges", () => {
     expect(out).toMatch(
       /✓ 1 {5}[\d.]+ s {3}no messages between nodes {3}store\/maelstrom\/1\/store\/echo\/\S+\n.* {2}warning: n0 sent nothing more after 1\./s,
     );
-    expect(out).toMatch(/✗ 2 {5}[\d.]+ s {3}invalid/);
+    expect(out).toMatch(/✗ 2 {5}[\d.]+ s {3}incorrect behaviour/);
     expect(out).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");
     expect(out).toContain("INVALID  No generate ever succeeded");
     expect(out).toContain("Output   store/maelstrom/2/output.log");

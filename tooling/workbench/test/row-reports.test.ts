@@ -71,8 +71,18 @@ it("the row adds one field to check --json, and a damaged file only takes that a
 it("an invalid run keeps its own headline, and names its row", async () => {
   const { directory } = await runRow("3a", "unwritten");
   const { code, out } = await glomers(directory, "check", "store/latest");
-  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a failed: invalid in the smoke run\.$/ms);
+  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a failed: incorrect behaviour in the smoke run\.$/ms);
+  expect(out).toMatch(/\(operation \d+, .*^Numbers +"operation N" is entry N /ms);
   expect(code).toBe(1);
+});
+
+it("an error in reply to the setup is no crash on the screen, although scripts are still told so", async () => {
+  const { directory, out } = await runRow("3a", "refuses-topology");
+  const checked = await glomers(directory, "check", "store/latest");
+  for (const text of [out, checked.out])
+    expect(text).toContain("a node could not be set up in the smoke run");
+  const { row } = JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
+  expect(row.shortfalls).toEqual(["crash in the smoke run"]);
 });
 
 it("a pass counts the requests that were never answered", async () => {

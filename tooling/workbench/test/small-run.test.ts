@@ -164,6 +164,6 @@ test.each([
     directory.path,
     ..."challenges 4 --module server.mjs --seed 1".split(" "),
   );
-  expect(out).toMatch(/✗ invalid in the smoke run.*but the adds sum to/s);
+  expect(out).toMatch(/✗ incorrect behaviour in the smoke run.*but the adds sum to/s);
   expect([code, out.includes("in a simpler run")]).toEqual([1, true]);
 });

@@ -84,6 +84,19 @@ describe("a hard run", () => {
     });
   });
 
+  it.each<[Facts, string, string]>([
+    [invalid, "invalid", "incorrect behaviour"],
+    [race, "invalid", "data race"],
+    [crashed, "crash", "crash"],
+    [{ ...crashed, stoppedBy: "failed setup" }, "crash", "a node could not be set up"],
+    [{ ...crashed, stoppedBy: "other error" }, "crash", "the test stopped"],
+  ])("with %j has the shortfall %s for scripts, and %s on the screen", (smoke, fixed, plain) => {
+    expect(play("3d", { smoke })).toMatchObject({
+      shortfalls: [`${fixed} in the smoke run`],
+      screenShortfalls: [`${plain} in the smoke run`],
+    });
+  });
+
   it("is not judged if load explains its failure", () => {
     expect(play("3d", { smoke: { ...invalid, ...overloaded } }).outcome).toBe("not judged");
   });

@@ -6,7 +6,7 @@
  */
 import type { Breach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
-import type { Evidence, MetricEntries } from "./evidence.ts";
+import { type Evidence, type MetricEntries, PROBLEMS_BY_STATUS } from "./evidence.ts";
 import { type Grade, gradeRun } from "./grade.ts";
 import { describeWait, excuseMisses } from "./machine-load.ts";
 import { findNarrowPass, type NarrowPass } from "./narrow-pass.ts";
@@ -15,6 +15,8 @@ import type { PlannedRun, RunName } from "./plan.ts";
 /** Plain data, so that a child process can send it. Text, JSON, JUnit and the exit code derive from it. */
 export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   readonly outcome: "passed" | "failed" | "not judged";
+  /** The shortfalls in a newcomer's words. Scripts read `shortfalls`, so their wording is fixed. */
+  readonly screenShortfalls: readonly string[];
   /** The run to show: the one that has failed, or else the official one. */
   readonly run: RunName;
   readonly breach: Breach | null;
@@ -52,10 +54,11 @@ export function decide(challenge: Challenge, evidence: readonly Evidence[]): Ver
   if (shown === undefined) throw new Error(`decide: the official run of ${challenge.id} is missing`);
 
   const limits = official === undefined ? null : gradeFigures(challenge, official);
-  const problems = failed === undefined ? [] : [describeProblem(failed)];
+  const misses = limits?.shortfalls ?? [];
   const facts = {
     run: shown.run,
-    shortfalls: [...problems, ...(limits?.shortfalls ?? [])],
+    shortfalls: failed === undefined ? misses : [appendRun(failed.problem, failed), ...misses],
+    screenShortfalls: failed === undefined ? misses : [appendRun(explainProblem(failed), failed), ...misses],
     missed: limits?.missed ?? [],
     breach: shown.breach ?? null,
     metrics: official?.metrics ?? shown.metrics.filter(([name]) => name === "availability"),
@@ -72,7 +75,8 @@ export function decide(challenge: Challenge, evidence: readonly Evidence[]): Ver
   if (delayed?.machineLoad) {
     const reason = `timers were up to ${Math.ceil(delayed.machineLoad.latestMs)} ms late`;
     const doubt: Doubt = { kind: "load", reason };
-    return { ...facts, outcome: "not judged", shortfalls: ["a late reply"], doubt };
+    const shortfalls = ["a late reply"];
+    return { ...facts, outcome: "not judged", shortfalls, screenShortfalls: shortfalls, doubt };
   }
   const narrowPass = findNarrowPass(challenge, new Map(facts.metrics));
   return { ...facts, outcome: "passed", narrowPass, doubt: null };
@@ -83,7 +87,14 @@ function hasWrongResult({ problem, isOnlyRace }: Evidence): boolean {
   return problem !== null && !isOnlyRace;
 }
 
-function describeProblem({ problem, run }: Evidence): string {
+function explainProblem({ problem, stoppedBy, isOnlyRace }: Evidence): string | null {
+  if (stoppedBy === "failed setup") return "a node could not be set up";
+  if (stoppedBy === "other error") return "the test stopped";
+  if (isOnlyRace) return "data race";
+  return problem === PROBLEMS_BY_STATUS.invalid ? "incorrect behaviour" : problem;
+}
+
+function appendRun(problem: string | null, { run }: Evidence): string {
   return run === "official" ? `${problem}` : `${problem} in the ${run} run`;
 }
 

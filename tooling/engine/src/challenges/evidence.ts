@@ -30,6 +30,8 @@ export interface Evidence extends Circumstances, LoadEvidence {
   readonly status: Status;
   /** Why the run fails the challenge, in a few words, or null. Missed limits are for `decide` to find. */
   readonly problem: string | null;
+  /** What ended a run that could not be judged. Its problem is a crash, although every node may still be running. */
+  readonly stoppedBy?: "failed setup" | "other error";
   readonly metrics: MetricEntries;
   /** Whether the run was stopped for its messages. Its only metric is then a lower bound on those. */
   readonly isOverBudget?: boolean;
@@ -105,7 +107,8 @@ export function examineRun(
     isProven: isNodesFault(outcome),
     ...(kind === "hard" ? examineHardRun(outcome, options) : { problem: nameProblem(outcome) }),
   };
-  if (outcome.kind === "crashed") return evidence;
+  if (outcome.kind === "crashed")
+    return { ...evidence, stoppedBy: outcome.hasSetupFailed ? "failed setup" : "other error" };
 
   const { judged } = outcome;
   const measured: Evidence = {

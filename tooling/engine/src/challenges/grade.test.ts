@@ -113,6 +113,7 @@ describe("a requirement is undecided, and not a shortfall", () => {
       passed: true,
       unjudged: [],
       comparisons: ["more efficient than 5b: msgs/op 0.05 against 0.9 in 5b of ../log"],
+      screenComparisons: ["more efficient than 5b: 0.05 messages per operation, against 0.9 in 5b of ../log"],
     });
     expect(compare(0.05)).toMatchObject({
       passed: true,

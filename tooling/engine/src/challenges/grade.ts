@@ -1,7 +1,7 @@
 /** Grades a run against the requirements of its challenge. */
 import type { Validity } from "@gossip-glomers/checkers";
 import { type Challenge, listRequirements, type Requirement } from "./challenges.ts";
-import { formatMetric, type Metrics } from "./metrics.ts";
+import { formatMetric, type MetricName, type Metrics } from "./metrics.ts";
 
 export interface Grade {
   readonly passed: boolean;
@@ -13,6 +13,8 @@ export interface Grade {
   readonly unjudged: readonly string[];
   /** One line for each comparison with another challenge, with both figures. None of them fails the run. */
   readonly comparisons: readonly string[];
+  /** The same lines in a newcomer's words. Scripts read `comparisons`, so their wording is fixed. */
+  readonly screenComparisons: readonly string[];
 }
 
 /** The run of another challenge to compare with. */
@@ -32,8 +34,8 @@ export const noOtherMetrics: LookUpMetrics = (id) => `row ${id} was not run`;
 
 type Evaluation =
   | { readonly status: "met" }
-  | { readonly status: "missed"; readonly text: string }
-  | { readonly status: "undecided" | "compared"; readonly text: string };
+  | { readonly status: "missed" | "undecided"; readonly text: string }
+  | { readonly status: "compared"; readonly text: string; readonly screenText: string };
 
 /**
  * A run passes if it is valid and misses no requirement. A missing metric is a shortfall, so that a challenge
@@ -48,12 +50,12 @@ export function gradeRun(
   const shortfalls = new Set<string>();
   const missed: Requirement[] = [];
   const unjudged = new Set<string>();
-  const comparisons: string[] = [];
+  const comparisons: { readonly text: string; readonly screenText: string }[] = [];
   if (valid !== true) shortfalls.add(valid === false ? "invalid" : "validity unknown");
   for (const requirement of listRequirements(challenge)) {
     const evaluation = evaluate(requirement, metrics, lookUpMetrics);
     if (evaluation.status === "undecided") unjudged.add(evaluation.text);
-    if (evaluation.status === "compared") comparisons.push(evaluation.text);
+    if (evaluation.status === "compared") comparisons.push(evaluation);
     if (evaluation.status !== "missed") continue;
     shortfalls.add(evaluation.text);
     missed.push(requirement);
@@ -63,7 +65,8 @@ export function gradeRun(
     shortfalls: [...shortfalls],
     missed,
     unjudged: [...unjudged],
-    comparisons,
+    comparisons: comparisons.map(({ text }) => text),
+    screenComparisons: comparisons.map(({ screenText }) => screenText),
   };
 }
 
@@ -98,10 +101,18 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   if (bound === undefined || bound === null) {
     return { status: "undecided", text: `${label}: ${baseline.name} has no ${measure}` };
   }
-  const figures = `${measured} against ${formatMetric(measure, bound)} in ${baseline.name}`;
-  if (baseline.isSameProgram) {
-    return { status: "compared", text: `warning: not ${label}: ${figures}, which ran the same code` };
-  }
-  const text = value < bound ? `${label}: ${figures}` : `warning: not ${label}: ${figures}`;
-  return { status: "compared", text };
+  const verdict = value < bound && !baseline.isSameProgram ? label : `warning: not ${label}`;
+  const caveat = baseline.isSameProgram ? ", which ran the same code" : "";
+  const comparison = `against ${formatMetric(measure, bound)} in ${baseline.name}${caveat}`;
+  return {
+    status: "compared",
+    text: `${verdict}: ${measured} ${comparison}`,
+    screenText: `${verdict}: ${describeMeasure(measure, value)}, ${comparison}`,
+  };
+}
+
+/** `1.65 messages per operation`, or `max latency 299 ms` */
+export function describeMeasure(measure: MetricName, value: number): string {
+  const amount = formatMetric(measure, value);
+  return measure === "msgs/op" ? `${amount} messages per operation` : `${measure} ${amount}`;
 }

@@ -5,7 +5,7 @@
 import type { Finding } from "@gossip-glomers/diagnostics";
 import { type Files, joinPath } from "@gossip-glomers/history";
 import { readJson } from "./json-file.ts";
-import { isText, listOf, nullable, objectWith } from "./shapes.ts";
+import { isText, listOf, nullable, objectWith, optional } from "./shapes.ts";
 import { isFinding } from "./stored-findings.ts";
 
 export const ROW_FILE = "row.json";
@@ -18,6 +18,8 @@ export interface StoredRow {
   readonly outcome: "failed" | "not judged";
   /** A few words for each reason, as in the table of results. */
   readonly shortfalls: readonly string[];
+  /** The same in a newcomer's words. Earlier releases did not store them. */
+  readonly screenShortfalls?: readonly string[];
   /** The finding that fails the row, or null if the run's own first error does. */
   readonly finding: Finding | null;
 }
@@ -33,6 +35,7 @@ const hasRowShape = objectWith({
   run: isText,
   outcome: (value) => value === "failed" || value === "not judged",
   shortfalls: listOf(isText),
+  screenShortfalls: optional(listOf(isText)),
   finding: nullable(isFinding),
 });
 

@@ -1,14 +1,19 @@
 import { CHALLENGES, gradeRun, type ReportedMetricName } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { renderResults, renderRows } from "./challenge-table.ts";
+import { renderResults, renderResultsMarkdown, renderRows, resultsToJson } from "./challenge-table.ts";
 import type { RowResult } from "./row-result.ts";
 
-function createResults(id: string, figures: readonly [ReportedMetricName, number][]): RowResult[] {
+function createResults(
+  id: string,
+  figures: readonly [ReportedMetricName, number][],
+  notes: readonly string[] = [],
+): RowResult[] {
   return CHALLENGES.filter((row) => row.id === id).map((row) => {
     const measured = new Map(figures);
     const judgement = gradeRun(row, true, measured);
     const outcome = judgement.passed ? "passed" : "failed";
-    return { row, outcome, measures: measured, judgement, tookMs: 31_250, notes: [] };
+    const screen = { shortfalls: judgement.shortfalls, notes };
+    return { row, outcome, measures: measured, judgement, tookMs: 31_250, notes, screen };
   });
 }
 
@@ -38,15 +43,17 @@ describe("renderResults", () => {
   });
 
   it("does not mark a row as failed if the machine was too busy", () => {
-    const results = createResults("3d", [
+    const figures: [ReportedMetricName, number][] = [
       ["msgs/op", 1.04],
       ["median latency", 285],
       ["max latency", 799],
-    ]).map((result) => ({
-      ...result,
-      notes: ["the machine was too busy for a verdict"],
-      outcome: "not judged" as const,
-    }));
+    ];
+    const results = createResults("3d", figures, ["the machine was too busy for a verdict"]).map(
+      (result) => ({
+        ...result,
+        outcome: "not judged" as const,
+      }),
+    );
     const text = renderResults(results, options);
     expect(text).toMatch(/^3d .*: not judged, /);
     expect(text).toContain("? max latency < 600 ms, not 799 ms");
@@ -70,6 +77,19 @@ describe("renderResults", () => {
       "1     echo: FAIL, It threw …",
     );
   });
+});
+
+it("only the terminal has the screen's words, because scripts read the JSON and the Markdown", () => {
+  const screen = { shortfalls: ["a plain shortfall"], notes: ["a plain note"] };
+  const results = createResults("2", [["server messages", 3]], ["a fixed note"]).map((result) => ({
+    ...result,
+    screen,
+  }));
+  expect(renderResults(results, options)).toMatch(/a plain shortfall\s+a plain note/);
+  for (const text of [JSON.stringify(resultsToJson(results)), renderResultsMarkdown("title", results, {})]) {
+    expect(text).toMatch(/not 3.*a fixed note/s);
+    expect(text).not.toContain("plain");
+  }
 });
 
 it("renderRows lists every row with its arguments", () => {

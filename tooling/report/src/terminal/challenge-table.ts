@@ -81,7 +81,7 @@ function renderResult(result: RowResult, { columns, palette }: Style): readonly 
   return [
     `${title}, ${formatSeconds(result.tookMs * NS_PER_MS)}`,
     ...renderRequirements(result.row, columns),
-    ...describeResult(result, describeMeasures).map((line, index) =>
+    ...describeResult(result, describeMeasures, result.screen).map((line, index) =>
       renderField(index === 0 ? "  Result" : "", line, columns),
     ),
   ];
@@ -135,13 +135,14 @@ function renderLegend(rows: readonly Challenge[], columns: number): readonly str
 
 /** Returns the measurements as the first line, then what was missed or not judged, then the notes. */
 function describeResult(
-  { row, outcome, judgement, measures, notes }: CompletedRow,
+  { row, outcome, judgement, measures }: CompletedRow,
   wordMeasures: typeof describeMeasures,
+  { shortfalls, notes }: CompletedRow["screen"],
 ): readonly string[] {
   const isInconclusive = outcome === "not judged";
   const measured = wordMeasures(row, measures);
   const lines = measured === "" ? [] : [measured];
-  for (const shortfall of judgement.shortfalls) lines.push(`${isInconclusive ? "?" : "✗"} ${shortfall}`);
+  for (const shortfall of shortfalls) lines.push(`${isInconclusive ? "?" : "✗"} ${shortfall}`);
   for (const reason of judgement.unjudged) lines.push(`not judged: ${reason}`);
   return [...lines, ...notes];
 }
@@ -179,9 +180,10 @@ export function renderResultsMarkdown(
     const { row, outcome } = result;
     const challenge = [row.id, row.what, describeLimit(row), describeRequirements(row, row.targets)];
     if ("reason" in result) return [...challenge, result.reason, outcome, "", ""];
+    const wording = { shortfalls: result.judgement.shortfalls, notes: result.notes };
     return [
       ...challenge,
-      describeResult(result, formatMeasures).join("\n"),
+      describeResult(result, formatMeasures, wording).join("\n"),
       outcome,
       formatSeconds(result.tookMs * NS_PER_MS),
       programs[row.id] ?? "",

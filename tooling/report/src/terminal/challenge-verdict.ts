@@ -7,6 +7,7 @@ import type { Validity } from "@gossip-glomers/checkers";
 import { explainLatency, explainMessageCost, type Phrase, render } from "@gossip-glomers/diagnostics";
 import {
   type Challenge,
+  describeMeasure,
   excuseMisses,
   findNarrowPass,
   formatMetric,
@@ -101,11 +102,6 @@ export function describeNarrowPass(pass: NarrowPass | null): ResultFinding | nul
     `On some machines, Maelstrom's clients send fewer requests. If they sent ${pass.fewerOperationsPercent} % fewer ` +
     `and your nodes still sent as many messages, that would be ${projected} per operation.`;
   return { ...describeMessage("narrow-pass", headline), severity: "warning", cause };
-}
-
-function describeMeasure(measure: MetricName, value: number): string {
-  const amount = formatMetric(measure, value);
-  return measure === "msgs/op" ? `${amount} messages per operation` : `${measure} ${amount}`;
 }
 
 /** Explains why a broadcast missed these limits, as far as its messages show. */

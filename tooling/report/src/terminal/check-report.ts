@@ -40,6 +40,10 @@ const MAX_DIFFERENCE_LENGTH = 80;
 const MAX_DIFFERENCES_PER_ROW = 5;
 const EMPTY_CELL = "–";
 
+/** Without this, "operation 131" seems to contradict "63 operations" in the same report. */
+const OPERATION_NUMBERS =
+  '"operation N" is entry N of the run\'s history.edn, which has one entry for each request of a client, each reply and each fault, counted from 0.';
+
 export interface NamedRun {
   /** The run's path, as the user would type it. */
   readonly name: string;
@@ -83,6 +87,8 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     fields.push(renderField("Run", `${summary}.`, columns));
   fields.push(...renderStatistics(checked, latencies, columns));
   fields.push(...renderAnomalyNames(results, palette));
+  const citesOperations = findings[0]?.story.steps.some(({ operation }) => operation !== undefined);
+  if (citesOperations && !isBareHistory) fields.push(renderField("Numbers", OPERATION_NUMBERS, columns));
   // The debugger replays messages, which not every stored run has.
   if (options.debugCommand !== null && checked.run.events.some(({ kind }) => kind === "send")) {
     fields.push(renderField("Debug", options.debugCommand));
@@ -111,7 +117,9 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   ]);
 }
 
-function describeRow({ challenge, outcome, shortfalls, finding }: StoredRow): string {
+function describeRow(row: StoredRow): string {
+  const { challenge, outcome, finding } = row;
+  const shortfalls = row.screenShortfalls ?? row.shortfalls;
   const verdict = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}: ${shortfalls.join("; ")}.`;
   return escapeControls(
     finding === null ? verdict : `${verdict} A challenge asks for more than a valid history.`,

@@ -154,7 +154,10 @@ export function renderEvidence(
   if (first === undefined) return [];
   const { steps, quotes = [], count } = first.story;
   const paragraphs = [renderSequenceDiagram(steps, style, isTimed), renderQuotes(quotes), code];
-  if (count !== 1) paragraphs.push(wrapText(quoteSentence(listFurtherCases(first.story)), style.columns));
+  if (count !== 1) {
+    const text = `${listFurtherCases(first.story)} ${offerFurtherCases(first.story)}`.trimEnd();
+    paragraphs.push(wrapText(quoteSentence(text), style.columns));
+  }
   if (others.length > 0) {
     paragraphs.push(["Also found:", ...others.map((finding) => renderBriefly(finding, style))]);
   }
@@ -176,6 +179,13 @@ function listFurtherCases(story: Story): string {
   if (labels.length === 0 || labels.some(({ length }) => length > MAX_CASE_LABEL_LENGTH)) return `${total}.`;
   const unlisted = story.count - 1 - labels.length;
   return `${total}: ${labels.join(", ")}${unlisted > 0 ? ` and ${unlisted} more` : ""}.`;
+}
+
+/** Only the page has the story of each further case. */
+function offerFurtherCases({ others, count }: Story): string {
+  if (others.length === 0) return "";
+  const shown = others.length < count - 1 ? `the next ${others.length}` : "each case";
+  return `The run's web page shows ${shown}. To write that page, add --page to glomers check.`;
 }
 
 /** `2 more findings, also at n1 and n2` */

@@ -15,6 +15,8 @@ export interface CompletedRow {
   /** Wall-clock time from the start of the first process to the verdict. */
   readonly tookMs: number;
   readonly notes: readonly string[];
+  /** The shortfalls and the notes as a terminal shows them. `--json` and Markdown have the fixed wording above. */
+  readonly screen: { readonly shortfalls: readonly string[]; readonly notes: readonly string[] };
 }
 
 /** A row that was skipped, interrupted, or crashed. */

@@ -131,6 +131,23 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
     );
   });
 
+  it.each([
+    [2, "each case"],
+    [500, "the next 1"],
+  ])("says where the rest of %i cases can be seen", (count, shown) => {
+    const { story } = stdoutError;
+    const phrases = { label: story.phrases.headline, headline: null, because: [] };
+    const others = [{ label: "n1", headline: "", because: "", steps: [], phrases }];
+    const findings = [{ ...stdoutError, story: { ...story, others, count } }];
+    const text = renderRunReport(
+      { ...run, valid: false, status: "invalid", findings },
+      { store, colours: false },
+    );
+    expect(text.replace(/\s+/g, " ")).toContain(
+      `The run's web page shows ${shown}. To write that page, add --page`,
+    );
+  });
+
   it("gives a further finding its whole cause, and the number of its cases", () => {
     const story = { ...silenceWarning.story, count: 60 };
     const findings = [stdoutError, { ...silenceWarning, story }];

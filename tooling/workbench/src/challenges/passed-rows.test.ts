@@ -19,7 +19,8 @@ function createResult(id: string, outcome: "passed" | "failed", msgsPerOp = 0): 
   const row = CHALLENGES.find((challenge) => challenge.id === id);
   if (row === undefined) throw new Error(`no row ${id}`);
   const measures = new Map<MetricName, number>([["msgs/op", msgsPerOp]]);
-  return { row, outcome, measures, judgement: gradeRun(row, true, measures), tookMs: 1, notes: [] };
+  const screen = { shortfalls: [], notes: [] };
+  return { row, outcome, measures, judgement: gradeRun(row, true, measures), tookMs: 1, notes: [], screen };
 }
 
 /** A learner's folder, with a program and a store. */

@@ -203,7 +203,7 @@ async function testSeed(test: Test, verbose: boolean, context: Context): Promise
   await saveCode(run, run.folder, interruption.signal);
   function onStart(): void {
     if (output.interactive) showHeadline(run, SHRINKING);
-    else output.print(`✗ invalid; ${SHRINKING}`);
+    else output.print(`✗ incorrect behaviour; ${SHRINKING}`);
   }
   const surroundings = { signal: interruption.signal, version, onStart };
   const showsScreen = !verbose && context.results?.isJson !== true;

@@ -152,7 +152,7 @@ export async function concludeFailure(
     const reason = isBrief && first.kind === "cannot-run" ? "the program cannot be run." : first.headline;
     sentences.push(`Challenge ${row.id} failed${place}: ${reason}`);
   }
-  if (isBrief && "notes" in result) sentences.push(...result.notes);
+  if (isBrief && "notes" in result) sentences.push(...result.screen.notes);
   const lines = sentences.flatMap((text) => wrapText(text, output.columns));
 
   const offers = [await offerVirtualTime(program.subject, context)];

@@ -65,7 +65,7 @@ export function listNotes(results: readonly RowResult[]): readonly string[] {
   for (const result of results) {
     if (!("notes" in result)) continue;
     const unjudged = result.judgement.unjudged.map((reason) => `not judged: ${reason}`);
-    for (const note of [...unjudged, ...result.notes])
+    for (const note of [...unjudged, ...result.screen.notes])
       idsByNote.set(note, [...(idsByNote.get(note) ?? []), result.row.id]);
   }
   return [...idsByNote].map(([note, ids]) => `${ids.join(" ")} passed; ${note}`);

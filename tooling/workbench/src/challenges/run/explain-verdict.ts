@@ -52,7 +52,7 @@ export async function explainVerdict(
 
   const known =
     verdict.outcome === "failed"
-      ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.shortfalls.join("; ")}`)
+      ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.screenShortfalls.join("; ")}`)
       : null;
   onProgress({ known, text: SEEKING_CAUSE });
   const run = await withExperiments(await addLinesToFailure(shown, signal), signal);
@@ -61,8 +61,8 @@ export async function explainVerdict(
   const objection = findObjection(verdict, runs, run);
   const lead = evidence.isOnlyRace ? null : (objection ?? findFailingWarning(run, evidence));
   const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
-  const { shortfalls } = verdict;
-  const row = { challenge: task.row.id, run: planned.name, outcome, shortfalls } as const;
+  const { shortfalls, screenShortfalls } = verdict;
+  const row = { challenge: task.row.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
   writeRowFile(folder, { ...row, finding: outcome === "failed" ? lead : null });
   await saveCode(lead?.kind === "disqualified" ? withOnlyFinding(run, lead) : run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });

@@ -121,7 +121,7 @@ function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): str
 function findReason({ status, findings }: RunResult, { lead, verdict }: Failure): Reason {
   const finding = lead ?? (status === "valid" ? undefined : findings[0]);
   if (finding === undefined)
-    return { headline: `${verdict.shortfalls.join("; ")}.`, because: "", finding: null };
+    return { headline: `${verdict.screenShortfalls.join("; ")}.`, because: "", finding: null };
   return { headline: finding.story.headline, because: finding.story.because, finding };
 }
 

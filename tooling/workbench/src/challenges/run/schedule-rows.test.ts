@@ -65,7 +65,7 @@ async function run(
 it("challenges run in parallel, except those with many nodes", async () => {
   const { concurrentIds, out } = await run(["1", "3a", "3d", "3e"], () => passing);
   expect(concurrentIds).toEqual(["3d", "3e", "1", "1 3a"]);
-  expect(out).toMatch(/▶ 3d .*\n✓ 3d +0\.0 s {3}0\.5 messages per operation, .* {3}store\/1\n/);
+  expect(out).toMatch(/ {2}3d +testing .*\n✓ 3d +0\.0 s {3}0\.5 messages per operation, .* {3}store\/1\n/);
   expect(out).not.toContain("a note");
 });
 
@@ -115,7 +115,7 @@ it("the error is printed for a challenge without a report", async () => {
 
 it("a challenge that a busy machine may have failed is not marked as failed", async () => {
   const { out } = await run(["1"], () => delayed);
-  expect(out).toMatch(/\? 1 +0\.0 s {3}invalid, on a busy machine\n/);
+  expect(out).toMatch(/\? 1 +0\.0 s {3}incorrect behaviour, on a busy machine\n/);
   expect(out).not.toContain("✗");
 });
 

@@ -125,7 +125,8 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
 
     onProgress({ text: "starting nodes" });
     // A pipe shows no status, and half a minute without output would look like a hang.
-    if (!output.interactive && isSlow && !isOverview) output.print(`▶ ${label}${row.what}`);
+    if (!output.interactive && isSlow && !isOverview)
+      output.print(renderForPipe(label, { text: `testing ${row.what}` }));
     const result = { ...(await run(task, onProgress, overlapsWith)), tookMs: performance.now() - start };
     progressById.delete(row.id);
     results.set(row.id, result);
@@ -200,8 +201,8 @@ function getFailure({ verdict, report }: DecidedRow): EarlierFailure["finding"] 
   return report.findings[0] ?? { kind: "disqualified", headline: `${verdict.shortfalls.join("; ")}.` };
 }
 
-function describeShortfalls({ shortfalls, doubt }: Verdict): string {
-  const text = shortfalls.join("; ");
+function describeShortfalls({ screenShortfalls, doubt }: Verdict): string {
+  const text = screenShortfalls.join("; ");
   if (doubt === null) return text;
   if (doubt.kind === "virtual time") return doubt.reason;
   if (doubt.kind === "overlap") return `${text}, but ${OVERLAP_REASON}`;

@@ -45,12 +45,20 @@ function tabulateRow(row: Challenge, results: ChallengeResults, lookUpMetrics: L
   if (result.kind === "error") return { row, outcome: "failed", reason: result.error };
   if (result.kind === "interrupted") return { row, outcome: "not run", reason: "interrupted while running" };
 
-  const { outcome, shortfalls, metrics, doubt } = result.verdict;
+  const { outcome, shortfalls, screenShortfalls, metrics, doubt } = result.verdict;
   const measures = new Map(metrics);
   // A comparison with another row fails nothing, so the verdict has not waited for that row.
-  const { comparisons, unjudged } = gradeRun(row, true, measures, lookUpMetrics);
-  const notes = [...comparisons, ...(doubt === null ? [] : [describeDoubt(doubt)]), ...result.report.notes];
-  return { row, outcome, judgement: { shortfalls, unjudged }, measures, tookMs: result.tookMs, notes };
+  const { comparisons, screenComparisons, unjudged } = gradeRun(row, true, measures, lookUpMetrics);
+  const notes = [...(doubt === null ? [] : [describeDoubt(doubt)]), ...result.report.notes];
+  return {
+    row,
+    outcome,
+    judgement: { shortfalls, unjudged },
+    measures,
+    tookMs: result.tookMs,
+    notes: [...comparisons, ...notes],
+    screen: { shortfalls: screenShortfalls, notes: [...screenComparisons, ...notes] },
+  };
 }
 
 function describeDoubt({ kind, reason }: Doubt): string {
