@@ -138,8 +138,8 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
   });
   afterAll(() => folder.remove());
 
-  async function challenge(id: string) {
-    const { code, out } = await glomers(project, "challenges", id, "--seed", "1", "--module", ".");
+  async function challenge(id: string, ...args: string[]) {
+    const { code, out } = await glomers(project, "challenges", id, "--seed", "1", "--module", ".", ...args);
     return { code, text: out.replace(/\s+/g, " ") };
   }
 
@@ -162,5 +162,11 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
     expect(text).toContain("blocked handler in the smoke run");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
     expect(text).toContain(`${locate("first-lock", sources)}: `);
+  });
+
+  it("does not take a slow holder of a lock for a deadlock", async () => {
+    const { code, text } = await challenge("5a", "--", "slow");
+    expect(text).not.toContain("blocked handler in");
+    expect(code).toBe(exitCode.valid);
   });
 });

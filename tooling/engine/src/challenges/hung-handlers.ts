@@ -2,27 +2,57 @@
  * Finds handlers that hang at a lock. Their clients time out, which fits any history, and the final phase does not
  * repeat every type of request. So a run can be valid although a deadlock has stopped all of a node's writes.
  *
- * A wait alone proves no deadlock, and a Rust lock has no holder from which to prove one. But this one has
- * outlasted its client, the recovery and the final phase, in a healthy cluster. Its end could only bring a late reply.
+ * Go and Python prove a deadlock from the holders of their locks. A Rust lock has no holder, and a long wait proves
+ * nothing: a slow holder may be at work, or a backlog may be draining. So the node must be at rest, with no timer
+ * and no reply to come that could let any holder go on.
  */
 import { CLIENT_TIMEOUT_NS } from "@gossip-glomers/checkers";
-import { isClient, isUnanswered, listFaults, type Run } from "@gossip-glomers/history";
+import {
+  type BlockedHandler,
+  findOutcome,
+  hasReturned,
+  isClient,
+  isUnanswered,
+  Journal,
+  listFaults,
+  type Run,
+} from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
 import { findUnsupportedCall } from "../run/unsupported-calls.ts";
 
 type Conditions = Pick<TestOptions, "seqKv" | "slowMs">;
 
-/** Whether a client's request still waits for a lock at the end of a run in which nothing can have held up its holder. */
+/** Whether a client's request still waits for a lock at the end of a healthy run, and nothing is left to end the wait. */
 export function hasHungHandler(run: Run, options: Conditions): boolean {
-  const handlers = run.nodeFaults.flatMap(({ fault }) =>
-    fault.fault === "blocked-handler" && fault.wait.on === "mutex" ? fault.handlers : [],
-  );
-  const hasAbandonedClient = handlers.some(({ message, age }) => {
+  const restingNodes = new Set<string>();
+  let hasAbandonedClient = false;
+  for (const { node, fault } of run.nodeFaults) {
+    if (fault.fault !== "blocked-handler" || !fault.isAtRest) continue;
+    restingNodes.add(node);
+    hasAbandonedClient ||= outlastsClientAtLock(run, fault);
+  }
+  return hasAbandonedClient && !mayGetReply(run, restingNodes) && !mayDelayHolder(run, options);
+}
+
+function outlastsClientAtLock(run: Run, { wait, handlers }: BlockedHandler): boolean {
+  if (wait.on !== "mutex") return false;
+  return handlers.some(({ message, age }) => {
     const request = message === null ? undefined : run.messages.get(message);
     if (request === undefined || !isClient(request.src)) return false;
     return age >= CLIENT_TIMEOUT_NS && isUnanswered(run, request);
   });
-  return hasAbandonedClient && !mayDelayHolder(run, options);
+}
+
+/** Whether one of the nodes has an open request, other than one that is stuck at another of them. */
+function mayGetReply(run: Run, restingNodes: ReadonlySet<string>): boolean {
+  const journal = Journal.of(run);
+  const messages = [...restingNodes].flatMap((node) => journal.sentBy(node));
+  return messages.some((message) => {
+    if (isClient(message.dest) || !journal.isRequest(message)) return false;
+    const outcome = findOutcome(run, message);
+    const isStuck = outcome.kind === "unanswered" && restingNodes.has(message.dest);
+    return !hasReturned(outcome) && !isStuck;
+  });
 }
 
 /** A correct node may hold a lock while it waits for a peer, or for seq-kv to catch up. */

@@ -114,6 +114,8 @@ export type BlockedHandler = {
   } | null;
   /** The first few messages that came later, if one of the waiting threads is the node's main loop. */
   readonly queued?: readonly number[];
+  /** Whether no thread of the node has a timer, so that only a message can wake one. Recorded only for Rust. */
+  readonly isAtRest?: boolean;
 };
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;

@@ -209,6 +209,7 @@ const CONCURRENCY_FAULT_SCHEMAS: SchemasByKind = {
     wait: GOROUTINE_WAIT,
     holder: nullable(objectWith({ lock: LOCK_CALL, hasEnded: BOOLEAN, wait: nullable(GOROUTINE_WAIT) })),
     queued: optional(listOf(NUMBER, 1)),
+    isAtRest: optional(BOOLEAN),
   },
 };
 

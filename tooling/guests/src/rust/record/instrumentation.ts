@@ -39,6 +39,8 @@ export class RustInstrumentation implements ProcessInstrumentation {
   #running = 0;
   /** Null until the run is over. */
   #waiters: Waiter[] | null = null;
+  /** Whether any thread has a deadline at the end, even one that waits within a runtime. */
+  #hasTimer = false;
 
   constructor(system: GuestSystem, { frames, reader, maxPauseMs }: InstrumentationOptions) {
     this.#system = system;
@@ -93,7 +95,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
         break;
       case "inspected":
         for (const fault of findBlockedThreads(this.#waiters ?? [], this.#system.now()))
-          this.#system.reportFault(fault);
+          this.#system.reportFault({ ...fault, isAtRest: !this.#hasTimer });
         break;
       default:
         throw new ProtocolError(`the effect "${effect[0]}" is unknown`);
@@ -109,9 +111,10 @@ export class RustInstrumentation implements ProcessInstrumentation {
   }
 
   #addWaiter(effect: Effect): void {
+    const hasDeadline = readNumber(effect, 2) === 1;
+    this.#hasTimer ||= hasDeadline;
     const call = findCall(this.#readStack(effect, 1));
     if (call === undefined) return;
-    const hasDeadline = readNumber(effect, 2) === 1;
     const seemsToHoldLock = readNumber(effect, 3) % 2 === 1;
     this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline, seemsToHoldLock });
   }

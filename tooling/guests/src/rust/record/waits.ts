@@ -2,7 +2,7 @@
  * Finds the blocked threads among those that wait at the end of a run.
  *
  * A futex has no owner, so no wait-for graph can be built, and none of this is a proven deadlock. It only explains a
- * request that has no reply, and never changes a verdict.
+ * request that has no reply, and leaves the run valid.
  */
 import { type BlockedHandler, type GoroutineWait, groupBy, type Nanoseconds } from "@gossip-glomers/history";
 import { MIN_WAIT_NS } from "../../python/record/waits.ts";
