@@ -247,8 +247,11 @@ describe("a node that crashes in virtual time", () => {
 
   it("fails if only the official run is long enough for its bug", async () => {
     const folder = createFolder({ "node.mjs": writeEcho("if (count === 50) echo.no.such;") });
-    const { report, ...result } = await runEcho(folder);
+    // On a busy machine, one second of real time may have fewer than 50 requests. The crash ends a longer run early.
+    const row = { ...SHORT_ECHO, args: "-w echo --node-count 1 --time-limit 10 --rate 100 --recovery 0" };
+    const { report, ...result } = await runEcho(folder, "node.mjs", { row });
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+    expect(report.again).toContain("--time-limit 10");
   });
 
   it("gets no second chance if only some seeds make it crash", async () => {
