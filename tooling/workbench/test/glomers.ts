@@ -97,9 +97,12 @@ const MAX_ATTEMPTS_WHILE_BUSY = 4;
  * Repeats a command while it reports a busy machine, since such a run in real time says nothing about the node.
  * Whether the result is the expected one plays no part.
  */
-export async function repeatWhileBusy(run: () => Promise<CliResult>): Promise<CliResult> {
+export async function repeatWhileBusy(
+  run: () => Promise<CliResult>,
+  wasBusy = ({ out }: CliResult): boolean => /^BUSY /m.test(out),
+): Promise<CliResult> {
   let result = await run();
-  for (let attempt = 1; attempt < MAX_ATTEMPTS_WHILE_BUSY && /^BUSY /m.test(result.out); attempt += 1) {
+  for (let attempt = 1; attempt < MAX_ATTEMPTS_WHILE_BUSY && wasBusy(result); attempt += 1) {
     result = await run();
   }
   return result;

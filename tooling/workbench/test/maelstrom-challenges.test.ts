@@ -7,6 +7,7 @@ import {
   fixture,
   glomersWithEnv,
   isAlive,
+  repeatWhileBusy,
   spawnGlomers,
   type TempDirectory,
   useTempDirectories,
@@ -48,14 +49,10 @@ describe.concurrent("glomers maelstrom challenges", () => {
     const { directory } = createWorkspace();
     const env = replayEnv({ echo: "echo/012", "unique-ids": "unique-ids/004" });
     const outputOptions = ["--json", "out/results.json", "--summary", "out/summary.md"];
-    const { code, out, err } = await glomersWithEnv(
-      env,
-      directory.path,
-      "maelstrom",
-      "challenges",
-      "1",
-      "2",
-      ...outputOptions,
+    // This command exits with 2 only if the machine was too busy for a part.
+    const { code, out, err } = await repeatWhileBusy(
+      () => glomersWithEnv(env, directory.path, "maelstrom", "challenges", "1", "2", ...outputOptions),
+      (result) => result.code === 2,
     );
     expect([code, err]).toEqual([1, ""]);
     expect(out).toMatch(
