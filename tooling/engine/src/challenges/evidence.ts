@@ -30,7 +30,7 @@ export interface Evidence extends Circumstances, LoadEvidence {
   readonly status: Status;
   /** Why the run fails the challenge, in a few words, or null. Missed limits are for `decide` to find. */
   readonly problem: string | null;
-  /** What ended a run that could not be judged. Its problem is a crash, although every node may still be running. */
+  /** The cause of an aborted run. Such a run counts as a crash, although every node may still be running. */
   readonly stoppedBy?: "failed setup" | "other error";
   readonly metrics: MetricEntries;
   /** Whether the run was stopped for its messages. Its only metric is then a lower bound on those. */

@@ -1,10 +1,10 @@
 /**
- * Finds handlers that hang at a lock. Their clients time out, which fits any history, and the final phase does not
+ * Finds Rust handlers that hang at a lock. A request that times out is indeterminate, and the final phase does not
  * repeat every type of request. So a run can be valid although a deadlock has stopped all of a node's writes.
  *
- * Go and Python prove a deadlock from the holders of their locks. A Rust lock has no holder, and a long wait proves
- * nothing: a slow holder may be at work, or a backlog may be draining. So the node must be at rest, with no timer
- * and no reply to come that could let any holder go on.
+ * For Go and Python, the trace has each lock's holder, which proves a deadlock. A Rust lock does not record its
+ * holder, and a long wait proves nothing: the holder may be slow, or a backlog may be draining. So the node must be
+ * at rest, with no timer and no reply to come that could let the holder go on.
  */
 import { CLIENT_TIMEOUT_NS } from "@gossip-glomers/checkers";
 import {
@@ -43,7 +43,7 @@ function outlastsClientAtLock(run: Run, { wait, handlers }: BlockedHandler): boo
   });
 }
 
-/** Whether one of the nodes has an open request, other than one that is stuck at another of them. */
+/** Whether a resting node may still get a reply. It gets none to a request that is stuck at a resting node. */
 function mayGetReply(run: Run, restingNodes: ReadonlySet<string>): boolean {
   const journal = Journal.of(run);
   const messages = [...restingNodes].flatMap((node) => journal.sentBy(node));

@@ -118,7 +118,7 @@ function withOnlyFinding(run: CompletedRun, finding: Finding): CompletedRun {
   return { ...run, outcome: { ...outcome, judged } };
 }
 
-/** Of a run's warnings, only a handler that hangs at a lock and a malformed reply fail a challenge. */
+/** Returns the warning that has failed the challenge: a handler that hangs at a lock, or a malformed reply. */
 function findFailingWarning({ outcome }: CompletedRun, { hasHungHandler }: Evidence): Finding | null {
   if (outcome.kind === "crashed") return null;
   const { status, findings } = outcome.judged;
