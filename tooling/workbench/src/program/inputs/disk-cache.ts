@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { readFileSync, statSync } from "node:fs";
+import { readFileSync, realpathSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { getOrAdd } from "@gossip-glomers/history";
 import { listCodeFiles, selectLiveFiles } from "../files/code-files.ts";
@@ -27,6 +27,8 @@ export class DiskCache {
   readonly #unignored = new Map<string, ReadonlySet<string>>();
   readonly #names = new Map<string, ReadonlySet<string>>();
   readonly #nodes = new Map<string, readonly Candidate[]>();
+  readonly #texts = new Map<string, string>();
+  readonly #realPaths = new Map<string, string>();
   readonly #mentions = new Map<string, Mentions>();
   readonly #hashes = new Map<string, string>();
 
@@ -56,7 +58,8 @@ export class DiskCache {
 
   /** Returns the absolute path, or null if even its first step does not exist, as with most mentions. */
   resolveMention(folder: string, path: string): string | null {
-    const [first = ""] = path.split("/", 1);
+    const slash = path.indexOf("/");
+    const first = slash === -1 ? path : path.slice(0, slash);
     if (first === "") return path === "" ? null : join(path, ".");
     const mayExist = first === "." || first === ".." || this.listNames(folder).has(first);
     return mayExist ? join(folder, path, ".") : null;
@@ -71,14 +74,30 @@ export class DiskCache {
 
   readMentions(path: string): Mentions {
     return getOrAdd(this.#mentions, path, () => {
-      const text = readSource({ root: "/" }, path);
+      const text = this.readText(path);
       const hasBarePaths = /(\.sh|\/go\.work)$/.test(path) || /^#!.*sh\b/.test(text);
       return findMentions(text.includes("\0") ? "" : text, hasBarePaths);
     });
   }
 
+  readText(path: string): string {
+    return getOrAdd(this.#texts, path, () => readSource({ root: "/" }, path));
+  }
+
+  resolveLinks(path: string): string {
+    return getOrAdd(this.#realPaths, path, () => resolveLinks(path));
+  }
+
   hashFile(path: string): string {
     return getOrAdd(this.#hashes, path, () => hashFile(path));
+  }
+}
+
+function resolveLinks(path: string): string {
+  try {
+    return realpathSync(path);
+  } catch {
+    return path;
   }
 }
 

@@ -29,3 +29,8 @@ export function isCompiled(path: string): boolean {
 export function getStem(path: string): string {
   return basename(path, extname(path));
 }
+
+/** Whether an import names this file by its folder. */
+export function isFolderModule(path: string): boolean {
+  return /^(index|__init__|mod)$/.test(getStem(path));
+}

@@ -28,7 +28,7 @@ import {
   VENDORED,
 } from "./file-kinds.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
-import { listOtherEntries, mayImport } from "./other-entries.ts";
+import { getImportSigns, type ImportSigns, listOtherEntries, mayImport } from "./other-entries.ts";
 import { findReferences } from "./references.ts";
 import { type InputScope, isInProject } from "./scope.ts";
 
@@ -67,7 +67,8 @@ class InputSearch {
   readonly #disk: DiskCache;
   /** A build remakes its products from the sources. Without one, such files are the program, even if ignored. */
   readonly #hasBuild: boolean;
-  readonly #otherEntries: Set<string>;
+  /** The entries that nothing has named so far. */
+  readonly #otherEntries = new Map<string, ImportSigns | null>();
   readonly #files = new Set<string>();
   /** The files whose mentions are followed. */
   readonly #texts = new Set<string>();
@@ -80,12 +81,13 @@ class InputSearch {
     this.#disk = disk;
     this.#hasBuild = scope.subject.build !== undefined;
     this.#isComplete = !isTooLarge(scope.root, disk);
-    this.#otherEntries = new Set(this.#isComplete ? listOtherEntries(scope, disk) : []);
+    const entries = this.#isComplete ? listOtherEntries(scope, disk) : [];
+    for (const entry of entries) this.#otherEntries.set(entry, getImportSigns(entry));
   }
 
   run(): Inputs {
     const { subject, directory, root, codeRoot, path } = this.#scope;
-    const otherEntries = [...this.#otherEntries];
+    const otherEntries = [...this.#otherEntries.keys()];
     if (this.#isComplete) this.#addFolder(root);
     if (statIfPresent(codeRoot)?.isDirectory()) this.#addFolder(codeRoot);
     this.#addNamed(path);
@@ -188,8 +190,8 @@ class InputSearch {
 
   #followMentions(file: string): Mentions {
     const mentions = this.#disk.readMentions(file);
-    for (const entry of this.#otherEntries) {
-      if (!mayImport(file, mentions, entry)) continue;
+    for (const [entry, signs] of isSource(file) ? this.#otherEntries : []) {
+      if (signs === null || !mayImport(file, mentions, signs)) continue;
       this.#otherEntries.delete(entry);
       this.#addFile(entry, true);
     }

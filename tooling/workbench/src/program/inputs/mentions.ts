@@ -1,25 +1,38 @@
 /** Finds what a text may refer to, in any language. A false match costs only a run. */
 
 export interface Mentions {
-  /** Identifiers, among which are the names of variables and of imported modules. */
-  readonly words: ReadonlySet<string>;
+  /** Whether the text has an identifier, such as the name of a variable or of an imported module. */
+  hasWord(word: string): boolean;
   readonly paths: ReadonlySet<string>;
   /** Whether it computes a path into a parent folder, as scripts do to import from there. */
   readonly reachesUp: boolean;
 }
 
 const BARE_PATH = /[\p{L}\d_@./-]+/gu;
-const QUOTED_PATH = /(?<=["'`])[\p{L}\d_@./ -]+(?=["'`])/gu;
+/** The bare paths that have a dot or a slash. Most words of a source have neither, and are never copied. */
+const DOTTED_PATH = /(?<![\p{L}\d_@./-])[\p{L}\d_@-]*[./][\p{L}\d_@./-]*/gu;
+const QUOTED_PATH = /["'`][\p{L}\d_@./ -]+(?=["'`])/gu;
 const PARENT_PATH = /["'/]\.\.\/?["']|sys\.path|LOAD_PATH/;
+
+/** In `$HERE/../lib` and `${folder}/data`, the path follows a variable. */
+const LEADING_VARIABLE = /^[A-Z_]*\/+|^\w+\/(?=\.\.)/;
 
 /** @param hasBarePaths - whether a plain word may be a path, as in `java -cp out Main` */
 export function findMentions(text: string, hasBarePaths: boolean): Mentions {
-  const bare = (text.match(BARE_PATH) ?? []).filter((word) => hasBarePaths || /[./]/.test(word));
-  // In `$HERE/../lib` and `${folder}/data`, the path follows a variable.
-  const suffixes = bare.map((word) => word.replace(/^[A-Z_]*\/+|^\w+\/(?=\.\.)/, ""));
-  return {
-    words: new Set(text.match(/\w+/g)),
-    paths: new Set([...bare, ...suffixes, ...(text.match(QUOTED_PATH) ?? [])]),
-    reachesUp: PARENT_PATH.test(text),
-  };
+  const paths = new Set(text.match(hasBarePaths ? BARE_PATH : DOTTED_PATH));
+  for (const path of [...paths]) {
+    if (path.includes("/")) paths.add(path.replace(LEADING_VARIABLE, ""));
+  }
+  for (const quoted of text.match(QUOTED_PATH) ?? []) paths.add(quoted.slice(1));
+  return { hasWord: (word) => containsWord(text, word), paths, reachesUp: PARENT_PATH.test(text) };
+}
+
+/** Callers ask for few words, so a search is cheaper than an index of them all. */
+function containsWord(text: string, word: string): boolean {
+  if (word === "") return false;
+  for (let start = text.indexOf(word); start !== -1; start = text.indexOf(word, start + 1)) {
+    const neighbours = text.charAt(start - 1) + text.charAt(start + word.length);
+    if (!/\w/.test(neighbours)) return /^\w+$/.test(word);
+  }
+  return false;
 }

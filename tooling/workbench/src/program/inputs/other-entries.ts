@@ -3,9 +3,8 @@ import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
-import { isSource } from "../files/source-tree.ts";
 import type { DiskCache } from "./disk-cache.ts";
-import { getStem } from "./file-kinds.ts";
+import { getStem, isFolderModule } from "./file-kinds.ts";
 import type { Mentions } from "./mentions.ts";
 import type { InputScope } from "./scope.ts";
 
@@ -27,10 +26,26 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   return entries.filter((entry) => dirname(entry) !== path && !words.has(getStem(entry)));
 }
 
-/** An import names the file and, unless that is beside or above the importer, its folder. Go cannot import a `main`. */
-export function mayImport(importer: string, { words }: Mentions, entry: string): boolean {
-  if (entry.endsWith(".go") || !isSource(importer)) return false;
-  const isNamed = (name: string): boolean => (name.match(/\w+/g) ?? []).every((word) => words.has(word));
-  const isFileNamed = /^(index|__init__|mod)$/.test(getStem(entry)) || isNamed(getStem(entry));
-  return isFileNamed && (isWithin(importer, dirname(entry)) || isNamed(basename(dirname(entry))));
+/** An import names the file and, unless that is beside or above the importer, its folder. */
+export interface ImportSigns {
+  readonly folder: string;
+  readonly fileWords: readonly string[];
+  readonly folderWords: readonly string[];
+}
+
+/** Returns null for a Go program, because Go cannot import a `main`. */
+export function getImportSigns(entry: string): ImportSigns | null {
+  if (entry.endsWith(".go")) return null;
+  const folder = dirname(entry);
+  const fileWords = isFolderModule(entry) ? [] : splitWords(getStem(entry));
+  return { folder, fileWords, folderWords: splitWords(basename(folder)) };
+}
+
+export function mayImport(importer: string, { hasWord }: Mentions, signs: ImportSigns): boolean {
+  if (!signs.fileWords.every(hasWord)) return false;
+  return isWithin(importer, signs.folder) || signs.folderWords.every(hasWord);
+}
+
+function splitWords(name: string): readonly string[] {
+  return name.match(/\w+/g) ?? [];
 }

@@ -1,5 +1,4 @@
 /** Resolves the paths and imports in one file of a program to places on the disk. */
-import { realpathSync } from "node:fs";
 import { basename, dirname, extname, join } from "node:path";
 import { listAncestors } from "../../files.ts";
 import { findRepository, isWithin } from "../files/project-files.ts";
@@ -20,9 +19,10 @@ export function* findReferences(file: string, scope: InputScope, disk: DiskCache
   if (reachesUp && subject.kind === "bin") yield { kind: "project", path: findRepository(root) ?? root };
 
   // An import is relative to the file that a link leads to.
-  const ancestors = listAncestors(dirname(toRealPath(file)));
+  const ancestors = listAncestors(dirname(disk.resolveLinks(file)));
   const bases = ancestors.filter((folder, index) => index === 0 || isWithin(folder, root));
   if (subject.kind === "bin") bases.push(directory);
+  const packageFolders = listPackageFolders(file, ancestors, disk);
   for (const mention of paths) {
     for (const base of bases) {
       const path = disk.resolveMention(base, mention);
@@ -32,7 +32,7 @@ export function* findReferences(file: string, scope: InputScope, disk: DiskCache
       yield { kind: "named", path };
       if (/^\.\.?\/.*\w/.test(mention)) yield* findModuleFiles(path, disk);
     }
-    if (/\.[cm]?[jt]s$/.test(file) && /^[@\w]/.test(mention)) yield* findPackage(mention, ancestors, disk);
+    if (/^[@\w]/.test(mention)) yield* findPackage(mention, packageFolders, disk);
   }
 }
 
@@ -57,21 +57,20 @@ function* findModuleFiles(path: string, disk: DiskCache): Iterable<Reference> {
 }
 
 /** A workspace links its own packages into `node_modules`. */
-function* findPackage(specifier: string, ancestors: readonly string[], disk: DiskCache): Iterable<Reference> {
+function* findPackage(specifier: string, folders: readonly string[], disk: DiskCache): Iterable<Reference> {
   const name = /^(@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier;
-  for (const ancestor of ancestors) {
-    const link = disk.resolveMention(join(ancestor, "node_modules"), name);
+  for (const folder of folders) {
+    const link = disk.resolveMention(folder, name);
     if (link === null) continue;
     yield { kind: "version", path: join(link, "package.json") };
-    yield { kind: "named", path: toRealPath(link) };
+    yield { kind: "named", path: disk.resolveLinks(link) };
     return;
   }
 }
 
-function toRealPath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
-  }
+/** Returns the folders in which a JavaScript file's imports find their packages, the nearest first. */
+function listPackageFolders(file: string, ancestors: readonly string[], disk: DiskCache): readonly string[] {
+  if (!/\.[cm]?[jt]s$/.test(file)) return [];
+  const folders = ancestors.map((ancestor) => join(ancestor, "node_modules"));
+  return folders.filter((folder) => disk.listNames(folder).size > 0);
 }

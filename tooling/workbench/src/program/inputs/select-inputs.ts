@@ -6,10 +6,10 @@ import { dirname } from "node:path";
 import { isGoProgram } from "@gossip-glomers/guests/node";
 import { listNamedFiles } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
-import { createSourceTree, isManifest, isSource, readSource } from "../files/source-tree.ts";
+import { createSourceTree, isManifest, isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
-import { getStem } from "./file-kinds.ts";
+import { getStem, isFolderModule } from "./file-kinds.ts";
 import { listImportedPackages } from "./go-imports.ts";
 import type { Inputs } from "./list-inputs.ts";
 import { type InputScope, runsCommand } from "./scope.ts";
@@ -17,7 +17,7 @@ import { type InputScope, runsCommand } from "./scope.ts";
 /** Logs and backups change without an edit. */
 const BY_PRODUCTS = /(\.log|~)$/;
 
-const IMPORT_LINE = /^.*\b(import|require|require_relative|include|use|mod|load|source)\b.*$/gm;
+const IMPORT_KEYWORD = /\b(import|require|require_relative|include|use|mod|load|source)\b/;
 
 /** Bounds the polling, because a script may be in the user's home directory. */
 const MAX_DATA_FILES = 1_000;
@@ -50,7 +50,7 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
     return isWithin(file, codeRoot) && (!isCommand || disk.listUnignored(root).has(file));
   }
   const sources = [...new Set([...inputs.files, ...inputs.otherEntries])].filter(isOwnCode);
-  const neighbours = selectNeighbours(sources, inputs, path);
+  const neighbours = selectNeighbours(sources, inputs, path, disk);
   const code = new Set(sources.filter((file) => !neighbours.includes(file)));
 
   // With a build, the files that a command line names are its products.
@@ -70,25 +70,33 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
 }
 
 /** Returns the entries of other nodes that no code imports, and the rest of their Go packages. */
-function selectNeighbours(sources: readonly string[], inputs: Inputs, path: string): readonly string[] {
+function selectNeighbours(
+  sources: readonly string[],
+  inputs: Inputs,
+  path: string,
+  disk: DiskCache,
+): readonly string[] {
   const goPackages = new Set(inputs.otherEntries.filter(isGoFile).map((entry) => dirname(entry)));
   // Go programs that share a folder are single files.
   goPackages.delete(isGoFile(path) ? dirname(path) : path);
-  const reached = sources.filter((file) => inputs.files.includes(file));
+  const otherEntries = new Set(inputs.otherEntries);
+  const files = new Set(inputs.files);
+  const reached = sources.filter((file) => files.has(file));
   const isImported = (entry: string): boolean =>
-    reached.includes(entry) && reached.some((file) => file !== entry && hasImportOf(file, entry));
+    files.has(entry) && reached.some((file) => file !== entry && hasImportOf(file, entry, disk));
   return sources.filter((file) => {
     if (isGoFile(file) && goPackages.has(dirname(file))) return true;
-    return inputs.otherEntries.includes(file) && !isImported(file);
+    return otherEntries.has(file) && !isImported(file);
   });
 }
 
 /** The search for inputs takes any mention of a node's name for an import, but many nodes handle `echo`. */
-function hasImportOf(importer: string, entry: string): boolean {
+function hasImportOf(importer: string, entry: string, disk: DiskCache): boolean {
+  if (isFolderModule(entry)) return true;
   const stem = getStem(entry);
-  if (/^(index|__init__|mod)$/.test(stem)) return true;
-  const lines = readSource({ root: "/" }, importer).match(IMPORT_LINE) ?? [];
-  return lines.some((line) => line.includes(stem));
+  const text = disk.readText(importer);
+  if (!text.includes(stem)) return false;
+  return text.split(/[\r\n]/).some((line) => line.includes(stem) && IMPORT_KEYWORD.test(line));
 }
 
 function isGoFile(path: string): boolean {

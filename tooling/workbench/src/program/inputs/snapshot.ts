@@ -88,7 +88,7 @@ export async function snapshotInputs(
 
 function selectUsedVariables(env: Context["env"], { mentions }: Inputs): [string, string | undefined][] {
   const isUsed = (name: string): boolean =>
-    TOOL_VARIABLES.test(name) || mentions.some(({ words }) => words.has(name));
+    TOOL_VARIABLES.test(name) || mentions.some(({ hasWord }) => hasWord(name));
   return Object.entries(env).filter(([name]) => !SHELL_VARIABLES.has(name) && isUsed(name));
 }
 
