@@ -1,10 +1,15 @@
 /** Decides whether to run the tests that need a language other than JavaScript. */
 import { spawnSync } from "node:child_process";
+import { findPythonOrWarn } from "./python.ts";
 
-/** They always run in CI, and in `.ci/run`, which sets REQUIRE_LANGUAGES. There a missing language is a failure. */
+/**
+ * In CI, and in `.ci/run`, which sets REQUIRE_LANGUAGES, a missing language is a failure. A Python outside the tested
+ * versions never is, so that a new release of Python cannot fail a commit.
+ */
 export function canTest(command: "cargo" | "go" | "python3" | "ruby"): boolean {
-  if (process.env.CI !== undefined || process.env.REQUIRE_LANGUAGES !== undefined) return true;
   const isInstalled = spawnSync(command, [command === "go" ? "version" : "--version"]).status === 0;
-  if (!isInstalled) process.emitWarning(`There is no ${command} on the PATH, so its tests are skipped.`);
-  return isInstalled;
+  if (isInstalled) return command !== "python3" || findPythonOrWarn() !== null;
+  if (process.env.CI !== undefined || process.env.REQUIRE_LANGUAGES !== undefined) return true;
+  process.emitWarning(`There is no ${command} on the PATH, so its tests are skipped.`);
+  return false;
 }

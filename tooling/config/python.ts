@@ -1,8 +1,8 @@
 /** Finds the interpreters for the tests that start Python nodes. */
-import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { canTest } from "./languages.ts";
 
 export interface TestedPython {
   /** Such as `3.9`. */
@@ -11,37 +11,96 @@ export interface TestedPython {
   readonly executable: string;
 }
 
-/**
- * Lists the interpreters on which the runner is tested: those in `GLOMERS_TEST_PYTHONS`, which is written like a PATH,
- * or else `python3`. CI names the oldest and the newest that we support.
- */
+const DESCRIBE_INTERPRETER = `
+import json, platform, sys, sysconfig
+print(json.dumps({
+    "version": "%d.%d" % sys.version_info[:2],
+    "executable": sys.executable,
+    "isStandard": platform.python_implementation() == "CPython" and not sysconfig.get_config_var("Py_GIL_DISABLED"),
+}))`;
+
+interface Description extends TestedPython {
+  /** True for CPython with the GIL. */
+  readonly isStandard: boolean;
+}
+
+/** Lists the interpreters on which the runner is tested. CI names the oldest and the newest that we support. */
 export function listPythons(): readonly TestedPython[] {
-  const named = (process.env.GLOMERS_TEST_PYTHONS ?? "").split(delimiter).filter((path) => path !== "");
-  if (named.length > 0) return named.map(describePython);
-  return canTest("python3") ? [describePython("python3")] : [];
+  const named = listNamedPythons();
+  if (named.length > 0) return named;
+  const found = findPythonOrWarn();
+  return found === null ? [] : [found];
 }
 
-function describePython(command: string): TestedPython {
-  const script = "import sys; print('%d.%d' % sys.version_info[:2]); print(sys.executable)";
-  const output = execFileSync(command, ["-c", script], { encoding: "utf8" });
-  const [version = "", executable = ""] = output.split("\n");
-  return { version, executable };
+/** Returns the interpreter for the tests that need only one, or says that they are skipped. */
+export function findPythonOrWarn(): TestedPython | null {
+  const found = findPython();
+  if (found !== null) return found;
+  const versions = listTestedVersions();
+  process.emitWarning(
+    `There is no CPython ${versions.at(-1)} to ${versions[0]} on the PATH or in GLOMERS_TEST_PYTHONS, so its tests are skipped.`,
+  );
+  return null;
 }
 
 /**
- * Returns a PATH on which `python3` is the real interpreter. Under pyenv or asdf it is a shell script, whose
- * lookup of the interpreter takes longer than most nodes run.
+ * Returns a PATH on which `python3` is the interpreter for the tests. The machine's own may be too old or too new. Or it
+ * is a shell script of pyenv or asdf, whose lookup of the interpreter takes longer than most nodes run.
  */
 export function pathWithPython(): string {
-  const folder = join(import.meta.dirname, "node_modules/.python");
-  const link = join(folder, "python3");
+  const path = process.env.PATH ?? "";
+  const python = findPython();
+  if (python === null) return path;
+  const name = createHash("sha256").update(python.executable).digest("hex").slice(0, 16);
+  const folder = join(import.meta.dirname, "node_modules/.python", name);
   mkdirSync(folder, { recursive: true });
   try {
-    const printExecutable = ["-c", "import sys; print(sys.executable)"];
-    if (!existsSync(link))
-      symlinkSync(execFileSync("python3", printExecutable, { encoding: "utf8" }).trim(), link);
+    symlinkSync(python.executable, join(folder, "python3"));
   } catch {
-    // Another package's tests created the link first, or Python is missing, which the tests will report.
+    // An earlier run, or the tests of another package, created the link.
   }
-  return `${folder}${delimiter}${process.env.PATH}`;
+  return `${folder}${delimiter}${path}`;
+}
+
+/** Prefers `python3`, then an interpreter that the contributor has named, and then one such as `python3.12`. */
+function findPython(): TestedPython | null {
+  const versions = listTestedVersions();
+  const isTested = (python: Description | null): python is Description =>
+    python?.isStandard === true && versions.includes(python.version);
+
+  const usual = describePython("python3");
+  if (isTested(usual)) return usual;
+  const named = listNamedPythons().at(-1);
+  if (named !== undefined) return named;
+  for (const version of versions) {
+    const python = describePython(`python${version}`);
+    if (isTested(python)) return python;
+  }
+  return null;
+}
+
+/** `GLOMERS_TEST_PYTHONS` is written like a PATH. It may name any version, so that a new one can be tried. */
+function listNamedPythons(): readonly TestedPython[] {
+  const paths = (process.env.GLOMERS_TEST_PYTHONS ?? "").split(delimiter).filter((path) => path !== "");
+  return paths.map((path) => {
+    const python = describePython(path);
+    if (python === null) throw new Error(`${path} is no Python that starts. Correct GLOMERS_TEST_PYTHONS.`);
+    return python;
+  });
+}
+
+/** Lists them from the newest to the oldest. */
+function listTestedVersions(): readonly string[] {
+  const path = join(import.meta.dirname, "../guests/src/python/tested-versions.json");
+  const range: { oldest: string; newest: string } = JSON.parse(readFileSync(path, "utf8"));
+  const readMinor = (version: string): number => Number(version.split(".")[1]);
+  const versions: string[] = [];
+  for (let minor = readMinor(range.newest); minor >= readMinor(range.oldest); minor--)
+    versions.push(`3.${minor}`);
+  return versions;
+}
+
+function describePython(command: string): Description | null {
+  const { status, stdout } = spawnSync(command, ["-I", "-c", DESCRIBE_INTERPRETER], { encoding: "utf8" });
+  return status === 0 ? JSON.parse(stdout) : null;
 }

@@ -17,11 +17,14 @@ import {
 import { tmpdir } from "node:os";
 import { join, relative, sep } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
 import { afterAll, expect, test } from "vitest";
 import { extractExamples } from "../src/examples.ts";
 import { type Document, documents, root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 import { acceptsExitCodes, matchesSample, parseSteps, type Step } from "./samples.ts";
+
+const hasPython = canTest("python3");
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-pages-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
@@ -145,7 +148,9 @@ test.concurrent.for(pages)(
   "the commands in $path run, and print its samples",
   { timeout: GO_BUILD_TIMEOUT_MS },
   async (page, { expect, skip }) => {
-    skip(!hasGo && page.steps.some(({ commands }) => commands.some((line) => line.includes("--lang go"))));
+    const lines = page.steps.flatMap(({ commands }) => commands);
+    skip(!hasGo && lines.some((line) => line.includes("--lang go")));
+    skip(!hasPython && lines.some((line) => line.includes("--lang python")));
     const problems = await checkPage(page);
     expect(problems.length, problems.join("\n")).toBe(0);
   },

@@ -25,6 +25,7 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
+import { pathWithPython } from "@gossip-glomers/config/python";
 import { extractExamples } from "../examples.ts";
 import {
   consumerEnv,
@@ -52,7 +53,7 @@ const root = resolve(import.meta.dirname, "../../../..");
 const require = createRequire(import.meta.url);
 /** The Node to test the packages on. By default it is the toolchain's. */
 const node = process.env.GLOMERS_CONSUMER_NODE || process.execPath;
-const env = consumerEnv(process.env, node);
+const env = consumerEnv({ ...process.env, PATH: pathWithPython() }, node);
 const folder = mkdtempSync(join(tmpdir(), "glomers-packages-"));
 const shutdown = new AbortController();
 process.on("exit", () => {
@@ -185,7 +186,7 @@ async function checkGlomers(project: string): Promise<void> {
     "test -w echo --bin echo.py --node-count 1 --time-limit 1",
     "Everything looks good!",
   );
-  await followReadme(project);
+  if (canTest("python3")) await followReadme(project);
   await testShim(project);
   await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 parts passed.");
   await expectOutput(project, "demo", "file://");

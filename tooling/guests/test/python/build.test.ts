@@ -6,7 +6,6 @@ import { needsRealTime } from "@gossip-glomers/engine";
 import { describe, expect, it, vi } from "vitest";
 import { BuildCache } from "../../src/go/build/build-cache.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
-import { assertSupported } from "../../src/python/build/interpreter.ts";
 import { assertRunnerWorks } from "../../src/python/build/self-test.ts";
 import type { RunSelfTest } from "../../src/self-test.ts";
 import { useTempDirectories } from "../temp-directories.ts";
@@ -25,6 +24,7 @@ function createProject(files: Readonly<Record<string, string | Uint8Array>>): st
 
 describe.each(listPythons())("with Python $version", ({ version, executable }) => {
   const PATH = `${dirname(executable)}:${process.env.PATH}`;
+  const hasLazyImports = Number(version.split(".")[1]) >= 15;
 
   function build(directory: string, file = "node.py", env = {}) {
     return buildPythonProgram(join(directory, file), [], { directory, env: { PATH, ...env } });
@@ -48,6 +48,17 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       const directory = createProject({ node: "#!/usr/bin/env python3" });
       const program = build(directory, "node", { PATH: `${shims}:${PATH}` });
       expect(program).toMatchObject({ interpreter: executable, environment: { FROM_SHIM: "1" } });
+    });
+
+    it("may be newer than any that we have tested, but not older", () => {
+      // The stand-in changes the version in the interpreter's answer to the probe.
+      function buildWith(minor: number) {
+        const script = `#!/bin/sh\n${executable} "$@" | sed 's/"version": [^]]*/"version": [3, ${minor}, 0/'`;
+        const standIn = createProject({ python3: script });
+        return build(createProject({ "node.py": "" }), "node.py", { PATH: `${standIn}:${PATH}` });
+      }
+      expect(buildWith(99).version).toBe("3.99.0");
+      expect(() => buildWith(8)).toThrow(expect.toSatisfy(needsRealTime));
     });
 
     it("is found behind a launcher that is written in Python", () => {
@@ -113,6 +124,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       "pass",
       "def never():\n    import broken",
       "try:\n    import broken\nexcept SyntaxError:\n    pass",
+      ...(hasLazyImports ? ["lazy import broken"] : []),
     ])("do not fail it for a broken file that the program may do without: %j", (text) => {
       expect(() => build(createProject({ "node.py": text, "broken.py": "def (" }))).not.toThrow();
     });
@@ -139,14 +151,12 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       await assertRunnerWorks({ ...program, version: "3.99.0" }, pass, cache);
       expect(pass).toHaveBeenCalledTimes(2);
     });
-  });
-});
 
-it.each([
-  ["CPython", [3, 8, 0], false, "this is CPython 3.8."],
-  ["CPython", [3, 15, 0], false, "this is CPython 3.15."],
-  ["CPython", [3, 14, 0], true, "this is free-threaded CPython 3.14."],
-  ["PyPy", [3, 11, 0], false, "this is PyPy 3.11."],
-] as const)("%s %j needs real time", (implementation, version, isFreeThreaded, reason) => {
-  expect(() => assertSupported({ implementation, version, isFreeThreaded })).toThrow(reason);
+    it("moves a future version to real time if it fails, and says that this is untested", async () => {
+      const program = { ...build(createProject({ "node.py": "" })), version: "3.99.0" };
+      const result = assertRunnerWorks(program, replyAfter(0), new BuildCache(createDirectory().path));
+      await expect(result).rejects.toSatisfy(needsRealTime);
+      await expect(result).rejects.toThrow("was tested only up to");
+    });
+  });
 });

@@ -10,10 +10,7 @@ import { delimiter } from "node:path";
 import { createLackError } from "../../lack.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { type PythonStart, readShebang } from "./start.ts";
-
-/** The runner replaces `_thread`, which is private, so each new version must be tested first. */
-const OLDEST_MINOR_VERSION = 9;
-const NEWEST_MINOR_VERSION = 14;
+import { assertSupported, type PythonKind } from "./versions.ts";
 
 /** At its first start, uv installs the script's dependencies. */
 const PROBE_TIMEOUT_MS = 60_000;
@@ -33,11 +30,8 @@ export interface Interpreter {
 }
 
 /** The output of `sitecustomize.py`. */
-export interface Description {
+interface Description extends PythonKind {
   readonly executable: string;
-  readonly implementation: string;
-  readonly version: readonly [major: number, minor: number, patch: number];
-  readonly isFreeThreaded: boolean;
   readonly isUnbuffered: boolean;
   readonly optimization: number;
   readonly environment: Variables;
@@ -90,20 +84,6 @@ function probe(
   });
   const json = /^glomers-interpreter (\{.*\})$/m.exec(stdout ?? "")?.[1];
   return json === undefined ? null : JSON.parse(json);
-}
-
-/** @throws {NeedsRealTime} */
-export function assertSupported({
-  implementation,
-  version,
-  isFreeThreaded,
-}: Pick<Description, "implementation" | "version" | "isFreeThreaded">): void {
-  const [major, minor] = version;
-  const isKnown = major === 3 && minor >= OLDEST_MINOR_VERSION && minor <= NEWEST_MINOR_VERSION;
-  if (implementation === "CPython" && isKnown && !isFreeThreaded) return;
-  const supported = `CPython 3.${OLDEST_MINOR_VERSION} to 3.${NEWEST_MINOR_VERSION}`;
-  const found = `${isFreeThreaded ? "free-threaded " : ""}${implementation} ${major}.${minor}`;
-  throw createLackError(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
 }
 
 /** Keeps what the launcher has set, such as `VIRTUAL_ENV`, and takes back what the probe has. */

@@ -8,6 +8,7 @@ import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { buildPythonProgram } from "./build.ts";
+import { explainFailedSelfTest } from "./versions.ts";
 
 const NODE_PATH = join(BUILD_STEPS_FOLDER, "self_test.py");
 
@@ -26,7 +27,7 @@ export async function assertRunnerWorks(
   const { size, mtimeMs } = statSync(interpreter);
   const setup = [interpreter, version, size, mtimeMs, hashFolder(dirname(BUILD_STEPS_FOLDER))];
   if (await passesSelfTest(setup, () => run(toSelfTest(program)), cache)) return;
-  throw createLackError(`Virtual time has failed its self-test with Python ${version} (${interpreter}).`);
+  throw createLackError(explainFailedSelfTest(version, interpreter));
 }
 
 function toSelfTest(program: PythonProgram): PythonProgram {

@@ -14,10 +14,6 @@ if sys.argv[1] == "compile":
     _, _, path, is_recording = sys.argv
     sys.stdout.buffer.write(instrument(sys.stdin.buffer.read(), path, is_recording == "1"))
 else:
-    from glomers_runner.interpreter import check_interpreter
-
-    check_interpreter()
-
     from glomers_runner.main import main
 
     del sys.path[0]

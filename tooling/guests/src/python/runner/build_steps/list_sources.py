@@ -62,7 +62,8 @@ def list_imports(source: Source, tree: ast.Module, folders: list[str]) -> Iterat
         searched = folders
         if isinstance(statement, ast.ImportFrom) and statement.level > 0:
             searched = [os.path.normpath(os.path.join(source.path, *[".."] * statement.level))]
-        always_runs = source.is_certain and statement in tree.body
+        is_lazy = getattr(statement, "is_lazy", False)
+        always_runs = source.is_certain and statement in tree.body and not is_lazy
         for name, is_module in list_imported_names(statement):
             for folder in searched:
                 is_first_choice = folder == searched[0] and name not in sys.builtin_module_names

@@ -102,7 +102,11 @@ class _Sites(ast.NodeTransformer):
 
     def _visit_comprehension(self, node: ast.ListComp | ast.SetComp) -> ast.AST:
         self.generic_visit(node)
-        if self._has_sites:
+        if not self._has_sites:
+            return node
+        if isinstance(node.elt, ast.Starred):
+            node.elt.value = _follow(node.elt.value, _create_site())
+        else:
             node.elt = _follow(node.elt, _create_site())
         return node
 
@@ -110,7 +114,12 @@ class _Sites(ast.NodeTransformer):
 
     def visit_DictComp(self, node: ast.DictComp) -> ast.AST:
         self.generic_visit(node)
-        if self._has_sites:
+        if not self._has_sites:
+            return node
+        # In `{**table for table in tables}`, the key is the table, and there is no value.
+        if node.value is None:
+            node.key = _follow(node.key, _create_site())
+        else:
             node.value = _follow(node.value, _create_site())
         return node
 
