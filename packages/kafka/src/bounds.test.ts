@@ -5,10 +5,10 @@ import {
   checkAfterRandomFaults,
   type Subject,
 } from "@gossip-glomers/config/random-faults";
-import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { type Json, kafka } from "@gossip-glomers/protocol";
-import { type Cluster, cluster } from "@gossip-glomers/protocol/testing";
+import type { Cluster } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
+import { startCluster } from "../test/start-cluster.ts";
 import { options, server } from "./index.ts";
 
 /** The time after which a cluster without faults has one hub again, and nothing left to repair. */
@@ -29,11 +29,7 @@ async function poll({ node }: Cluster, nodeId: string): Promise<Json[]> {
 function createSubject(latencyMs: number, nodeCounts: readonly number[]): Subject<Cluster> {
   return {
     nodeCounts,
-    async start(clusterOptions) {
-      const started = await cluster(server, { ...clusterOptions, latencyMs });
-      attachServices(started.world);
-      return started;
-    },
+    start: (clusterOptions) => startCluster(server, { ...clusterOptions, latencyMs }),
     write,
   };
 }

@@ -1,16 +1,13 @@
-import { attachServices } from "@gossip-glomers/kv-client/testing";
-import { cluster, probe, type SentMessage } from "@gossip-glomers/protocol/testing";
+import type { SentMessage } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
+import { isBetweenNodes, startCluster } from "../test/start-cluster.ts";
 import { createServer } from "./index.ts";
-
-/** Loses all messages between nodes, so that they learn of each other's writes only from the store. */
-const isBetweenNodes = ({ src, dest }: SentMessage) => src.startsWith("n") && dest.startsWith("n");
 
 test("gossip with acks: a send succeeds once enough peers have it, and times out otherwise", async () => {
   let isPartitioned = false;
   const loses = ({ src, dest }: SentMessage) =>
     isPartitioned && (src === "n1" || dest === "n1") && !src.startsWith("c") && !dest.startsWith("c");
-  const { node, advance } = await cluster(createServer({ acks: 2 }), { latencyMs: 10, loses });
+  const { node, advance } = await startCluster(createServer({ acks: 2 }), { latencyMs: 10, loses });
   const send = { type: "send", key: "k", msg: 5 };
   const { offset } = await node("n1").request("c1", send);
   for (const id of ["n0", "n2"]) {
@@ -23,19 +20,18 @@ test("gossip with acks: a send succeeds once enough peers have it, and times out
 });
 
 test("gossip with acks: the time spent on recovery counts towards a send's deadline", async () => {
-  const loses = ({ dest }: SentMessage) => dest.startsWith("n");
-  const { node } = await cluster(createServer({ acks: 1 }), { loses });
+  // The marker in lin-kv takes two seconds to store, and no peer ever acknowledges.
+  const { node } = await startCluster(createServer({ acks: 1 }), { latencyMs: 1_000, loses: isBetweenNodes });
   const reply = await node("n1").request("c1", { type: "send", key: "k", msg: 5 });
   expect(reply).toMatchObject({ type: "error", code: 0 });
 });
 
 test("lin-kv: a poll reads a backlog of 60 entries in a few round trips", async () => {
   let latencyMs = 0;
-  const { node, world } = await cluster(createServer({ strategy: "lin-kv" }), {
+  const { node } = await startCluster(createServer({ strategy: "lin-kv" }), {
     latencyMs: () => latencyMs,
     loses: isBetweenNodes,
   });
-  attachServices(world);
   const msgs = Array.from({ length: 60 }, (_, index) => index);
   for (const msg of msgs) await node("n0").request("c1", { type: "send", key: "k", msg });
   latencyMs = 100;
@@ -44,7 +40,7 @@ test("lin-kv: a poll reads a backlog of 60 entries in a few round trips", async 
 });
 
 test("gossip: a node refuses to start if acks exceeds the number of other nodes", async () => {
-  await expect(cluster(createServer({ acks: 3 }), { nodes: 3 })).rejects.toThrow(
+  await expect(startCluster(createServer({ acks: 3 }), { nodes: 3 })).rejects.toThrow(
     "acks is 3, but must be less than the number of nodes, 3",
   );
 });
@@ -52,8 +48,7 @@ test("gossip: a node refuses to start if acks exceeds the number of other nodes"
 test("lin-kv: a send whose request is lost moves on if another send has taken the offset", async () => {
   let casCount = 0;
   const loses = ({ body }: SentMessage) => body.type === "cas" && ++casCount === 1;
-  const { node, world, advance } = await cluster(createServer({ strategy: "lin-kv" }), { loses });
-  attachServices(world);
+  const { node, advance } = await startCluster(createServer({ strategy: "lin-kv" }), { loses });
   node("n0").deliver("c1", { type: "send", msg_id: 100, key: "k", msg: 5 });
   await advance(100);
   expect(await node("n1").request("c2", { type: "send", key: "k", msg: 6 })).toMatchObject({ offset: 0 });
@@ -63,8 +58,7 @@ test("lin-kv: a send whose request is lost moves on if another send has taken th
 });
 
 test("lin-kv: a node that has missed 100 slots reads them, and does not try to claim each", async () => {
-  const { node, world } = await cluster(createServer({ strategy: "lin-kv" }), { loses: isBetweenNodes });
-  attachServices(world);
+  const { node } = await startCluster(createServer({ strategy: "lin-kv" }), { loses: isBetweenNodes });
   for (let msg = 0; msg < 100; msg += 1) await node("n0").request("c1", { type: "send", key: "k", msg });
   expect(await node("n1").request("c2", { type: "send", key: "k", msg: 100 })).toMatchObject({ offset: 100 });
   expect(node("n1").sent.filter(({ body }) => body.type === "cas")).toHaveLength(2);
@@ -75,8 +69,7 @@ test.each([
   { network: "partitioned", loses: isBetweenNodes },
 ])("lin-kv: a node that is always writing starves no other, on a $network network", async ({ loses }) => {
   const latencyMs = ({ src, dest }: SentMessage) => (src === "n1" || dest === "n1" ? 100 : 20);
-  const { node, world, advance } = await cluster(createServer({ strategy: "lin-kv" }), { latencyMs, loses });
-  attachServices(world);
+  const { node, advance } = await startCluster(createServer({ strategy: "lin-kv" }), { latencyMs, loses });
   for (let msg = 0; msg < 500; msg += 1) {
     node("n0").deliver("c1", { type: "send", msg_id: 100 + msg, key: "k", msg });
     if (msg === 100) node("n1").deliver("c2", { type: "send", msg_id: 100, key: "k", msg: "slow" });
@@ -93,8 +86,7 @@ test.each([
 
 test("lin-kv: a commit of several keys takes one compare-and-set, and times out if that is lost", async () => {
   const loses = ({ body }: SentMessage) => body.type === "cas";
-  const { node, world } = await cluster(createServer({ strategy: "lin-kv" }), { loses });
-  attachServices(world);
+  const { node } = await startCluster(createServer({ strategy: "lin-kv" }), { loses });
   const reply = await node("n0").request("c1", { type: "commit_offsets", offsets: { a: 5, b: 5 } });
   expect(reply).toMatchObject({ type: "error", code: 0 });
   expect(node("n0").sent.find(loses)?.body.to).toHaveLength(2);
@@ -110,8 +102,7 @@ test.each([5, 8])(
       hasDelayed = true;
       return 3_000;
     }
-    const { node, world, advance } = await cluster(createServer({ strategy: "lin-kv" }), { latencyMs });
-    attachServices(world);
+    const { node, advance } = await startCluster(createServer({ strategy: "lin-kv" }), { latencyMs });
     node("n0").deliver("c1", { type: "commit_offsets", msg_id: 100, offsets: { k: 5 } });
     await advance(100);
     await node("n1").request("c2", { type: "commit_offsets", offsets: { k: otherOffset } });
@@ -125,8 +116,8 @@ test.each([5, 8])(
 );
 
 test.each(["gossip", "lin-kv"] as const)("%s: a committed offset never decreases", async (strategy) => {
-  const node = await probe(createServer({ strategy }));
-  attachServices(node.world);
+  const nodes = await startCluster(createServer({ strategy }), { nodes: 1 });
+  const node = nodes.node("n0");
   for (const offset of [5, 5, 3]) {
     const reply = await node.request("c1", { type: "commit_offsets", offsets: { k: offset } });
     expect(reply.type).toBe("commit_offsets_ok");

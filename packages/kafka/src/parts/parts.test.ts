@@ -1,8 +1,8 @@
 /** Tests the guarantees of each solution, and those that it leaves to the next. */
-import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { kafka } from "@gossip-glomers/protocol";
-import { cluster, type SentMessage } from "@gossip-glomers/protocol/testing";
+import type { SentMessage } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
+import { isBetweenNodes, startCluster } from "../../test/start-cluster.ts";
 import { createServer } from "../index.ts";
 
 const SOLUTIONS = {
@@ -18,13 +18,12 @@ const SOLUTIONS = {
 const SYNC_MS = 10_000;
 
 /** Starts three nodes and lin-kv. A test sets `network.loses` to drop messages from then on. */
-async function startCluster(solution: keyof typeof SOLUTIONS) {
+async function setUp(solution: keyof typeof SOLUTIONS) {
   const network = { loses: (_message: SentMessage): boolean => false };
-  const { node, world, advance } = await cluster(SOLUTIONS[solution], {
+  const { node, world, advance } = await startCluster(SOLUTIONS[solution], {
     latencyMs: 10,
     loses: (message) => network.loses(message),
   });
-  attachServices(world);
   return {
     network,
     node,
@@ -51,12 +50,12 @@ async function startCluster(solution: keyof typeof SOLUTIONS) {
 
 /** Cuts a node off from the other nodes, but not from its clients or lin-kv. */
 function isolate(id: string): (message: SentMessage) => boolean {
-  return ({ src, dest }) => [src, dest].includes(id) && src.startsWith("n") && dest.startsWith("n");
+  return (message) => isBetweenNodes(message) && [message.src, message.dest].includes(id);
 }
 
 describe.each(["5a", "5b", "5c", "lin-kv", "gossip"] as const)("%s keeps logs", (solution) => {
   test("a poll returns the messages of its key, in order, from the offset that it names", async () => {
-    const { send, poll, sync } = await startCluster(solution);
+    const { send, poll, sync } = await setUp(solution);
     await send("n1", "a");
     const second = await send("n1", "b");
     await send("n1", "other", "another key");
@@ -70,27 +69,32 @@ describe.each(["5a", "5b", "5c", "lin-kv", "gossip"] as const)("%s keeps logs", 
     expect(await poll("n1", third + 1)).toEqual([]);
   });
 
+  test("a poll of a key without sends returns no messages", async () => {
+    const { poll } = await setUp(solution);
+    expect(await poll("n0")).toEqual([]);
+  });
+
   test("a committed offset never decreases", async () => {
-    const { commit, listCommitted } = await startCluster(solution);
+    const { commit, listCommitted } = await setUp(solution);
     for (const k of [4, 5, 3]) await commit("n1", { k });
     expect(await listCommitted("n1", "k")).toEqual({ k: 5 });
   });
 
   test("a listing has only the keys that it names, and that have a commit", async () => {
-    const { commit, listCommitted } = await startCluster(solution);
+    const { commit, listCommitted } = await setUp(solution);
     await commit("n1", { k: 0, other: 7 });
     expect(await listCommitted("n1", "k", "unknown")).toEqual({ k: 0 });
   });
 });
 
 test("5a: two nodes give the same offset to different messages", async () => {
-  const { send } = await startCluster("5a");
+  const { send } = await setUp("5a");
   expect([await send("n0", "a"), await send("n1", "b")]).toEqual([0, 0]);
 });
 
 describe.each(["5b", "5c", "lin-kv", "gossip"] as const)("%s shares the logs", (solution) => {
   test("concurrent sends get different offsets, and every node polls them all", async () => {
-    const { send, poll, sync } = await startCluster(solution);
+    const { send, poll, sync } = await setUp(solution);
     const [a, b, c] = await Promise.all([send("n0", "a"), send("n1", "b"), send("n2", "c")]);
     await sync();
     expect(new Set([a, b, c]).size).toBe(3);
@@ -100,7 +104,7 @@ describe.each(["5b", "5c", "lin-kv", "gossip"] as const)("%s shares the logs", (
   });
 
   test("a commit on one node is listed on another", async () => {
-    const { commit, listCommitted, sync } = await startCluster(solution);
+    const { commit, listCommitted, sync } = await setUp(solution);
     await commit("n1", { k: 5 });
     await sync();
     expect(await listCommitted("n2", "k")).toEqual({ k: 5 });
@@ -108,7 +112,7 @@ describe.each(["5b", "5c", "lin-kv", "gossip"] as const)("%s shares the logs", (
 });
 
 test("5b: a commit that has changed one key and fails on the next reports an indefinite error", async () => {
-  const { network, commit } = await startCluster("5b");
+  const { network, commit } = await setUp("5b");
   network.loses = ({ body }) => body.key === "committed/b";
   await expect(commit("n0", { a: 5, b: 5 })).rejects.toMatchObject({ code: 0 });
 });
@@ -118,27 +122,27 @@ test.each([
   { solution: "5c", id: "n1", messages: 2 },
   { solution: "5c", id: "n0", messages: 0 },
 ] as const)("$solution: a send on $id takes $messages messages", async ({ solution, id, messages }) => {
-  const { send, countMessages } = await startCluster(solution);
+  const { send, countMessages } = await setUp(solution);
   await send(id, "a");
   expect(countMessages()).toBe(messages);
 });
 
 describe("in a partition", () => {
   test("5c: a node that is cut off from the leader serves nobody", async () => {
-    const { network, send } = await startCluster("5c");
+    const { network, send } = await setUp("5c");
     network.loses = isolate("n0");
     await expect(send("n1", "a")).rejects.toMatchObject({ code: 0 });
   });
 
   test("lin-kv: both sides send and poll through the store", async () => {
-    const { network, send, poll } = await startCluster("lin-kv");
+    const { network, send, poll } = await setUp("lin-kv");
     network.loses = isolate("n0");
     const offset = await send("n0", "a");
     expect(await poll("n1")).toEqual([[offset, "a"]]);
   });
 
   test("gossip: both sides send, and a poll waits for the watermark, so it skips no message", async () => {
-    const { network, send, poll, sync } = await startCluster("gossip");
+    const { network, send, poll, sync } = await setUp("gossip");
     network.loses = isolate("n0");
     const hidden = await send("n0", "a");
     const later = await send("n1", "b");
@@ -157,7 +161,7 @@ describe("in a partition", () => {
 
 describe("if a node crashes", () => {
   test("5c: the leader loses everything", async () => {
-    const { node, send, poll, sync } = await startCluster("5c");
+    const { node, send, poll, sync } = await setUp("5c");
     await send("n0", "a");
     await sync();
     await node("n0").restart();
@@ -165,7 +169,7 @@ describe("if a node crashes", () => {
   });
 
   test("gossip: it recovers a send that has had time to spread, and does not reuse its offset", async () => {
-    const { node, send, poll, sync } = await startCluster("gossip");
+    const { node, send, poll, sync } = await setUp("gossip");
     const before = await send("n0", "a");
     await sync();
     await node("n0").restart();
@@ -183,7 +187,7 @@ describe("if a node crashes", () => {
     { solution: "gossip", outcome: "is lost" },
     { solution: "gossip with acks", outcome: "survives" },
   ] as const)("$solution: the send that it has just acknowledged $outcome", async ({ solution, outcome }) => {
-    const { node, send, poll, sync } = await startCluster(solution);
+    const { node, send, poll, sync } = await setUp(solution);
     const offset = await send("n1", "a");
     await node("n1").restart();
     await sync();

@@ -1,0 +1,100 @@
+import { kafka } from "@gossip-glomers/protocol";
+import type { SentMessage } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import { isBetweenNodes, startCluster } from "../test/start-cluster.ts";
+import { createServer, type KafkaOptions } from "./index.ts";
+
+/** Long enough for gossip to reach all nodes, even after a partition. */
+const SYNC_MS = 10_000;
+
+/** Starts three nodes. A test sets `network.loses` to drop messages between them from then on. */
+async function setUp(options: Partial<KafkaOptions> = {}) {
+  const network = { loses: (_message: SentMessage): boolean => false };
+  const { node, world, advance } = await startCluster(createServer(options), {
+    latencyMs: 10,
+    loses: (message) => isBetweenNodes(message) && network.loses(message),
+  });
+  return {
+    network,
+    node,
+    advance,
+    send: (id: string, key: string) => node(id).request("c1", kafka.send, { key, msg: "a" }),
+    commit: (id: string, k: number) => node(id).request("c1", kafka.commit_offsets, { offsets: { k } }),
+    listGossip: () => world.sent.filter(isBetweenNodes),
+  };
+}
+
+test.each([
+  { acks: 0, outcome: "shows", messages: ["a"] },
+  { acks: 1, outcome: "hides", messages: [] },
+])("with $acks acks, a poll $outcome a message that only its node has", async ({ acks, messages }) => {
+  const { network, node, advance, send } = await setUp({ acks });
+  await send("n0", "other");
+  await advance(SYNC_MS);
+  // n0 still hears its peers, so their later sends move its watermark past its own message.
+  network.loses = ({ src }) => src === "n0";
+  node("n0").deliver("c2", { type: "send", msg_id: 100, key: "k", msg: "a" });
+  for (const id of ["n1", "n2", "n1", "n2"]) await send(id, "other");
+  await advance(SYNC_MS);
+
+  const { msgs } = await node("n0").request("c1", kafka.poll, { offsets: { k: 0 } });
+  expect((msgs.k ?? []).map(([, msg]) => msg)).toEqual(messages);
+});
+
+test("with acks, a commit that no peer has does not succeed by being repeated", async () => {
+  const { network, commit } = await setUp({ acks: 1 });
+  network.loses = () => true;
+  await expect(commit("n0", 5)).rejects.toMatchObject({ code: 0 });
+  await expect(commit("n0", 5)).rejects.toMatchObject({ code: 0 });
+});
+
+test("without acks, a commit that raises nothing is not replicated", async () => {
+  const { advance, commit, listGossip } = await setUp();
+  const listEntries = () => listGossip().flatMap(({ body }) => body.entries ?? []);
+  await commit("n0", 5);
+  await advance(SYNC_MS);
+  const entryCount = listEntries().length;
+  expect(entryCount).toBeGreaterThan(0);
+
+  await commit("n0", 5);
+  await advance(SYNC_MS);
+  expect(listEntries()).toHaveLength(entryCount);
+});
+
+test("of two concurrent commits, the higher one wins on every node", async () => {
+  const { network, node, advance, commit } = await setUp();
+  network.loses = () => true;
+  await commit("n1", 8);
+  await commit("n2", 5);
+  network.loses = () => false;
+  await advance(SYNC_MS);
+  for (const id of ["n0", "n1", "n2"]) {
+    const { offsets } = await node(id).request("c1", kafka.list_committed_offsets, { keys: ["k"] });
+    expect(offsets, id).toEqual({ k: 8 });
+  }
+});
+
+/** Sends a message on n1 every 20 ms for a second, and returns the gossip that this has caused. */
+async function gossipUnderLoad(options: Partial<KafkaOptions>): Promise<SentMessage[]> {
+  const { advance, send, listGossip } = await setUp(options);
+  // Nodes that have just started contact all others.
+  await send("n1", "k");
+  await advance(SYNC_MS);
+  const startCount = listGossip().length;
+  for (let count = 0; count < 50; count += 1) {
+    await send("n1", "k");
+    await advance(20);
+  }
+  return listGossip().slice(startCount);
+}
+
+test("a longer batch interval costs fewer messages", async () => {
+  const frequent = await gossipUnderLoad({ batchInterval: 50 });
+  const rare = await gossipUnderLoad({ batchInterval: 250 });
+  expect(rare.length).toBeLessThan(frequent.length / 2);
+});
+
+test("without acks, all gossip goes through the hub", async () => {
+  const gossip = await gossipUnderLoad({ acks: 0 });
+  expect(gossip.filter(({ src, dest }) => src !== "n0" && dest !== "n0")).toEqual([]);
+});

@@ -1,0 +1,117 @@
+import { linKv } from "@gossip-glomers/kv-client";
+import { attachService } from "@gossip-glomers/kv-client/testing";
+import type { ClusterOptions } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import { isBetweenNodes, settle, startCluster } from "../test/start-cluster.ts";
+import { SharedLog } from "./shared-log.ts";
+
+async function setUp(options: ClusterOptions = {}) {
+  const nodes = await startCluster(() => {}, { latencyMs: 10, ...options });
+  return {
+    ...nodes,
+    settle: <T>(promise: Promise<T>) => settle(nodes, promise),
+    /** Starts a replica whose state is the list of its commands. A command's result is its position, from 1. */
+    startLog(id: string) {
+      const applied: string[] = [];
+      const log = new SharedLog(nodes.node(id).node, (command: string) => applied.push(command));
+      return { log, applied };
+    },
+    listRequests: (id: string, type: string) => nodes.node(id).sent.filter(({ body }) => body.type === type),
+  };
+}
+
+test("a command that is in two slots is applied once", async () => {
+  const { node, settle, startLog } = await setUp();
+  const store = linKv(node("n1").node);
+  for (const index of [0, 1]) await settle(store.write(`kafka/slot/${index}`, [["its ID", "a"]]));
+  const { log, applied } = startLog("n0");
+  await settle(log.sync());
+  expect(applied).toEqual(["a"]);
+});
+
+test("a restarted node's commands are not taken for copies of its earlier ones", async () => {
+  const { node, settle, startLog } = await setUp();
+  await settle(startLog("n0").log.append("before"));
+  await node("n0").restart();
+  const { log, applied } = startLog("n0");
+  expect(await settle(log.append("after"))).toBe(2);
+  expect(applied).toEqual(["before", "after"]);
+});
+
+test("a burst of commands fills slots of at most 1,000, in order", async () => {
+  const { settle, startLog, listRequests } = await setUp({ nodes: 1 });
+  const { log, applied } = startLog("n0");
+  const commands = Array.from({ length: 1_001 }, (_, index) => String(index));
+  await settle(Promise.all(commands.map((command) => log.append(command))));
+  expect(applied).toEqual(commands);
+  expect(listRequests("n0", "cas")).toHaveLength(2);
+});
+
+test("a loser whom the winner has told of the slot goes on without reading it", async () => {
+  // The winner's message reaches n1 before the store's refusal does.
+  const { settle, startLog, listRequests } = await setUp({
+    nodes: 2,
+    latencyMs: ({ src, dest }) => (src === "lin-kv" && dest === "n1" ? 50 : 10),
+  });
+  const appends = [startLog("n0").log.append("a"), startLog("n1").log.append("b")];
+  expect(await settle(Promise.all(appends))).toEqual([1, 2]);
+  const keysRead = listRequests("n1", "read").map(({ body }) => body.key);
+  expect(keysRead).not.toContainEqual(expect.stringContaining("slot"));
+});
+
+test("a winner stores the announced commands of all losers, even if they never win a slot", async () => {
+  const { advance, settle, startLog, listRequests } = await setUp({
+    loses: (message) => isBetweenNodes(message) || (message.body.type === "cas" && message.src !== "n0"),
+  });
+  const { log, applied } = startLog("n0");
+  const helped = [startLog("n1").log.append("b"), startLog("n2").log.append("c")];
+  await advance(2_000);
+  await settle(log.append("a"));
+  await settle(Promise.all(helped));
+  expect(applied.toSorted()).toEqual(["a", "b", "c"]);
+
+  // The announcements are still in the store, but their commands need no further slot.
+  const slotCount = listRequests("n0", "cas").length;
+  await settle(log.append("d"));
+  await advance(1_000);
+  expect(listRequests("n0", "cas")).toHaveLength(slotCount + 1);
+});
+
+test("a loser announces nothing more once a winner has stored its command", async () => {
+  const { advance, settle, startLog, listRequests } = await setUp({
+    loses: ({ src, body }) => src === "n1" && body.type === "cas",
+  });
+  const helped = startLog("n1").log.append("b");
+  // n1 has given up its first claim and announced the command, and waits for its second claim.
+  await advance(1_500);
+  await settle(Promise.all([startLog("n0").log.append("a"), helped]));
+  await advance(2_000);
+  expect(listRequests("n1", "write")).toHaveLength(1);
+});
+
+test("a busy winner reads the announcements only now and then", async () => {
+  const { settle, startLog, listRequests } = await setUp({ nodes: 2 });
+  const { log } = startLog("n0");
+  // Twenty round trips take 400 ms.
+  for (let count = 0; count < 20; count += 1) await settle(log.append("a"));
+  expect(listRequests("n0", "read")).toHaveLength(2);
+});
+
+test("a node whose requests the store refuses retries at a pace, until the command times out", async () => {
+  const { node, world, settle, startLog, listRequests } = await setUp({ latencyMs: 1 });
+  attachService(world, "lin-kv", () => ({ type: "error", code: 11 }));
+  await expect(settle(startLog("n0").log.append("a"))).rejects.toMatchObject({ code: 0 });
+  expect(listRequests("n0", "cas").length).toBeGreaterThan(1);
+  expect(listRequests("n0", "cas").length).toBeLessThan(30);
+  expect(node("n0").logged.filter(({ level }) => level === "error")).toEqual([]);
+});
+
+test("an exception of the state machine is logged, and not taken for a failure of the store", async () => {
+  const { node, settle, startLog } = await setUp({ loses: isBetweenNodes });
+  await settle(startLog("n1").log.append("b"));
+  const log = new SharedLog(node("n0").node, (command: string) => {
+    if (command === "b") throw new Error("a bug");
+  });
+  await expect(settle(log.append("a"))).rejects.toMatchObject({ definite: false });
+  expect(node("n0").logged).toContainEqual({ level: "error", line: expect.stringContaining("a bug") });
+});

@@ -1,0 +1,64 @@
+import type { ClusterOptions } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import { isBetweenNodes, settle, startCluster } from "../test/start-cluster.ts";
+import { Slots } from "./slots.ts";
+
+/** Starts two nodes. n0 writes the slots, and `delivered` has the values that n1 has learnt. */
+async function setUp(options: ClusterOptions = {}) {
+  const nodes = await startCluster(() => {}, { nodes: 2, latencyMs: 10, ...options });
+  const delivered: string[] = [];
+  return {
+    ...nodes,
+    settle: <T>(promise: Promise<T>) => settle(nodes, promise),
+    writer: new Slots<string>(nodes.node("n0").node, () => {}),
+    reader: new Slots<string>(nodes.node("n1").node, (value) => delivered.push(value)),
+    delivered,
+  };
+}
+
+test("a peer delivers the winner's slots in order and without a read, even if they overtake each other", async () => {
+  const { node, advance, settle, writer, reader, delivered } = await setUp({
+    latencyMs: ({ dest, body }) => (dest === "n1" && body.index === 0 ? 500 : 10),
+  });
+  for (const value of ["a", "b"]) await settle(writer.claimNext(value));
+  await advance(100);
+  expect(delivered).toEqual([]);
+  await advance(500);
+  expect(delivered).toEqual(["a", "b"]);
+  expect(reader.length).toBe(2);
+  expect(node("n1").sent).toEqual([]);
+});
+
+test.each([
+  { lost: "cas", delivered: [] },
+  { lost: "cas_ok", delivered: ["a"] },
+])("if the $lost is lost, a claim fails after a second, and only a read shows its fate", async (row) => {
+  const { world, settle, writer, reader, delivered } = await setUp({
+    loses: ({ body }) => body.type === row.lost,
+  });
+  expect(await settle(writer.claimNext("a"))).toBe(false);
+  expect(world.now).toBe(1_000);
+  await settle(reader.catchUp());
+  expect(delivered).toEqual(row.delivered);
+});
+
+test("a won slot and a catch-up each show that a node was up to date when they began", async () => {
+  const { advance, settle, writer, reader } = await setUp();
+  await advance(100);
+  await Promise.all([settle(writer.claimNext("a")), settle(reader.catchUp())]);
+  expect([writer.freshAt, reader.freshAt]).toEqual([100, 100]);
+});
+
+test.each([0, 1, 20])("a node that has missed %d slots wastes about as many reads at most", async (count) => {
+  const { node, settle, writer, reader } = await setUp({ loses: isBetweenNodes });
+  for (let index = 0; index < count; index += 1) await settle(writer.claimNext("a"));
+  await settle(reader.catchUp());
+  expect(reader.length).toBe(count);
+  expect(node("n1").sent.length).toBeLessThanOrEqual(2 * count + 1);
+});
+
+test("a value that cannot be stored is an error, and not a lost slot", async () => {
+  const nodes = await startCluster(() => {});
+  const slots = new Slots<number>(nodes.node("n0").node, () => {});
+  await expect(slots.claimNext(Number.NaN)).rejects.toThrow(TypeError);
+});

@@ -1,0 +1,36 @@
+/** A cluster with lin-kv, whose nodes start as they do under Maelstrom. */
+import { attachServices } from "@gossip-glomers/kv-client/testing";
+import type { Node, NodeSetup } from "@gossip-glomers/protocol";
+import {
+  type Cluster,
+  type ClusterOptions,
+  cluster,
+  type SentMessage,
+} from "@gossip-glomers/protocol/testing";
+
+export async function startCluster(setup: NodeSetup, options: ClusterOptions = {}): Promise<Cluster> {
+  function setUpAsUnderMaelstrom(node: Node): void {
+    // The test runtime tells a node whether it has run before. Maelstrom does not, so there the node has to
+    // ask lin-kv, and that is the code that these tests must run.
+    Object.assign(node.runtime, { isFirstStart: undefined });
+    setup(node);
+  }
+  const started = await cluster(setUpAsUnderMaelstrom, options);
+  attachServices(started.world);
+  return started;
+}
+
+/** Matches all messages between nodes, but none of a client or of lin-kv. */
+export function isBetweenNodes({ src, dest }: SentMessage): boolean {
+  return src.startsWith("n") && dest.startsWith("n");
+}
+
+/** Advances virtual time until `promise` settles. */
+export async function settle<T>({ world }: Cluster, promise: Promise<T>): Promise<T> {
+  let isSettled = false;
+  void Promise.allSettled([promise]).then(() => {
+    isSettled = true;
+  });
+  if (await world.advanceUntil(() => isSettled, 60_000)) return promise;
+  throw new Error("the promise has not settled within a minute");
+}
