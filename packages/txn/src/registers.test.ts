@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Registers } from "./registers.ts";
+import { Registers, type WriteSet } from "./registers.ts";
 
 function read(registers: Registers, key: number): unknown {
   return registers.execute([["r", key, null]]).results[0]?.[2];
@@ -32,6 +32,26 @@ test("the greater timestamp wins, and the superseded write can be compacted", ()
   expect(read(registers, 1)).toBe("new");
   expect(registers.isNeeded([[1, "new"]], 9, "n0")).toBe(true);
   expect(registers.isNeeded([[1, "old"]], 4, "n1")).toBe(false);
+});
+
+test("a node's own later write makes its earlier one obsolete", () => {
+  const registers = new Registers();
+  registers.apply([[1, "old"]], 4, "n0");
+  registers.apply([[1, "new"]], 9, "n0");
+  expect(registers.isNeeded([[1, "old"]], 4, "n0")).toBe(false);
+});
+
+test("a transaction is needed until the last of its writes is overwritten", () => {
+  const registers = new Registers();
+  const writeSet: WriteSet = [
+    [1, "old"],
+    [2, "old"],
+  ];
+  registers.apply(writeSet, 4, "n0");
+  registers.apply([[1, "new"]], 5, "n1");
+  expect(registers.isNeeded(writeSet, 4, "n0")).toBe(true);
+  registers.apply([[2, "new"]], 6, "n1");
+  expect(registers.isNeeded(writeSet, 4, "n0")).toBe(false);
 });
 
 test.each([

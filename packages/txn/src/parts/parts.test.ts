@@ -96,6 +96,18 @@ describe.each(["6b", "6c", "final"] as const)("%s replicates", (part) => {
     expect(await readEverywhere(1)).toEqual([[11], [11], [11]]);
   });
 
+  test("a transaction's last write to a key wins, even if its messages arrive in reverse", async () => {
+    const { network, run, advance, readEverywhere } = await startCluster(part);
+    let latencyMs = 400;
+    network.getLatencyMs = () => {
+      latencyMs = Math.max(10, latencyMs - 50);
+      return latencyMs;
+    };
+    await run("n0", w(1, 10), w(1, 11));
+    await advance(SYNC_MS);
+    expect(await readEverywhere(1)).toEqual([[11], [11], [11]]);
+  });
+
   test("a write beats all that its node has seen, even from a busier node", async () => {
     const { run, advance, readEverywhere } = await startCluster(part);
     for (const value of [10, 11, 12]) await run("n2", w(1, value));
@@ -121,6 +133,22 @@ test.each(["6b", "6c"] as const)("%s stops resending a write once it is acknowle
   await advance(SYNC_MS);
   // One request to each of the two peers, and their replies.
   expect(countMessages()).toBe(4);
+});
+
+test.each(["6b", "6c"] as const)("%s stops resending even if acknowledgements take 8 s", async (part) => {
+  const { network, run, advance, countMessages } = await startCluster(part);
+  network.getLatencyMs = () => 4_000;
+  await run("n0", w(1, 10));
+  await advance(2 * SYNC_MS);
+  const messageCount = countMessages();
+  await advance(SYNC_MS);
+  expect(countMessages()).toBe(messageCount);
+});
+
+test.each(["6b", "6c"] as const)("%s sends nothing for a transaction that only reads", async (part) => {
+  const { read, countMessages } = await startCluster(part);
+  await read("n0", 1);
+  expect(countMessages()).toBe(0);
 });
 
 describe("while a transaction's messages arrive one by one, another node", () => {
