@@ -86,6 +86,21 @@ describe("add", () => {
     expect(world.now - startedAt).toBeLessThan(4_900);
   });
 
+  test("succeeds on a link so slow that the node's first add has timed out", async () => {
+    const { world, start, settle } = await setUp({ latencyMs: 1_500 });
+    const counter = start("n0");
+    await expect(settle(counter.add(1))).rejects.toMatchObject({ definite: false });
+    await world.advance(10_000);
+    // The node knows its entry by now, so this add needs one round trip instead of two.
+    await expect(settle(counter.add(10))).resolves.toBeUndefined();
+  });
+
+  test("leaves no timer behind", async () => {
+    const { world, start, settle } = await setUp();
+    await settle(start("n0").add(1));
+    expect(world.clock.nextDue).toBeUndefined();
+  });
+
   test("recovers after an add that timed out but was applied", async () => {
     let areRepliesLost = false;
     const { start, settle } = await setUp({ loses: ({ src }) => areRepliesLost && src === "seq-kv" });
@@ -149,6 +164,23 @@ describe("read", () => {
       await settle(writer.add(1));
       expect(await settle(reader.read())).toBe(expected);
     }
+  });
+
+  test("gets a new refresh if the last one is too old for it, though not for the other waiting reads", async () => {
+    const { world, start, settle } = await setUp({
+      // n1's first refresh reads n0's total early, and waits a long time for the reply.
+      latencyMs: ({ dest, body }) => (dest === "n1" && body.type === "read_ok" ? 900 : 10),
+    });
+    const writer = start("n0");
+    const reader = start("n1");
+    await settle(writer.add(1));
+    const earlyReads = [reader.read()];
+    await world.advance(100);
+    earlyReads.push(reader.read());
+    await settle(writer.add(10));
+    await world.advance(MAX_STALE_MS + 1);
+    const lateRead = reader.read();
+    expect(await settle(Promise.all([...earlyReads, lateRead]))).toEqual([1, expect.any(Number), 11]);
   });
 
   test("never decreases, even if seq-kv serves an older total than before", async () => {
