@@ -1,3 +1,4 @@
+import { broadcast } from "@gossip-glomers/protocol";
 import { TestRuntime } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { createLine, type Line, read, write } from "../test/line.ts";
@@ -63,4 +64,14 @@ test("a node that takes over brings a peer up to date at once, if that missed ea
   await write(line, "n4", 7);
   await line.advance(2_000);
   expect(await read(line, "n2")).toEqual([1, 7]);
+});
+
+test("a restarted node asks for the old values as soon as it gets the topology", async () => {
+  const line = await createLine(server);
+  await write(line, "n4", 7);
+  await line.advance(5_000);
+  await line.node("n2").restart();
+  await line.node("n2").request("c1", broadcast.topology, { topology: {} });
+  await line.advance(200);
+  expect(await read(line, "n2")).toEqual([7]);
 });

@@ -1,4 +1,5 @@
 import { checkAfterRandomFaults } from "@gossip-glomers/config/random-faults";
+import { broadcast } from "@gossip-glomers/protocol";
 import { cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
 import { createLine, type Line, read, write } from "../../test/line.ts";
@@ -128,6 +129,72 @@ test.each(["3b", "3c", "3d", "3e"] as const)(
     expect(line.listServerMessages()).toHaveLength(sentCount);
   },
 );
+
+test.each([
+  { part: "3b", messages: 4 },
+  { part: "3c", messages: 8 },
+  { part: "3d", messages: 8 },
+  { part: "3e", messages: 8 },
+] as const)(
+  "$part: a value crosses each link once, in $messages messages, and nothing else does",
+  async (row) => {
+    const line = await createLine(createServer({ part: row.part }));
+    // The second request is a duplicate, which must not spread again.
+    for (let count = 0; count < 2; count += 1) {
+      await write(line, "n4", 7);
+      await line.advance(2_000);
+    }
+    expect(line.listServerMessages()).toHaveLength(row.messages);
+    for (const { id } of line.nodes) expect(await read(line, id), id).toEqual([7]);
+  },
+);
+
+test.each(["3c", "3d", "3e"] as const)(
+  "%s: resending ends even if acknowledgements take 8 s",
+  async (part) => {
+    const pair = await cluster(createServer({ part }), { nodes: 2, latencyMs: 4_000 });
+    await pair.node("n0").request("c1", broadcast.topology, { topology: { n0: ["n1"], n1: ["n0"] } });
+    await write(pair, "n0", 7);
+    await pair.advance(20_000);
+    const sentCount = pair.world.sent.length;
+    await pair.advance(10_000);
+    expect(pair.world.sent).toHaveLength(sentCount);
+  },
+);
+
+test.each(["3b", "3c", "3d", "3e"] as const)("%s: a node without neighbours sends nothing", async (part) => {
+  const single = await cluster(createServer({ part }), { nodes: 1 });
+  await write(single, "n0", 7);
+  await single.node("n0").request("c1", broadcast.topology, { topology: {} });
+  await write(single, "n0", 8);
+  await single.advance(2_000);
+  expect(single.world.sent.filter(({ dest }) => dest !== "c1")).toEqual([]);
+});
+
+test("anti-entropy: a round takes two messages for each node but the hub, with only the values that it lacks", async () => {
+  const line = await createLine(createServer({ part: "anti-entropy" }));
+  await write(line, "n4", 7);
+  await line.advance(2_300);
+  const sentCount = line.listServerMessages().length;
+  await write(line, "n4", 8);
+  await line.advance(400);
+
+  const round = line.listServerMessages().slice(sentCount);
+  expect(round).toHaveLength(2 * 4);
+  const deltas = round.flatMap(({ body }) => body.deltas);
+  expect(deltas).not.toEqual([]);
+  for (const delta of deltas) expect(delta).toMatchObject({ start: 1, values: [8] });
+});
+
+test("anti-entropy: a restarted node does not take a writer's later values for its first ones", async () => {
+  const line = await createLine(createServer({ part: "anti-entropy" }));
+  await write(line, "n4", 7);
+  await line.advance(2_000);
+  await line.node("n0").restart();
+  await write(line, "n4", 8);
+  await line.advance(2_000);
+  expect(await read(line, "n0")).toEqual([7, 8]);
+});
 
 test("anti-entropy: after any partitions and restarts, all nodes read the same values, each once", async () => {
   const server = createServer({ part: "anti-entropy" });
