@@ -89,6 +89,23 @@ test("with a signal that is already aborted, nothing is sent", async () => {
   expect(requests).toEqual([]);
 });
 
+test("if the signal is aborted and the deadline has passed, a call rejects with the reason", async () => {
+  const { node, resultAfter } = await setUp(neverReply);
+  const write = linKv(node).write("k", 1, { signal: AbortSignal.abort("enough"), deadlineMs: 0 });
+  expect(await resultAfter(0, write)).toBe("enough");
+});
+
+test("an abort just after an error that would be retried rejects with the reason", async () => {
+  const { node, world, resultAfter } = await setUp(neverReply);
+  const controller = new AbortController();
+  const write = linKv(node).write("k", 1, { signal: controller.signal, retry: true });
+  const [request] = world.sent;
+  const body = { type: "error", code: 13, in_reply_to: request?.body.msg_id ?? 0 };
+  node.receive({ src: "lin-kv", dest: node.id, body });
+  controller.abort("enough");
+  expect(await resultAfter(0, write)).toBe("enough");
+});
+
 test("a completed operation removes its listener from the signal", async () => {
   const { node, requests, resultAfter } = await setUp((_request, count) =>
     count < 4 ? CRASH : { type: "read_ok", value: 1 },

@@ -12,6 +12,13 @@ test("every JSON value is accepted", () => {
   fc.assert(fc.property(fc.jsonValue(), (value) => assertJson("it", value)));
 });
 
+test("only a TypeError with the code ERR_KV_INVALID_JSON counts as invalid JSON", () => {
+  const code = "ERR_KV_INVALID_JSON";
+  expect(isInvalidJsonError(Object.assign(new TypeError(), { code }))).toBe(true);
+  const others = [null, { code }, new TypeError(), Object.assign(new TypeError(), { code: "ERR_OTHER" })];
+  expect(others.filter(isInvalidJsonError)).toEqual([]);
+});
+
 /** Values that JavaScript callers can pass, each with its description in the error message. */
 const INVALID_VALUES = [
   [undefined, "undefined"],

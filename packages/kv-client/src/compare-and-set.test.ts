@@ -67,7 +67,42 @@ describe("with distinct", () => {
     expect(requests.map(({ type }) => type)).toEqual(["cas", "read", "cas"]);
   });
 
-  test("on seq-kv, a sync precedes that read", async () => {
+  test("an update whose cas had to be resent is applied once", async () => {
+    const store = createFilledStore();
+    const { node, resultAfter } = await setUp((request, count) => (count === 2 ? undefined : store(request)));
+    const increment = linKv(node).update("k", (n) => Number(n) + 1, DISTINCT);
+    expect(await resultAfter(10_000, increment)).toBe(2);
+  });
+
+  test("a lost request costs one pause, before the read", async () => {
+    const store = createFilledStore();
+    const { node, arrivalTimes, resultAfter } = await setUp((request, count) =>
+      count === 1 ? undefined : store(request),
+    );
+    await resultAfter(10_000, linKv(node).cas("k", 1, 2, DISTINCT));
+    const [, readAt, resentAt] = arrivalTimes;
+    expect(readAt).toBeGreaterThan(1_000);
+    expect(resentAt).toBe(readAt);
+  });
+
+  test("a rejection that the read confirms is a definite conflict", async () => {
+    const { node, resultAfter } = await setUp(createFilledStore());
+    const cas = linKv(node).cas("k", 4, 5, DISTINCT);
+    expect(await resultAfter(10_000, cas)).toMatchObject({ code: 22, definite: true });
+  });
+
+  test("after a conflict, an update goes on from the value that confirmed it", async () => {
+    const store = createFilledStore();
+    const { node, requests, resultAfter } = await setUp((request, count) => {
+      if (count === 2) store({ type: "write", key: "k", value: 10 });
+      return store(request);
+    });
+    const increment = linKv(node).update("k", (n) => Number(n) + 1, DISTINCT);
+    expect(await resultAfter(10_000, increment)).toBe(11);
+    expect(requests.map(({ type }) => type)).toEqual(["read", "cas", "read", "cas"]);
+  });
+
+  test("on seq-kv, a sync precedes the read", async () => {
     const { node, requests, resultAfter } = await setUp(dropFirstCasReply());
     expect(await resultAfter(10_000, seqKv(node).createIfAbsent("new", "mine", DISTINCT))).toBe(true);
     expect(requests.map(({ type, key }) => [type, key])).toEqual([

@@ -44,6 +44,11 @@ test("a read or sync takes one round trip, however far that exceeds the timeout"
   }
 });
 
+test("a client's first read accepts a reply that takes ten times its timeout", async () => {
+  const { node, resultAfter } = await setUp(createStore(), { latencyMs: 250 });
+  expect(await resultAfter(500, linKv(node, { attemptMs: 50 }).readOr("k", "none"))).toBe("none");
+});
+
 test("an indefinite error in reply to the latest attempt is retried before the timeout", async () => {
   const replies = [undefined, CRASH, { type: "read_ok", value: 7 }];
   const { node, arrivalTimes, resultAfter } = await setUp(() => replies.shift());

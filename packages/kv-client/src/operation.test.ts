@@ -1,3 +1,4 @@
+import type { Json } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import {
   alwaysCrash,
@@ -6,9 +7,12 @@ import {
   dropReplyThenReject,
   neverReply,
   setUp,
+  UNAVAILABLE,
 } from "../test/scripted-service.ts";
 import { type LinKv, linKv } from "./lin-kv.ts";
 import { linTso } from "./lin-tso.ts";
+import { lwwKv } from "./lww-kv.ts";
+import { createRttEstimator, Operation } from "./operation.ts";
 
 const RETRY = { retry: true };
 
@@ -56,11 +60,23 @@ describe("deadline", () => {
 
   test.each([1e-9, 0.5])("with only %d ms left, an operation fails without sending", async (deadlineMs) => {
     const { node, requests, resultAfter } = await setUp(neverReply);
-    expect(await resultAfter(10, linKv(node).read("k", { deadlineMs }))).toMatchObject({
+    expect(await resultAfter(0, linKv(node).read("k", { deadlineMs }))).toMatchObject({
       code: 0,
       text: expect.stringContaining("no time left"),
     });
     expect(requests).toEqual([]);
+  });
+
+  test("with 1 ms left, an operation still sends", async () => {
+    const { node, resultAfter } = await setUp(() => ({ type: "read_ok", value: 7 }));
+    expect(await resultAfter(0, linKv(node).read("k", { deadlineMs: 1 }))).toBe(7);
+  });
+
+  test("a short deadline still leaves time for a retry", async () => {
+    const { node, resultAfter } = await setUp((_request, count) =>
+      count === 1 ? CRASH : { type: "read_ok", value: 7 },
+    );
+    expect(await resultAfter(30, linKv(node).read("k", { deadlineMs: 30 }))).toBe(7);
   });
 });
 
@@ -84,6 +100,24 @@ describe("backoff", () => {
     expect(await resultAfter(1_400, kv.cas("k", 1, 2, { distinct: true }))).toBeUndefined();
     expect(await resultAfter(1_400, kv.read("k"))).toBe(2);
     expect(requests.map(({ type }) => type)).toEqual(["write", "cas", "read"]);
+  });
+
+  test("an error reply measures the round trip too, even if that is ten times attemptMs", async () => {
+    const { node, world, requests, resultAfter } = await setUp(createStore(), { latencyMs: 500 });
+    const kv = linKv(node, { attemptMs: 100 });
+    await world.advance(60_000);
+    expect(await resultAfter(1_000, kv.cas("k", 1, 2))).toMatchObject({ code: 20 });
+    expect(await resultAfter(1_000, kv.readOr("k", "none"))).toBe("none");
+    expect(requests.map(({ type }) => type)).toEqual(["cas", "read"]);
+  });
+
+  test("a reply that a paused process handles after its timeout does not measure the round trip", async () => {
+    const { node, resultAfter } = await setUp(neverReply);
+    const rtt = createRttEstimator({});
+    const operation = new Operation(node, "read", {}, {}, rtt);
+    const reply = operation.sendAttempt(() => node.sleep(3_000));
+    expect(await resultAfter(3_000, reply)).toBeUndefined();
+    expect(rtt.hasSample).toBe(false);
   });
 
   test("the doubled timeout carries over to the next operation, so that one gets its reply", async () => {
@@ -169,6 +203,29 @@ describe("retry policy", () => {
         text: expect.stringMatching(/within 1119 ms$/),
       });
     });
+  });
+
+  test("a cas on lww-kv is sent once, and waits for its whole deadline", async () => {
+    const { node, requests, resultAfter } = await setUp(neverReply);
+    const cas = lwwKv(node).cas("k", 1, 2);
+    expect(await resultAfter(3_999, cas)).toBe("pending");
+    expect(await resultAfter(1, cas)).toMatchObject({ code: 0 });
+    expect(requests).toHaveLength(1);
+  });
+
+  test("a request that cannot be serialized fails with the serializer's error, and is not retried", async () => {
+    const { node, resultAfter } = await setUp(neverReply);
+    const cycle: Json[] = [];
+    cycle.push(cycle);
+    const error = await resultAfter(0, linKv(node).write("k", cycle, RETRY));
+    expect(error).toBeInstanceOf(Error);
+    expect(error).toHaveProperty("message", expect.stringContaining("circular"));
+  });
+
+  test("a write whose first attempt is rejected fails with that definite error", async () => {
+    const { node, resultAfter } = await setUp(() => UNAVAILABLE);
+    const write = linKv(node).write("k", 1, RETRY);
+    expect(await resultAfter(10, write)).toMatchObject({ code: 11, definite: true });
   });
 
   test("a write that is rejected after an attempt without a reply has an unknown outcome", async () => {

@@ -45,6 +45,13 @@ test("if the change throws, the update rejects with that error and writes nothin
   expect(requests).toHaveLength(1);
 });
 
+test("an update with a value in place of a change is refused before anything is sent", async () => {
+  const { node, requests, resultAfter } = await setUp(createStore());
+  // @ts-expect-error
+  expect(await resultAfter(10, linKv(node).update("k", 5))).toBeInstanceOf(TypeError);
+  expect(requests).toEqual([]);
+});
+
 test("a client with a type of values reads, writes and updates only that type", async () => {
   const { node, resultAfter } = await setUp(createStore());
   const kv = linKv<number>(node);

@@ -39,6 +39,14 @@ test.each([linKv, seqKv, lwwKv])(
   },
 );
 
+test("a violation inside a value is reported with its path", async () => {
+  const { node } = await setUp(createStore());
+  const nested: StandardSchema<{ count: number }> = {
+    "~standard": { version: 1, validate: () => ({ issues: [{ message: "too low", path: ["count"] }] }) },
+  };
+  await expect(linKv(node, { schema: nested }).write("k", { count: -1 })).rejects.toThrow("/count");
+});
+
 test("a schema types the values, and does not transform them", async () => {
   const { node, resultAfter } = await setUp(createStore());
   const kv = linKv(node, { schema });
