@@ -35,11 +35,28 @@ export const preset: ViteUserConfig = {
 };
 
 /**
- * Divides a package's tests between its scripts `test` (`--mode quick`) and `test:slow` (`--mode slow`). A test is
- * slow if it needs a browser, a compiler or a long wait. Without a mode, Vitest finds them all.
+ * A file's name says which tier it is in. A name without one of these, `NAME.test.ts`, is in the tier `quick`.
+ *
+ * - `NAME.slow.test.ts`: whole commands, compilers or a browser, in virtual time.
+ * - `NAME.real.test.ts`: the few tests on the real clock. They run last, and one at a time.
+ * - `NAME.nightly.test.ts`: long comparisons across clocks, languages, browsers and versions.
  */
-export function selectTests(mode: string, slowFiles: string[]): { include?: string[]; exclude?: string[] } {
-  if (mode === "slow") return { include: slowFiles };
-  if (mode === "quick") return { exclude: [...defaultExclude, ...slowFiles] };
-  return {};
+const NAMED_TIERS: readonly string[] = ["slow", "real", "nightly"];
+
+export interface TierSettings {
+  readonly include: string[];
+  readonly exclude: string[];
+  readonly env: Record<string, string>;
+}
+
+/** @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected. */
+export function selectTier(mode: string): TierSettings {
+  const suffix = NAMED_TIERS.includes(mode) ? `.${mode}.test.ts` : ".test.ts";
+  const exclude = [...defaultExclude];
+  if (mode === "quick") exclude.push(`**/*.{${NAMED_TIERS.join(",")}}.test.ts`);
+
+  // These tiers share the processors with compilers, so a run in real time could miss a timeout.
+  const runsUnderLoad = mode === "quick" || mode === "slow";
+  const env = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
+  return { include: [`{src,test}/**/*${suffix}`], exclude, env };
 }

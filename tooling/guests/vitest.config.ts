@@ -1,10 +1,4 @@
-import { preset, selectTests } from "@gossip-glomers/config/vitest";
+import { preset, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
-/** These compile Go programs. */
-const SLOW_FILES = ["test/**/*.test.ts", "src/go/build/build.test.ts"];
-
-export default defineConfig(({ mode }) => ({
-  ...preset,
-  test: { ...preset.test, ...selectTests(mode, SLOW_FILES) },
-}));
+export default defineConfig(({ mode }) => ({ ...preset, test: { ...preset.test, ...selectTier(mode) } }));

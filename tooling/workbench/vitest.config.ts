@@ -1,36 +1,34 @@
+import { availableParallelism } from "node:os";
 import { pathWithPython } from "@gossip-glomers/config/python";
-import { preset, readOnce, selectTests } from "@gossip-glomers/config/vitest";
+import { preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
-import { BaseSequencer, type TestSpecification } from "vitest/node";
 
-/** These run whole commands, many of them in real time. */
-const SLOW_FILES = ["test/**/!(smoke).test.ts", "src/process/watchdog.test.ts"];
+/** Released tests are never renamed, so their names cannot say their tier. */
+const RELEASED = "test/released/**/*.test.ts";
+const RELEASED_IN_REAL_TIME = "test/released/0f13afb/node-logs.test.ts";
 
-/** Without cached timings, Vitest starts with the largest files. These are small but slow, so they go first. */
-const LONGEST_FILES = /(claims|limits|pages|shrink|sweep)\.test\.ts$/;
-
-class LongestFirst extends BaseSequencer {
-  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const sorted = await super.sort(files);
-    return [true, false].flatMap((isLong) =>
-      sorted.filter(({ moduleId }) => LONGEST_FILES.test(moduleId) === isLong),
-    );
+export default defineConfig(({ mode }) => {
+  const { include, exclude, env } = selectTier(mode);
+  if (mode === "quick") exclude.push(RELEASED);
+  if (mode === "real") include.push(RELEASED_IN_REAL_TIME);
+  if (mode === "slow") {
+    include.push(RELEASED);
+    exclude.push(RELEASED_IN_REAL_TIME);
   }
-}
-
-export default defineConfig(({ mode }) => ({
-  ...preset,
-  // The workloads in `test/workloads` import the API as a user does.
-  resolve: { alias: { "glomers/workload": "@gossip-glomers/engine/workload" } },
-  test: {
-    ...preset.test,
-    ...selectTests(mode, SLOW_FILES),
-    // Most slow tests wait for nodes that run in real time.
-    maxWorkers: mode === "quick" ? 1 : 4,
-    pool: "forks",
-    env: { PATH: pathWithPython() },
-    sequence: { sequencer: LongestFirst },
-    // Import the nodes untransformed, as `glomers` does.
-    server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
-  },
-}));
+  return {
+    ...preset,
+    // The workloads in `test/workloads` import the API as a user does.
+    resolve: { alias: { "glomers/workload": "@gossip-glomers/engine/workload" } },
+    test: {
+      ...preset.test,
+      include,
+      exclude,
+      env: { ...env, PATH: pathWithPython() },
+      // This package has most of the long tests, so they outlast those of the others.
+      maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
+      pool: "forks",
+      // Import the nodes untransformed, as `glomers` does.
+      server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
+    },
+  };
+});

@@ -41,7 +41,7 @@ const tracked = execFileSync("git", ["ls-files", "-z"], { cwd: root, encoding: "
 beforeAll(async () => {
   const { code, stdout, output } = await runProgram(
     join(root, "node_modules/.bin/turbo"),
-    ["run", "build", "manuals", "typecheck", "test", "test:slow", "maelstrom", "--dry=json"],
+    ["run", "build", "manuals", "typecheck", "test", "test:slow", "test:real", "maelstrom", "--dry=json"],
     { cwd: root },
   );
   expect(code, output).toBe(0);
@@ -155,9 +155,9 @@ function collectHashedFiles(task: Task): ReadonlySet<string> {
 /** Returns the files of its own package with which a task starts. */
 async function listEntryFiles({ task, directory, inputs }: Task): Promise<string[]> {
   let files = Object.keys(inputs).filter((file) => !file.startsWith("../"));
-  if (task === "test" || task === "test:slow") {
+  if (task.startsWith("test")) {
     const { default: exported } = await import(join(root, directory, "vitest.config.ts"));
-    const mode = task === "test" ? "quick" : "slow";
+    const mode = task.split(":")[1] ?? "quick";
     const config: ViteUserConfig = typeof exported === "function" ? exported({ mode }) : exported;
     const { include = [], exclude = [] } = config.test ?? {};
     files = files.filter((file) => matchesAny(file, include) && !matchesAny(file, exclude));
@@ -171,7 +171,7 @@ function matchesAny(file: string, globs: readonly string[]): boolean {
 }
 
 describe("no cached result outlives a change to a file that it depends on", () => {
-  test.each(["build", "typecheck", "test", "test:slow"])(
+  test.each(["build", "typecheck", "test", "test:slow", "test:real"])(
     "%s hashes all that its code names",
     async (name) => {
       const planned = tasks.filter(({ task, command }) => task === name && command !== "<NONEXISTENT>");

@@ -1,5 +1,5 @@
 /**
- * The write-ups are the tests of the parts' solutions: `commands-in-documents.test.ts` runs their commands.
+ * The write-ups are the tests of the parts' solutions: `commands-in-documents.slow.test.ts` runs their commands.
  * This file checks that no part is left out, which is cheaper than running each a second time.
  */
 import { readFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 /**
- * The contract of `Host`, as a suite that `hosts.test.ts` runs against each implementation.
+ * The contract of `Host`, as a suite that `hosts.real.test.ts` runs against each implementation.
  *
  * The node under test is a puppet. It replies to `init`, replies to `echo` with the same `value`, sends
  * `body` to `dest` on `send`, and logs `line` on `log`.

@@ -1,19 +1,11 @@
-/** Whole commands on the built bundle, which are quick enough for `test`. The other files here are slow tests. */
+/** Whole commands on the built bundle, which are quick enough for `test`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { fixture, glomersInChild, scriptOperations, useTempDirectories } from "./glomers.ts";
+import { glomersInChild, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
-
-test("`test --bin` passes a correct process in real time", async () => {
-  const args = ["-w", "echo", "--node-count", "1", ...scriptOperations('n0 echo "hi"', 'n0 echo "ho"')];
-  const node = ["--bin", fixture("misbehave.mjs"), "--", "never"];
-  const { code, out } = await glomersInChild({}, createDirectory().path, "test", ...args, ...node);
-  expect(out).toMatch(/^VALID +echo on 1 node: all 2 operations succeeded/m);
-  expect(code).toBe(exitCode.valid);
-});
 
 test("a node from `new` loses values in a partition, and `check` agrees on the stored run", async () => {
   const { path } = createDirectory();

@@ -1,4 +1,4 @@
-/** Every step must begin with the mistake that its lesson is about. `grading.test.ts` tests the solutions. */
+/** Every step must begin with the mistake that its lesson is about. `grading.slow.test.ts` tests the solutions. */
 import { expect, test } from "vitest";
 import { FULL_MESH, STARTER_FAILURES } from "../../test/expected-failures.ts";
 import { editSolution, runStep } from "../../test/run-in-node.ts";

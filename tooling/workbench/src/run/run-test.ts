@@ -173,6 +173,10 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
 
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
+  // Our tests that run under load set this, so that none comes to depend on the machine's speed unnoticed.
+  if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
+    throw new Error("This test runs in real time. Move it to a *.real.test.ts or a *.nightly.test.ts.");
+  }
   const folders = new RunFolders();
   const monitor = new LoadMonitor();
   const onSpawn = (node: string, pid: number): void => monitor.follow(node, pid);

@@ -1,5 +1,5 @@
 /**
- * Deliberately faulty nodes for `../claims.test.ts`, by workload. Each has a bug that a learner might write.
+ * Deliberately faulty nodes for `../claims.slow.test.ts`, by workload. Each has a bug that a learner might write.
  * Do not fix them.
  *
  * To add a bug:

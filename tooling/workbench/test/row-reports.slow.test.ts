@@ -9,7 +9,7 @@ import { verifySteps } from "../../diagnostics/test/proofs/steps.ts";
 import { verifyFactsOf } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 
-/** As in one-screen.test.ts, with the line in which a pipe gets the verdict early. */
+/** As in one-screen.slow.test.ts, with the line in which a pipe gets the verdict early. */
 const MAX_ROWS = 33;
 
 const createDirectory = useTempDirectories();

@@ -127,7 +127,7 @@ test("a run that passes is not repeated, and a failure of simulate names the lin
   const lines = readFileSync(import.meta.filename, "utf8").split("\n");
   const line = lines.findIndex((text) => text.endsWith("// tells")) + 1;
   const failing = simulate(server, { workload: "broadcast", nodes: 3, faults: ["partition"] });
-  await expect(failing).rejects.toThrow(`test/source-lines.test.ts:${line})`);
+  await expect(failing).rejects.toThrow(`test/source-lines.slow.test.ts:${line})`);
 });
 
 describe("a program in JavaScript", () => {

@@ -1,6 +1,6 @@
 /**
  * Pastes each page's commands into bash and into a default interactive zsh, the shell of macOS. Every program
- * only records its arguments, which must be the same in both. `commands-in-documents.test.ts` runs the programs.
+ * only records its arguments, which must be the same in both. `commands-in-documents.slow.test.ts` runs the programs.
  */
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";

@@ -1,5 +1,5 @@
 /**
- * Verifies the reports of the broken nodes that other tests and the write-ups use, as claims.test.ts does for its
+ * Verifies the reports of the broken nodes that other tests and the write-ups use, as claims.slow.test.ts does for its
  * own. These are loaded from files, so their reports also cite lines and have the results of experiments.
  */
 import { readFileSync, writeFileSync } from "node:fs";

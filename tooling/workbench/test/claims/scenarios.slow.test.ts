@@ -1,5 +1,5 @@
 /**
- * Verifies the reports of the broken nodes that programs.test.ts cannot run: they need a project, another language,
+ * Verifies the reports of the broken nodes that programs.slow.test.ts cannot run: they need a project, another language,
  * or faults of their own. One report of each is verified.
  */
 import { copyFileSync, readFileSync } from "node:fs";
