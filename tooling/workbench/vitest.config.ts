@@ -27,6 +27,7 @@ export default defineConfig(({ mode }) => {
       // This package has most of the long tests, so they outlast those of the others.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
+      globalSetup: "test/copy-fixtures.ts",
       // Import the nodes untransformed, as `glomers` does.
       server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
     },

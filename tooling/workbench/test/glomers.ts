@@ -16,7 +16,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
-import { afterAll, vi } from "vitest";
+import { afterAll, inject, vi } from "vitest";
 import { splitAtTerminator } from "../src/cli/argv.ts";
 import type { Context, Output } from "../src/cli/context.ts";
 import { exitCode } from "../src/cli/exit-code.ts";
@@ -26,9 +26,9 @@ import { readInputFile } from "../src/files.ts";
 
 export const bin: string = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
 
-/** Returns the absolute path of a file in `test/fixtures`. */
+/** Returns the absolute path of a file in the copy of `test/fixtures`. */
 export function fixture(name: string): string {
-  return fileURLToPath(new URL(`fixtures/${name}`, import.meta.url));
+  return join(inject("fixturesFolder"), name);
 }
 
 export interface CliResult {
