@@ -104,10 +104,13 @@ ${handlers.join("\n\n")}
 }
 
 function renderPython(title: string, requests: readonly Request[]): string {
+  // Ruff would spread the error over five lines, and the learner should have only one to replace.
+  const renderResult = (request: Request): string =>
+    request.task === null ? `{${renderReply(request)}}` : "maelstrom.not_written(body)";
   const branches = requests.map(
     (request) => `    if body["type"] == "${request.type}":
 ${renderComment(request, "        #")}
-        return {${renderReply(request)}}`,
+        return ${renderResult(request)}`,
   );
   return `#!/usr/bin/env python3
 """${title}
@@ -132,18 +135,20 @@ maelstrom.serve(handle)
 
 function renderRuby(title: string, requests: readonly Request[]): string {
   const branches = requests.map(
-    (request) => `  when "${request.type}"
+    (request) => `  when '${request.type}'
 ${renderComment(request, "    #")}
-    { ${renderReply(request, String)} }`,
+    { ${renderReply(request, String).replaceAll('"', "'")} }`,
   );
   return `#!/usr/bin/env ruby
+# frozen_string_literal: true
+
 # ${title} The block returns the body of the reply, or nil.
 # It can use $id, $peers, send_message, rpc, every, LIN_KV and SEQ_KV: README.md has an example. Log with warn.
 # Handlers run concurrently, so the state that they share needs a Mutex.
-require_relative "maelstrom"
+require_relative 'maelstrom'
 
-serve do |body, src|
-  case body["type"]
+serve do |body, _src|
+  case body['type']
 ${branches.join("\n")}
   else unknown(body)
   end
@@ -155,7 +160,7 @@ function renderRust(title: string, requests: readonly Request[]): string {
   const arms = requests.map(
     (request) => `        "${request.type}" => {
 ${renderComment(request, "            //")}
-            Ok(Some(json!({ ${renderReply(request)} })))
+${renderRustReply(request)}
         }`,
   );
   return `//! ${title} The closure returns the body of the reply, if any.
@@ -172,6 +177,14 @@ ${arms.join("\n")}
     });
 }
 `;
+}
+
+/** rustfmt would break one long line in a way that depends on its length. */
+function renderRustReply(request: Request): string {
+  const indentation = " ".repeat(12);
+  if (request.task === null) return `${indentation}Ok(Some(json!({ ${renderReply(request)} })))`;
+  return `${indentation}let text = "${describeGap(request)}";
+${indentation}Ok(Some(json!({ "type": "error", "code": 10, "text": text })))`;
 }
 
 function renderGo(title: string, requests: readonly Request[]): string {

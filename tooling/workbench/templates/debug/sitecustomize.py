@@ -5,7 +5,12 @@ this file automatically, before the node's program.
 The node's stdin carries its messages, so pdb opens the terminal directly. pdb skips the standard library and
 the template's, so it stops in the node's own code, just after the message has been read.
 """
-import os, signal, sys, threading
+
+import os
+import signal
+import sys
+import threading
+
 
 def prepare(folder, terminal):
     debugger = None
@@ -37,8 +42,11 @@ def prepare(folder, terminal):
         file.write(str(os.getpid()))
     os.replace(file.name, os.path.join(folder, "pid"))
 
+
 def create_debugger(terminal):
-    import bdb, pdb
+    import bdb
+    import pdb  # noqa: T100 (this file starts the debugger)
+
     terminal_lock = threading.RLock()
 
     class Debugger(pdb.Pdb):
@@ -54,9 +62,18 @@ def create_debugger(terminal):
             sys.__excepthook__(kind, *error)
 
     sys.excepthook = report_unless_quit
-    library = getattr(sys, "stdlib_module_names", ("codecs", "encodings", "json", "threading", "queue", "asyncio", "selectors"))
+    library = getattr(
+        sys,
+        "stdlib_module_names",
+        ("codecs", "encodings", "json", "threading", "queue", "asyncio", "selectors"),
+    )
     skip = [pattern for name in library for pattern in (name, name + ".*")]
-    return Debugger(stdin=open(terminal), stdout=open(terminal, "w"), skip=[*skip, "maelstrom", __name__])
+    return Debugger(
+        stdin=open(terminal),
+        stdout=open(terminal, "w"),
+        skip=[*skip, "maelstrom", __name__],
+    )
+
 
 if "GLOMERS_STOP" in os.environ:
     prepare(os.environ["GLOMERS_STOP"], os.environ["GLOMERS_TERMINAL"])

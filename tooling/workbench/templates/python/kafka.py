@@ -14,11 +14,11 @@ async def handle(body, src):
         log.append(body["msg"])
         return {"type": "send_ok", "offset": len(log) - 1}
     if kind == "poll":
-        msgs = {
-            key: [[offset, logs[key][offset]] for offset in range(first, len(logs[key]))]
-            for key, first in body["offsets"].items()
-            if key in logs
-        }
+        msgs = {}
+        for key, first in body["offsets"].items():
+            if key in logs:
+                log = logs[key]
+                msgs[key] = [[offset, log[offset]] for offset in range(first, len(log))]
         return {"type": "poll_ok", "msgs": msgs}
     if kind == "commit_offsets":
         committed.update(body["offsets"])

@@ -23,7 +23,10 @@ class NodeTest(unittest.TestCase):
             check=True,
         )
         replies = [json.loads(line)["body"] for line in node.stdout.splitlines()]
-        expected = [{**reply, "in_reply_to": number} for number, (_, reply) in enumerate(conversation)]
+        expected = [
+            {**reply, "in_reply_to": number}
+            for number, (_, reply) in enumerate(conversation)
+        ]
         self.assertEqual(replies, expected)
 
 

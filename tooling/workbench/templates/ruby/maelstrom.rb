@@ -1,7 +1,9 @@
+# frozen_string_literal: true
+
 # Reads and writes messages: one JSON object per line, on stdin and stdout. Log to stderr.
 #
 # Each message is handled in a thread of its own, so a handler may wait, and shared state needs a Mutex.
-require "json"
+require 'json'
 
 $stdout.sync = true
 
@@ -38,9 +40,9 @@ end
 # Sends a request once, and returns the body of its reply. Raises RpcError for an error or a timeout.
 def rpc(dest, body, timeout: 1)
   request = body.transform_keys(&:to_s)
-  reply = Maelstrom::PENDING.wait(timeout) { |msg_id| send_message(dest, request.merge("msg_id" => msg_id)) }
-  raise RpcError.new(TIMEOUT, "#{dest} did not reply to #{request["type"]} in time") if reply.nil?
-  raise RpcError.new(reply["code"], reply["text"]) if reply["type"] == "error"
+  reply = Maelstrom::PENDING.wait(timeout) { |msg_id| send_message(dest, request.merge('msg_id' => msg_id)) }
+  raise RpcError.new(TIMEOUT, "#{dest} did not reply to #{request['type']} in time") if reply.nil?
+  raise RpcError.new(reply['code'], reply['text']) if reply['type'] == 'error'
 
   reply
 end
@@ -54,22 +56,22 @@ class Kv
 
   # Returns the key's value. Raises KEY_DOES_NOT_EXIST.
   def read(key)
-    rpc(@service, { type: "read", key: key }, timeout: @timeout)["value"]
+    rpc(@service, { type: 'read', key: key }, timeout: @timeout)['value']
   end
 
   def write(key, value)
-    rpc(@service, { type: "write", key: key, value: value }, timeout: @timeout)
+    rpc(@service, { type: 'write', key: key, value: value }, timeout: @timeout)
   end
 
   # Sets the key to `to` if its value is `from`. Raises PRECONDITION_FAILED or KEY_DOES_NOT_EXIST.
   def cas(key, from, to, create_if_not_exists: false)
-    request = { type: "cas", key: key, from: from, to: to, create_if_not_exists: create_if_not_exists }
+    request = { type: 'cas', key: key, from: from, to: to, create_if_not_exists: create_if_not_exists }
     rpc(@service, request, timeout: @timeout)
   end
 end
 
-LIN_KV = Kv.new("lin-kv") # Linearizable: it behaves like a single copy.
-SEQ_KV = Kv.new("seq-kv") # Sequentially consistent: a read may be stale.
+LIN_KV = Kv.new('lin-kv') # Linearizable: it behaves like a single copy.
+SEQ_KV = Kv.new('seq-kv') # Sequentially consistent: a read may be stale.
 
 # Calls the block repeatedly once "init" has arrived, with a pause between calls.
 def every(seconds)
@@ -77,8 +79,8 @@ def every(seconds)
     loop do
       sleep seconds
       yield if $id
-    rescue RpcError => error
-      warn "a periodic task failed with error #{error.code}: #{error.message}"
+    rescue RpcError => e
+      warn "a periodic task failed with error #{e.code}: #{e.message}"
     end
   end
 end
@@ -89,10 +91,7 @@ def serve(&handler)
   handler_threads = ThreadGroup.new
   waiting = []
   $stdin.each_line do |line|
-    message = JSON.parse(line)
-    next if Maelstrom::PENDING.deliver(message["body"])
-
-    message["body"]["type"] == "init" ? Maelstrom.handle_init(message) : waiting.push(message)
+    Maelstrom.route(JSON.parse(line), waiting)
     # Another node's message can arrive before "init".
     while $id && waiting.any?
       thread = Thread.new(waiting.shift) { |request| Maelstrom.handle_message(request, &handler) }
@@ -104,7 +103,7 @@ end
 
 # Refuses a message that has no handler. A reply that arrives after its timeout is ignored.
 def unknown(body)
-  raise RpcError.new(NOT_SUPPORTED, "unknown message type #{body["type"]}") unless body["in_reply_to"]
+  raise RpcError.new(NOT_SUPPORTED, "unknown message type #{body['type']}") unless body['in_reply_to']
 end
 
 # The rest is internal. It is in a module so that your own methods cannot replace it.
@@ -136,7 +135,7 @@ module Maelstrom
     # Returns whether a request was waiting for this body.
     def deliver(body)
       @lock.synchronize do
-        request = @requests.delete(body["in_reply_to"])
+        request = @requests.delete(body['in_reply_to'])
         return false if request.nil?
 
         request.reply = body
@@ -149,26 +148,33 @@ module Maelstrom
   PENDING = PendingRequests.new
   STDOUT_LOCK = Mutex.new
 
+  # Gives a reply to the `rpc` that waits for it, and adds a message for the handler to `waiting`.
+  def self.route(message, waiting)
+    return if PENDING.deliver(message['body'])
+
+    message['body']['type'] == 'init' ? handle_init(message) : waiting.push(message)
+  end
+
   def self.handle_init(message)
-    body = message["body"]
-    $ids = body["node_ids"]
-    $peers = $ids - [body["node_id"]]
-    $id = body["node_id"]
-    send_reply(message, { type: "init_ok" })
+    body = message['body']
+    $ids = body['node_ids']
+    $peers = $ids - [body['node_id']]
+    $id = body['node_id']
+    send_reply(message, { type: 'init_ok' })
   end
 
   def self.handle_message(message)
-    body = message["body"]
-    reply = yield body, message["src"]
-    send_reply(message, reply) if reply && !body["in_reply_to"]
-  rescue RpcError => error
-    warn "#{body["type"]} from #{message["src"]} failed with error #{error.code}: #{error.message}"
-    send_reply(message, { type: "error", code: error.code, text: error.message }) if body["msg_id"]
+    body = message['body']
+    reply = yield body, message['src']
+    send_reply(message, reply) if reply && !body['in_reply_to']
+  rescue RpcError => e
+    warn "#{body['type']} from #{message['src']} failed with error #{e.code}: #{e.message}"
+    send_reply(message, { type: 'error', code: e.code, text: e.message }) if body['msg_id']
   end
 
   def self.send_reply(request, body)
     reply = body.transform_keys(&:to_s)
-    reply["in_reply_to"] = request["body"]["msg_id"] if request["body"]["msg_id"]
-    send_message(request["src"], reply)
+    reply['in_reply_to'] = request['body']['msg_id'] if request['body']['msg_id']
+    send_message(request['src'], reply)
   end
 end

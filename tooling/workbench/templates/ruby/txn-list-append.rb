@@ -1,22 +1,24 @@
 #!/usr/bin/env ruby
+# frozen_string_literal: true
+
 # A node for Maelstrom's workload txn-list-append.
-require_relative "maelstrom"
+require_relative 'maelstrom'
 
 store = {}
 lock = Mutex.new # Handlers run concurrently.
 
 serve do |body|
   lock.synchronize do
-    next unknown(body) if body["type"] != "txn"
+    next unknown(body) if body['type'] != 'txn'
 
-    done = body["txn"].map do |f, key, value|
-      if f == "r"
+    done = body['txn'].map do |f, key, value|
+      if f == 'r'
         value = store[key]
       else
         store[key] = [*store[key], value]
       end
       [f, key, value]
     end
-    { type: "txn_ok", txn: done }
+    { type: 'txn_ok', txn: done }
   end
 end

@@ -24,7 +24,10 @@ pub struct RpcError {
 
 impl RpcError {
     pub fn new(code: u64, text: impl Into<String>) -> Self {
-        Self { code, text: text.into() }
+        Self {
+            code,
+            text: text.into(),
+        }
     }
 }
 
@@ -101,7 +104,8 @@ impl Node {
         self.send(dest, body);
         let result = receiver.recv_timeout(timeout);
         self.pending.lock().unwrap().remove(&msg_id);
-        let reply = result.map_err(|_| RpcError::new(TIMEOUT, format!("{dest} did not reply in time")))?;
+        let reply =
+            result.map_err(|_| RpcError::new(TIMEOUT, format!("{dest} did not reply in time")))?;
         if reply["type"] == "error" {
             let code = reply["code"].as_u64().unwrap_or(TIMEOUT);
             return Err(RpcError::new(code, reply["text"].as_str().unwrap_or("")));
@@ -110,24 +114,36 @@ impl Node {
     }
 
     /// Calls `task` repeatedly in a thread of its own, with a pause between calls.
-    pub fn every(&self, pause: Duration, mut task: impl FnMut() -> Result<(), RpcError> + Send + 'static) {
+    pub fn every(
+        &self,
+        pause: Duration,
+        mut task: impl FnMut() -> Result<(), RpcError> + Send + 'static,
+    ) {
         thread::spawn(move || loop {
             thread::sleep(pause);
             if let Err(error) = task() {
-                eprintln!("a periodic task failed with error {}: {}", error.code, error.text);
+                eprintln!(
+                    "a periodic task failed with error {}: {}",
+                    error.code, error.text
+                );
             }
         });
     }
 
     /// Returns a client of a service. "lin-kv" behaves like a single copy, and reads of "seq-kv" may be stale.
     pub fn kv<'a>(&'a self, service: &'a str) -> Kv<'a> {
-        Kv { node: self, service, timeout: Duration::from_secs(1) }
+        Kv {
+            node: self,
+            service,
+            timeout: Duration::from_secs(1),
+        }
     }
 
     fn route_messages(&self, to_inbox: Sender<Value>) {
         while let Some(mut message) = read_message() {
             let in_reply_to = message["body"]["in_reply_to"].as_u64();
-            let caller = in_reply_to.and_then(|msg_id| self.pending.lock().unwrap().remove(&msg_id));
+            let caller =
+                in_reply_to.and_then(|msg_id| self.pending.lock().unwrap().remove(&msg_id));
             // Sending fails if the caller has just timed out.
             let _ = match caller {
                 Some(caller) => caller.send(message["body"].take()),
@@ -143,9 +159,13 @@ impl Node {
             Ok(Some(reply)) if body["in_reply_to"].is_null() => self.reply(message, reply),
             Ok(_) => {}
             Err(RpcError { code, text }) => {
-                eprintln!("{} from {src} failed with error {code}: {text}", body["type"]);
+                eprintln!(
+                    "{} from {src} failed with error {code}: {text}",
+                    body["type"]
+                );
                 if !body["msg_id"].is_null() {
-                    self.reply(message, json!({ "type": "error", "code": code, "text": text }));
+                    let reply = json!({ "type": "error", "code": code, "text": text });
+                    self.reply(message, reply);
                 }
             }
         }
@@ -180,7 +200,13 @@ impl Kv<'_> {
     }
 
     /// Sets the key to `to` if its value is `from`. Fails with PRECONDITION_FAILED or KEY_DOES_NOT_EXIST.
-    pub fn cas(&self, key: &str, from: Value, to: Value, create_if_not_exists: bool) -> Result<(), RpcError> {
+    pub fn cas(
+        &self,
+        key: &str,
+        from: Value,
+        to: Value,
+        create_if_not_exists: bool,
+    ) -> Result<(), RpcError> {
         self.call(json!({
             "type": "cas", "key": key, "from": from, "to": to, "create_if_not_exists": create_if_not_exists
         }))?;
@@ -198,7 +224,8 @@ pub fn unknown(body: &Value) -> Reply {
         return Ok(None);
     }
     let kind = body["type"].as_str().unwrap_or("");
-    Err(RpcError::new(NOT_SUPPORTED, format!("unknown message type {kind}")))
+    let text = format!("unknown message type {kind}");
+    Err(RpcError::new(NOT_SUPPORTED, text))
 }
 
 fn read_message() -> Option<Value> {

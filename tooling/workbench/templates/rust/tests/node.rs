@@ -5,7 +5,8 @@ use std::process::{Command, Stdio};
 
 #[test]
 fn the_node_answers() {
-    let conversation: Vec<[Value; 2]> = serde_json::from_str(include_str!("../conversation.json")).unwrap();
+    let conversation: Vec<[Value; 2]> =
+        serde_json::from_str(include_str!("../conversation.json")).unwrap();
     let mut node = Command::new(env!("CARGO_BIN_EXE_node"))
         .stdin(Stdio::piped())
         .stdout(Stdio::piped())
@@ -16,7 +17,8 @@ fn the_node_answers() {
     for (number, [mut request, mut reply]) in conversation.into_iter().enumerate() {
         request["msg_id"] = json!(number);
         reply["in_reply_to"] = json!(number);
-        writeln!(stdin, "{}", json!({ "src": "c1", "dest": "n1", "body": request })).unwrap();
+        let message = json!({ "src": "c1", "dest": "n1", "body": request });
+        writeln!(stdin, "{message}").unwrap();
         let message: Value = serde_json::from_str(&lines.next().unwrap().unwrap()).unwrap();
         assert_eq!(message["body"], reply);
     }

@@ -17,7 +17,10 @@ fn main() {
             messages.lock().unwrap().push(body["message"].clone());
             Ok(None)
         }
-        "read" => Ok(Some(json!({ "type": "read_ok", "messages": *messages.lock().unwrap() }))),
+        "read" => {
+            let messages = messages.lock().unwrap();
+            Ok(Some(json!({ "type": "read_ok", "messages": *messages })))
+        }
         "topology" => Ok(Some(json!({ "type": "topology_ok" }))),
         _ => unknown(body),
     });

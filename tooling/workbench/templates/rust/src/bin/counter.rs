@@ -17,7 +17,10 @@ fn main() {
             *total.lock().unwrap() += body["delta"].as_i64().unwrap();
             Ok(None)
         }
-        "read" => Ok(Some(json!({ "type": "read_ok", "value": *total.lock().unwrap() }))),
+        "read" => {
+            let total = total.lock().unwrap();
+            Ok(Some(json!({ "type": "read_ok", "value": *total })))
+        }
         _ => unknown(body),
     });
 }

@@ -17,7 +17,10 @@ fn main() {
             elements.lock().unwrap().push(body["element"].clone());
             Ok(None)
         }
-        "read" => Ok(Some(json!({ "type": "read_ok", "value": *elements.lock().unwrap() }))),
+        "read" => {
+            let elements = elements.lock().unwrap();
+            Ok(Some(json!({ "type": "read_ok", "value": *elements })))
+        }
         _ => unknown(body),
     });
 }

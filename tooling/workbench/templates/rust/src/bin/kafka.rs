@@ -12,7 +12,8 @@ fn main() {
     node.serve(|body, _| match body["type"].as_str().unwrap() {
         "send" => {
             let mut logs = logs.lock().unwrap();
-            let log = logs.entry(body["key"].as_str().unwrap().into()).or_default();
+            let key = body["key"].as_str().unwrap();
+            let log = logs.entry(key.into()).or_default();
             log.push(body["msg"].clone());
             Ok(Some(json!({ "type": "send_ok", "offset": log.len() - 1 })))
         }
@@ -21,8 +22,10 @@ fn main() {
             let mut msgs = Map::new();
             for (key, first) in body["offsets"].as_object().unwrap() {
                 if let Some(log) = logs.get(key) {
-                    let new = log.iter().enumerate().skip(first.as_u64().unwrap() as usize);
-                    msgs.insert(key.clone(), new.map(|(offset, msg)| json!([offset, msg])).collect());
+                    let first = first.as_u64().unwrap() as usize;
+                    let new = log.iter().enumerate().skip(first);
+                    let pairs = new.map(|(offset, msg)| json!([offset, msg]));
+                    msgs.insert(key.clone(), pairs.collect());
                 }
             }
             Ok(Some(json!({ "type": "poll_ok", "msgs": msgs })))
@@ -34,10 +37,12 @@ fn main() {
         }
         "list_committed_offsets" => {
             let committed = committed.lock().unwrap();
-            let keys = body["keys"].as_array().unwrap().iter().filter_map(Value::as_str);
+            let keys = body["keys"].as_array().unwrap();
+            let keys = keys.iter().filter_map(Value::as_str);
             let known = keys.filter_map(|key| Some((key.to_string(), committed.get(key)?.clone())));
             let offsets: Map<String, Value> = known.collect();
-            Ok(Some(json!({ "type": "list_committed_offsets_ok", "offsets": offsets })))
+            let reply = json!({ "type": "list_committed_offsets_ok", "offsets": offsets });
+            Ok(Some(reply))
         }
         _ => unknown(body),
     });

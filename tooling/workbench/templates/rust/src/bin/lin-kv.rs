@@ -10,7 +10,8 @@ fn main() {
     let store = Mutex::new(HashMap::<String, Value>::new());
     node.serve(|body, _| match body["type"].as_str().unwrap() {
         "write" => {
-            store.lock().unwrap().insert(body["key"].to_string(), body["value"].clone());
+            let mut store = store.lock().unwrap();
+            store.insert(body["key"].to_string(), body["value"].clone());
             Ok(Some(json!({ "type": "write_ok" })))
         }
         kind @ ("read" | "cas") => match store.lock().unwrap().get_mut(&body["key"].to_string()) {

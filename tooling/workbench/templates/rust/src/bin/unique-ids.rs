@@ -11,7 +11,8 @@ fn main() {
         "generate" => {
             let mut count = count.lock().unwrap();
             *count += 1;
-            Ok(Some(json!({ "type": "generate_ok", "id": format!("{}-{count}", node.id) })))
+            let id = format!("{}-{count}", node.id);
+            Ok(Some(json!({ "type": "generate_ok", "id": id })))
         }
         _ => unknown(body),
     });
