@@ -170,6 +170,7 @@ describe("options", () => {
       [[], {}, false],
       [["--log-level", "debug"], {}, true],
       [[], { LOG_LEVEL: "debug" }, true],
+      [[], { LOG_LEVEL: "TRACE" }, true],
       [["--log-level=info"], { LOG_LEVEL: "debug" }, false],
     ] as const) {
       const node = await startInitialised(args, env);
@@ -180,18 +181,31 @@ describe("options", () => {
     }
   });
 
-  test("an invalid option is named, with exit code 2", async () => {
+  test("an invalid flag is named, with exit code 2", async () => {
     expect(await start(bin.path, ["--nonsense"]).ended).toEqual({
       code: 2,
       stderr: "misbehaving-node: Unknown option '--nonsense'; see misbehaving-node --help\n",
       stdout: [],
     });
-    expect(await start(bin.path, [], { LOG_LEVEL: "loud" }).ended).toEqual({
+    expect(await start(bin.path, ["--log-level", "loud"]).ended).toEqual({
       code: 2,
       stderr:
-        'misbehaving-node: LOG_LEVEL must be one of debug, info, warn, error, not "loud"; see misbehaving-node --help\n',
+        'misbehaving-node: --log-level must be one of debug, info, warn, error, not "loud"; see misbehaving-node --help\n',
       stdout: [],
     });
+  });
+
+  test("a LOG_LEVEL in another program's spelling is accepted without a warning", async () => {
+    const node = await startInitialised([], { LOG_LEVEL: "INFO" });
+    expect(await expectHealthy(node)).toBe("");
+  });
+
+  test.each([
+    [{ LOG_LEVEL: "loud" }, /^\S+ WARN {2}LOG_LEVEL must be .*, not "loud"; using the default, "info"\.\n$/],
+    [{ FAIL_SETUP: "dev", LOG_LEVEL: "error" }, /^\S+ WARN {2}FAIL_SETUP must be .*default, false\.\n$/],
+  ])("with the invalid variable of %j, the node warns once and runs", async (env, warning) => {
+    const node = await startInitialised([], env);
+    expect(await expectHealthy(node)).toMatch(warning);
   });
 
   test("a failed setup exits with 1 and the reason, even if it started a timer", async () => {

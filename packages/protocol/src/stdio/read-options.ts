@@ -24,6 +24,8 @@ export function toVariableName(name: string): string {
 /** The flags of a command line, by option name: a boolean for a boolean option, otherwise unparsed text. */
 export type Flags = ReadonlyMap<string, string | boolean>;
 
+export type Environment = { readonly [variable: string]: string | undefined };
+
 /**
  * Returns the value of every option, from `flags`, `env` or its default.
  * @throws {UsageError} if a value is invalid.
@@ -31,25 +33,49 @@ export type Flags = ReadonlyMap<string, string | boolean>;
 export function readOptions<O extends Options>(
   options: O | undefined,
   flags: Flags,
-  env: { readonly [variable: string]: string | undefined },
+  env: Environment,
+): ValuesOf<O> {
+  return resolveOptions(options, flags, env, (problem) => {
+    throw new UsageError(problem);
+  });
+}
+
+/**
+ * @param onInvalidVariable If it returns, the option gets its default.
+ * @throws {UsageError} if the value of a flag is invalid.
+ */
+export function resolveOptions<O extends Options>(
+  options: O | undefined,
+  flags: Flags,
+  env: Environment,
+  onInvalidVariable: (problem: string, option: Option) => void,
 ): ValuesOf<O> {
   const entries = Object.entries(options ?? {}).map(([name, option]) => {
     const flag = flags.get(name);
-    if (typeof flag === "boolean") return [name, flag];
-    if (flag !== undefined) return [name, parseValue(option, flag, `--${toFlagName(name)}`)];
+    if (flag !== undefined) return [name, parseFlag(name, option, flag)];
     const variable = toVariableName(name);
+    const text = env[variable];
     // By shell convention, an empty variable counts as unset.
-    return [name, env[variable] ? parseValue(option, env[variable], variable) : option.default];
+    if (!text) return [name, option.default];
+    const value = convertText(option, text);
+    if (isValidValue(option, value)) return [name, value];
+    onInvalidVariable(describeInvalidText(variable, option, text), option);
+    return [name, option.default];
   });
-  // `parseValue` has validated every value against its declaration.
+  // Every value has been validated against its declaration.
   return Object.fromEntries(entries) as ValuesOf<O>;
 }
 
-/** @param source The flag or variable that the text came from. */
-function parseValue(option: Option, text: string, source: string): unknown {
-  const value = convertText(option, text);
+function parseFlag(name: string, option: Option, flag: string | boolean): unknown {
+  if (typeof flag === "boolean") return flag;
+  const value = convertText(option, flag);
   if (isValidValue(option, value)) return value;
-  throw new UsageError(`${source} must be ${describeValidValues(option)}, not ${JSON.stringify(text)}`);
+  throw new UsageError(describeInvalidText(`--${toFlagName(name)}`, option, flag));
+}
+
+/** @param source The flag or variable that the text came from. */
+function describeInvalidText(source: string, option: Option, text: string): string {
+  return `${source} must be ${describeValidValues(option)}, not ${JSON.stringify(text)}`;
 }
 
 /** Converts text to the option's type, or returns undefined if that is impossible. */

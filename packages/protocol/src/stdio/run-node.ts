@@ -4,9 +4,10 @@ import { LOG_LEVELS } from "../log/logger.ts";
 import type { Node } from "../node/node.ts";
 import type { ChoiceOption, Options, ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
+import { normalizeLogLevel, readInheritedOptions } from "./environment.ts";
 import { type ProgramInfo, renderHelp } from "./help.ts";
 import { readArguments } from "./read-arguments.ts";
-import { readOptions, UsageError } from "./read-options.ts";
+import { UsageError } from "./read-options.ts";
 import { serveStreams } from "./serve-streams.ts";
 
 export interface Program<O extends Options> extends ProgramInfo {
@@ -28,12 +29,13 @@ const DEFAULT_HELP_COLUMNS = 100;
 
 /**
  * Runs a node on this process's stdin and stdout until stdin ends. Options come from the command line and the
- * environment.
+ * environment. An invalid variable may be meant for another program, so it causes only a warning, and its
+ * option gets the default.
  *
  * Exit codes:
  * - 0 after stdin has ended and running handlers have finished, and after `--help` or `--version`;
  * - 1 if stdin, stdout or `setup` fails;
- * - 2 if an option is invalid.
+ * - 2 if the command line is invalid.
  *
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
  *
@@ -80,10 +82,17 @@ async function main<O extends Options>(
     print(program.name, `${program.version}\n`);
     return;
   }
-  const { logLevel } = readOptions(BUILT_IN_OPTIONS, parsed.flags, env);
-  const values = readOptions<O>(program.options, parsed.flags, env);
+  const warnings: string[] = [];
+  const warn = (text: string): void => void warnings.push(text);
+  const builtInEnv = { LOG_LEVEL: normalizeLogLevel(env.LOG_LEVEL ?? "") };
+  const { logLevel } = readInheritedOptions(BUILT_IN_OPTIONS, parsed.flags, builtInEnv, warn);
+  const values = readInheritedOptions<O>(program.options, parsed.flags, env, warn);
   const { node, ended } = serveStreams(
-    (node) => setup(node, values),
+    (node) => {
+      // These bypass the log level, which must not hide that a misspelt value was ignored.
+      for (const warning of warnings) node.runtime.log("warn", warning);
+      setup(node, values);
+    },
     { stdin, stdout, stderr: () => process.stderr },
     { logLevel },
   );
