@@ -216,3 +216,28 @@ describe("options", () => {
     );
   });
 });
+
+describe("a program without a name, version or description", () => {
+  let echoBin: Bundle;
+  beforeAll(async () => {
+    echoBin = await bundle("test/nodes/echo-node.ts");
+  });
+  afterAll(() => echoBin.remove());
+
+  test("serves requests", async () => {
+    const node = start(echoBin.path);
+    node.send(init);
+    expect(await node.receive()).toEqual({ type: "init_ok", in_reply_to: 1 });
+    expect(await expectHealthy(node)).toBe("");
+  });
+
+  test("is named after its file in --help", async () => {
+    const { stdout } = await start(echoBin.path, ["--help"]).ended;
+    expect(stdout.slice(0, 4)).toEqual([
+      "node.mjs (no version)",
+      "A Maelstrom node.",
+      "",
+      "Usage: node.mjs [options]",
+    ]);
+  });
+});

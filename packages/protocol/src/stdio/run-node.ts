@@ -40,20 +40,33 @@ const DEFAULT_HELP_COLUMNS = 100;
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
+ * @param program The options, and the details for `--help` and `--version`. The name defaults to that of the
+ * executable's file.
  *
  * @example
  * ```ts
- * runNode((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }), {
- *   name: "my-echo",
- *   version: "1.0.0",
- *   description: "Replies with the same value.",
- * });
+ * runNode((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }));
  * ```
  */
 export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,
+  program?: Partial<Program<O>>,
+): void;
+/** Runs a node with all details. As the last signature, this is the one that `Parameters<typeof runNode>` sees. */
+export function runNode<const O extends Options = Record<never, never>>(
+  setup: (node: Node, options: ValuesOf<O>) => void,
   program: Program<O>,
+): void;
+export function runNode<O extends Options>(
+  setup: (node: Node, options: ValuesOf<O>) => void,
+  details: Partial<Program<O>> = {},
 ): void {
+  const program: Program<O> = {
+    ...details,
+    name: details.name ?? getExecutableName(),
+    version: details.version ?? "(no version)",
+    description: details.description ?? "A Maelstrom node.",
+  };
   main(setup, program).catch((error: unknown) => {
     // If stderr is closed too, the exit code must still report the original error.
     process.stderr.on("error", () => {});
@@ -65,6 +78,12 @@ export function runNode<const O extends Options = Record<never, never>>(
       process.exitCode = 1;
     }
   });
+}
+
+function getExecutableName(): string {
+  // There is no path if the code came from `node --eval`.
+  const path = process.argv[1] ?? "node";
+  return path.replace(/.*[\\/]/, "");
 }
 
 async function main<O extends Options>(

@@ -3,4 +3,4 @@
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import { server } from "./server.ts";
 
-runNode(server, { name: "my-broadcast", version: "1.0.0", description: "Shares all values." });
+runNode(server);

@@ -3,4 +3,4 @@
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import { server } from "./server.ts";
 
-runNode(server, { name: "node", version: "1.0.0", description: "A Maelstrom node." });
+runNode(server);
