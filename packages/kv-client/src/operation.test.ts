@@ -26,7 +26,7 @@ describe("deadline", () => {
     expect(await resultAfter(4_000, linKv(node, { deadlineMs: 4_000 }).read("k"))).toMatchObject({
       code: 0,
       definite: false,
-      text: expect.stringMatching(/^lin-kv: read "k": deadline of 4000 ms exceeded, outcome unknown/),
+      text: expect.stringMatching(/^lin-kv: read "k": deadline of 4000 ms exceeded; last error/),
     });
     expect(requests.length).toBeGreaterThan(1);
     expect(world.clock.nextDue).toBeUndefined();

@@ -161,8 +161,9 @@ export class Operation {
     if (this.#cannotRetry) throw cause;
     const pauseMs = this.#backoff.drawPauseMs();
     if (pauseMs === undefined) {
+      // The text makes no claim about the outcome, because `update` may know that nothing was changed.
       throw RpcError.timeout(
-        `${this.label}: deadline of ${Math.round(this.#deadlineMs)} ms exceeded, outcome unknown; ` +
+        `${this.label}: deadline of ${Math.round(this.#deadlineMs)} ms exceeded; ` +
           `last error: ${cause.message}`,
       );
     }

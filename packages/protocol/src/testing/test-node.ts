@@ -7,6 +7,7 @@ import { Node, type NodeOptions } from "../node/node.ts";
 import { buildRequestBody, type ReservedInSend } from "../node/outgoing.ts";
 import { readReply } from "../node/pending-rpcs.ts";
 import { type NodeSetup, setUpNode } from "../node/setup.ts";
+import { addHint, describeMissingServices } from "./missing-services.ts";
 import { type AnyBody, copyViaJson, type LoggedLine, type SentMessage, TestRuntime } from "./test-runtime.ts";
 import type { World } from "./world.ts";
 
@@ -21,6 +22,8 @@ export class TestNode {
   readonly world: World;
   readonly #setup: NodeSetup;
   readonly #options: NodeOptions;
+  /** The addresses from which messages have reached this node. */
+  readonly #senders = new Set<string>();
   #lastMsgId = 0;
 
   constructor(world: World, id: string, setup: NodeSetup, seed: number, options: NodeOptions = {}) {
@@ -101,6 +104,7 @@ export class TestNode {
 
   #receive(message: SentMessage): void {
     if (this.runtime.hasCrashed) return;
+    this.#senders.add(message.src);
     this.node.receiveWithJson(message, this.runtime.now(), () => JSON.stringify(message));
   }
 
@@ -153,8 +157,9 @@ export class TestNode {
     const { body } = copyViaJson({ src, dest: this.id, body: buildRequestBody(definition, payload) });
     const reply = await this.#requestBody(src, body);
     const outcome = readReply(definition, this.id, reply);
-    if ("error" in outcome) throw outcome.error;
-    return outcome.payload;
+    if ("payload" in outcome) return outcome.payload;
+    const hint = describeMissingServices(this.world, this.#senders);
+    throw hint === undefined ? outcome.error : addHint(outcome.error, hint);
   }
 
   async #requestBody(src: string, body: AnyBody): Promise<AnyBody> {
@@ -170,10 +175,11 @@ export class TestNode {
     const reply = hasReplied ? findReply() : undefined;
     if (reply !== undefined) return reply;
     const log = logged.map(({ level, line }) => `\n  ${level} ${line}`).join("");
-    throw new Error(
+    const problem =
       `request: ${this.id} did not reply to ${body.type} (msg_id ${msgId}) from ${src} ` +
-        `within ${CLIENT_TIMEOUT_MS} ms; its log:${log || " empty"}`,
-    );
+      `within ${CLIENT_TIMEOUT_MS} ms; its log:${log || " empty"}`;
+    const hint = describeMissingServices(this.world, this.#senders);
+    throw new Error(hint === undefined ? problem : `${problem}\n${hint}`);
   }
 }
 
