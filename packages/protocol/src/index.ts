@@ -1,6 +1,7 @@
 export { BatchBudget } from "./batch-budget.ts";
 export { checkEnvelope, checkError } from "./contract/check.ts";
 export { type KeyedContract, narrowKeys, type WithKeys } from "./contract/narrow-keys.ts";
+export { narrowValues, type ValuedContract, type WithValues } from "./contract/narrow-values.ts";
 export {
   type ServiceName,
   serviceContracts,

@@ -19,3 +19,7 @@ test("every mistake is a compile error that names it", { timeout: 60_000 }, () =
 test("readonly values can be sent", { timeout: 60_000 }, () => {
   expect(compile(FOLDER, ["readonly-payloads.ts"])).toBe("");
 });
+
+test("a user's first guesses compile", { timeout: 60_000 }, () => {
+  expect(compile(FOLDER, ["first-guesses.ts"])).toBe("");
+});

@@ -53,7 +53,7 @@ const PRELUDE = `
 import { Deadline, linKv, linTso, lwwKv, seqKv } from "@gossip-glomers/kv-client";
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { broadcast, echo, gCounter, linKvWorkload, uniqueIds } from "@gossip-glomers/protocol";
-import { isRpcError, type Json, message, narrowKeys, Node, RpcError } from "@gossip-glomers/protocol";
+import { isRpcError, type Json, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
 import { expect } from "vitest";

@@ -1,7 +1,7 @@
 /** Maelstrom's schemas allow any JSON as a key, although its clients send only integers. */
-import type { Check, Contract, Definition, MaelstromDefinition, Violation } from "../definition.ts";
-import { toText } from "../log/describe-error.ts";
+import type { Contract, Definition, MaelstromDefinition, Violation } from "../definition.ts";
 import type { Json } from "../message.ts";
+import { extendCheck } from "./type-guard.ts";
 
 type KeyedRequest = { readonly key: Json } | { readonly txn: readonly (readonly [string, Json, Json])[] };
 
@@ -47,9 +47,9 @@ export function narrowKeys(contract: KeyedContract, isKey: (key: Json) => boolea
     throw new TypeError('narrowKeys: expected a type guard, such as (key) => typeof key === "number"');
   }
   const entries = Object.entries(contract).map(([type, definition]) => {
-    // The definition's own check comes first, and establishes the shape of the body.
-    const checkRequest: Check = (body) =>
-      definition.checkRequest?.(body) ?? findKeyViolation(type, body as KeyedRequest, isKey);
+    const checkRequest = extendCheck(definition.checkRequest, (request: KeyedRequest) =>
+      findKeyViolation(type, request, isKey),
+    );
     return [type, { ...definition, checkRequest }];
   });
   return Object.fromEntries(entries);
@@ -61,14 +61,10 @@ function findKeyViolation(
   isKey: (key: Json) => boolean,
 ): Violation | null {
   const message = "must be a key of the type that this node serves";
-  try {
-    // A request may have additional fields, so `txn` alone does not make it a transaction.
-    if (type === "txn" && "txn" in request) {
-      const index = request.txn.findIndex(([, key]) => !isKey(key));
-      return index === -1 ? null : { path: `/txn/${index}/1`, message };
-    }
-    return "key" in request && isKey(request.key) ? null : { path: "/key", message };
-  } catch (error) {
-    return { path: "", message: `cannot be validated: the type guard threw ${toText(error)}` };
+  // A request may have additional fields, so `txn` alone does not make it a transaction.
+  if (type === "txn" && "txn" in request) {
+    const index = request.txn.findIndex(([, key]) => !isKey(key));
+    return index === -1 ? null : { path: `/txn/${index}/1`, message };
   }
+  return "key" in request && isKey(request.key) ? null : { path: "/key", message };
 }

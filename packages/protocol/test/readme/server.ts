@@ -1,10 +1,11 @@
-import { broadcast, type Json, message, type Node } from "@gossip-glomers/protocol";
+import { broadcast, message, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-const rumour = message<{ readonly values: readonly Json[] }>("rumour");
+const workload = narrowValues(broadcast, (value) => typeof value === "number");
+const rumour = message<{ readonly values: readonly number[] }>("rumour");
 
 export function server(node: Node): void {
-  const seen = new Set<Json>();
-  node.serve(broadcast, {
+  const seen = new Set<number>();
+  node.serve(workload, {
     topology: () => {},
     broadcast: ({ message }) => seen.add(message),
     read: () => ({ messages: [...seen] }),

@@ -1,5 +1,14 @@
 /** Mistakes that must not compile. The comment before each has words that its error must contain. */
-import { broadcast, echo, gCounter, type Json, message, type Node } from "@gossip-glomers/protocol";
+import {
+  broadcast,
+  echo,
+  gCounter,
+  type Json,
+  message,
+  type Node,
+  narrowValues,
+} from "@gossip-glomers/protocol";
+import { runNode } from "@gossip-glomers/protocol/stdio";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
 import { z } from "zod";
 
@@ -92,3 +101,20 @@ declare const names: readonly string[];
 node.send("n1", message<{ values: number[] }>("values"), { values: names });
 // error: 'count' does not exist
 node.send("n1", message<{ names: string[] }>("names"), { names, count: 1 });
+
+const numbers = narrowValues(broadcast, (value) => typeof value === "number");
+// error: Type 'string' is not assignable to type 'number'
+node.send("n1", numbers.broadcast, { message: "7" });
+// error: Type 'string' is not assignable to type 'number'
+node.on(numbers.read, () => ({ messages: [...names] }));
+// error: read_ok has no field 'count'
+node.on(numbers.read, () => ({ messages: [7], count: 1 }));
+// error: ValuedContract
+narrowValues(gCounter, (value) => typeof value === "number");
+// error: must be a type predicate
+narrowValues(broadcast, Number.isInteger);
+
+// error: Property 'rounds' does not exist
+runNode((_node, { rounds }) => rounds);
+// error: 'nmae' does not exist
+runNode(() => {}, { nmae: "echo" });

@@ -79,8 +79,19 @@ function getContractName(workload: WorkloadName): string {
   return workload.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
 }
 
+/** The workloads whose values the library can narrow, so that a learner can keep them in a `Set<number>`. */
+const NARROWED_WORKLOADS: ReadonlySet<WorkloadName> = new Set(["broadcast", "g-set", "kafka"]);
+
+function renderNarrowing(contract: string): string {
+  return `
+// The workload allows any JSON, but Maelstrom sends only numbers. Any other value gets an error reply.
+const workload = narrowValues(${contract}, (value) => typeof value === "number");
+`;
+}
+
 function renderServer(title: string, requests: readonly Request[], workload: WorkloadName): string {
   const contract = getContractName(workload);
+  const isNarrowed = NARROWED_WORKLOADS.has(workload);
   const handlers = requests.map((request) => {
     const names = request.fields.map(({ name }) => name);
     const parameter = names.length === 0 ? "" : `{ ${names.join(", ")} }`;
@@ -92,11 +103,11 @@ function renderServer(title: string, requests: readonly Request[], workload: Wor
  * ${title} A handler may be async, and returns the fields of its reply, without
  * \`type\`. README.md shows messages of your own, RPCs, timers and the key-value stores.
  */
-import { ${contract}, type Node, RpcError } from "@gossip-glomers/protocol";
-
+import { ${contract}, type Node, ${isNarrowed ? "narrowValues, " : ""}RpcError } from "@gossip-glomers/protocol";
+${isNarrowed ? renderNarrowing(contract) : ""}
 /** Sets up one node. Keep its state in here: in a test that calls \`simulate\`, the nodes share this module. */
 export function server(node: Node): void {
-  node.serve(${contract}, {
+  node.serve(${isNarrowed ? "workload" : contract}, {
 ${handlers.join("\n\n")}
   });
 }

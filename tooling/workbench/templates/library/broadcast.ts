@@ -1,13 +1,15 @@
 /** A node for Maelstrom's workload broadcast. */
-import { broadcast, type Json, message, type Node } from "@gossip-glomers/protocol";
+import { broadcast, message, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-const gossip = message<{ value: Json }>("gossip");
+// The workload allows any JSON, but Maelstrom sends only numbers. Any other value gets an error reply.
+const workload = narrowValues(broadcast, (value) => typeof value === "number");
+const gossip = message<{ value: number }>("gossip");
 
 /** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
 export function server(node: Node): void {
-  const messages: Json[] = [];
+  const messages: number[] = [];
 
-  node.serve(broadcast, {
+  node.serve(workload, {
     broadcast({ message: value }) {
       messages.push(value);
       for (const peer of node.peers) node.send(peer, gossip, { value });

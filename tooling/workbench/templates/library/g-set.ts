@@ -1,13 +1,15 @@
 /** A node for Maelstrom's workload g-set. */
-import { gSet, type Json, message, type Node } from "@gossip-glomers/protocol";
+import { gSet, message, type Node, narrowValues } from "@gossip-glomers/protocol";
 
-const gossip = message<{ element: Json }>("gossip");
+// The workload allows any JSON, but Maelstrom sends only numbers. Any other element gets an error reply.
+const workload = narrowValues(gSet, (element) => typeof element === "number");
+const gossip = message<{ element: number }>("gossip");
 
 /** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
 export function server(node: Node): void {
-  const elements: Json[] = [];
+  const elements: number[] = [];
 
-  node.serve(gSet, {
+  node.serve(workload, {
     add({ element }) {
       elements.push(element);
       for (const peer of node.peers) node.send(peer, gossip, { element });

@@ -1,20 +1,23 @@
 /** A node for Maelstrom's workload kafka. */
-import { type Json, type KafkaEntry, kafka, type Node } from "@gossip-glomers/protocol";
+import { kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
+
+// The workload allows any JSON, but Maelstrom sends only numbers. Any other msg gets an error reply.
+const workload = narrowValues(kafka, (msg) => typeof msg === "number");
 
 /** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
 export function server(node: Node): void {
   /** The offset of a message is its index. */
-  const logs = new Map<string, Json[]>();
+  const logs = new Map<string, number[]>();
   const committed = new Map<string, number>();
 
-  node.serve(kafka, {
+  node.serve(workload, {
     send({ key, msg }) {
       const log = logs.get(key) ?? [];
       logs.set(key, log);
       return { offset: log.push(msg) - 1 };
     },
     poll({ offsets }) {
-      const msgs: Record<string, KafkaEntry[]> = {};
+      const msgs: Record<string, [offset: number, msg: number][]> = {};
       for (const [key, first] of Object.entries(offsets)) {
         const log = logs.get(key);
         if (log) msgs[key] = log.slice(first).map((msg, index) => [first + index, msg]);

@@ -54,10 +54,10 @@ function matchRequest(type: string): RegExp {
 const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: string, definition: RegExp])[] = [
   ["echo", "echo", /\becho\.echo\b|\.serve\(echo,/],
   ["unique-ids", "generate", /\buniqueIds\.generate\b|\.serve\(uniqueIds,/],
-  ["broadcast", "broadcast", /\bbroadcast\.(topology|broadcast)\b|\.serve\(broadcast,/],
+  ["broadcast", "broadcast", /\bbroadcast\.(topology|broadcast)\b|(\.serve|\bnarrowValues)\(broadcast,/],
   ["g-counter", "add", /\bgCounter\.add\b|\.serve\(gCounter,/],
-  ["kafka", "poll", /\bkafka\.poll\b|\.serve\(kafka,/],
-  ["txn-rw-register", "txn", /\btxn\w*\.txn\b|\.serve\(txnRwRegister,/],
+  ["kafka", "poll", /\bkafka\.poll\b|(\.serve|\bnarrowValues)\(kafka,/],
+  ["txn-rw-register", "txn", /\btxn\w*\.txn\b|(\.serve|\bnarrowKeys)\(txnRwRegister,/],
 ];
 
 /** Whether code can show that it serves a workload. `add`, for one, does not tell a set from a counter. */

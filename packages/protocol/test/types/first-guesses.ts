@@ -1,0 +1,67 @@
+/** The code that a TypeScript user writes first. All of it must compile. */
+import { broadcast, gSet, type Json, kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
+import { runNode } from "@gossip-glomers/protocol/stdio";
+import type { TestNode } from "@gossip-glomers/protocol/testing";
+
+const numbers = narrowValues(broadcast, (value) => typeof value === "number");
+
+function server(node: Node): void {
+  const seen = new Set<number>();
+  node.serve(numbers, {
+    topology() {},
+    broadcast({ message }) {
+      seen.add(message);
+      // The original definition takes a narrowed value too.
+      for (const peer of node.peers) node.send(peer, broadcast.broadcast, { message });
+    },
+    read: () => ({ messages: [...seen] }),
+  });
+  node.every(100, async () => {
+    const { messages } = await node.rpc("n0", numbers.read, {});
+    for (const message of messages ?? []) seen.add(message);
+  });
+}
+
+export function serveSet(node: Node): void {
+  const names = narrowValues(gSet, (value) => typeof value === "string");
+  const elements = new Set<string>();
+  node.on(names.add, ({ element }) => elements.add(element));
+  node.on(names.read, async () => ({ type: "read_ok", value: [...elements] }));
+}
+
+export function serveLog(node: Node): void {
+  const log: number[] = [];
+  node.serve(
+    narrowValues(kafka, (msg) => typeof msg === "number"),
+    {
+      send: ({ msg }) => ({ offset: log.push(msg) - 1 }),
+      poll: () => ({ msgs: { k: log.map((msg, offset) => [offset, msg]) } }),
+      commit_offsets() {},
+      list_committed_offsets: ({ keys }) => ({ offsets: Object.fromEntries(keys.map((key) => [key, 0])) }),
+    },
+  );
+}
+
+type Point = { readonly x: number };
+declare function isPoint(value: unknown): value is Point;
+
+export async function readPoints(tested: TestNode): Promise<readonly Point[] | null> {
+  const points = narrowValues(broadcast, isPoint);
+  await tested.request("c1", points.broadcast, { message: { x: 1 } });
+  const { messages } = await tested.request("c1", points.read, {});
+  return messages;
+}
+
+export function collect<Value extends Json>(node: Node, isValue: (value: Json) => value is Value): Value[] {
+  const values: Value[] = [];
+  node.on(narrowValues(broadcast, isValue).broadcast, ({ message }) => {
+    values.push(message);
+  });
+  return values;
+}
+
+runNode(server);
+runNode(server, { name: "my-broadcast" });
+runNode((node, { shape }) => node.log.info(shape satisfies "tree" | "grid"), {
+  options: { shape: { type: "choice", choices: ["tree", "grid"], default: "tree", description: "A shape." } },
+});
