@@ -234,9 +234,6 @@ importers:
       '@changesets/assemble-release-plan':
         specifier: ^7.1.0
         version: 7.1.0
-      '@changesets/cli':
-        specifier: 3.2.0
-        version: 3.2.0
       '@changesets/config':
         specifier: ^4.1.0
         version: 4.1.0
@@ -270,9 +267,6 @@ importers:
       knip:
         specifier: 6.56.0
         version: 6.56.0(@clack/prompts@1.9.0)
-      publint:
-        specifier: 0.3.25
-        version: 0.3.25
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@types/node@20.19.43)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
@@ -282,6 +276,9 @@ importers:
 
   tooling/config:
     devDependencies:
+      '@changesets/cli':
+        specifier: 3.2.0
+        version: 3.2.0
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
@@ -291,6 +288,9 @@ importers:
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1
+      publint:
+        specifier: 0.3.25
+        version: 0.3.25
       subset-font:
         specifier: ^2.9.0
         version: 2.9.0

@@ -11,7 +11,7 @@ catalog:
   vitest: 5.1.2
 
 # The root has no dependencies: npm would fetch them all before it builds `glomers` from a git URL. Its tools come with
-# tooling/config, which builds, and tooling/ci, which checks; hoisted, they are on hand in every package all the same.
+# tooling/config, which builds and releases, and tooling/ci, which checks. Hoisted, they are on hand in every package.
 publicHoistPattern:
   - "@biomejs/biome"
   - "@changesets/cli"

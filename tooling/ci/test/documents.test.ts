@@ -1,8 +1,8 @@
 /** Checks the docs for broken links, diagrams and excerpts, and for text that would be wrong on npm. */
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import { publishedPackages } from "@gossip-glomers/config/published";
 import { expect, test } from "vitest";
-import { publishedPackages } from "../src/packages/published.ts";
 import { documents, root } from "./documents.ts";
 import { matchesExcerpt, parseExcerpts } from "./samples.ts";
 

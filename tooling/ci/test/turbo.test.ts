@@ -5,10 +5,10 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join, matchesGlob, resolve } from "node:path";
+import { publishedPackages } from "@gossip-glomers/config/published";
 import { beforeAll, describe, expect, test } from "vitest";
 import type { ViteUserConfig } from "vitest/config";
 import { parse } from "yaml";
-import { publishedPackages } from "../src/packages/published.ts";
 import { listReachedFiles } from "./reached-files.ts";
 import { runProgram } from "./run-program.ts";
 

@@ -3,9 +3,9 @@ import { execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
+import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
 import { getPackages } from "@manypkg/get-packages";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { publishedPackages, readManifest } from "../packages/published.ts";
 import { findMissingReleases } from "./missing-releases.ts";
 
 const root = resolve(import.meta.dirname, "../../../..");

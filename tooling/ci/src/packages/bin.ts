@@ -25,6 +25,8 @@ import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
+import { listDeadLinks } from "@gossip-glomers/config/packed-pages";
+import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
 import { pathWithPython } from "@gossip-glomers/config/python";
 import { extractExamples } from "../examples.ts";
 import {
@@ -36,8 +38,6 @@ import {
   type PackageManager,
   type Sources,
 } from "./consumer.ts";
-import { listDeadLinks } from "./packed-pages.ts";
-import { publishedPackages, readManifest } from "./published.ts";
 
 interface Check {
   readonly manager: PackageManager;

@@ -1,8 +1,7 @@
 /** The pages of a package, with links that work in its tarball. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
-// When npm installs from a git URL, the dependencies of this package are missing.
-import { relink } from "../../../config/relink.ts";
+import { relink } from "../../relink.ts";
 import type { Manifest } from "./published.ts";
 
 export interface Edit {

@@ -1,0 +1,47 @@
+/** Somebody who keeps only `tooling/config` of the tooling can still release all of `packages/`. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { root } from "./documents.ts";
+
+interface Manifest {
+  readonly name: string;
+  readonly scripts: Readonly<Record<string, string>>;
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly devDependencies?: Readonly<Record<string, string>>;
+}
+
+const readText = (path: string): string => readFileSync(join(root, path), "utf8");
+const readManifest = (folder: string): Manifest => JSON.parse(readText(`${folder}/package.json`));
+
+const packageFolders = readdirSync(join(root, "packages")).map((name) => `packages/${name}`);
+const keptFolders = [...packageFolders, "tooling/config"];
+const keptNames = keptFolders.map((folder) => readManifest(folder).name);
+
+/** Lists the paths into the deleted folders that a script names. */
+function listDeletedPaths(script: string): readonly string[] {
+  return script.match(/tooling\/(?!config\/|\*)[^\s"]+/g) ?? [];
+}
+
+test("the tools for a release are installed with tooling/config", () => {
+  const { devDependencies = {} } = readManifest("tooling/config");
+  expect(Object.keys(devDependencies)).toEqual(expect.arrayContaining(["@changesets/cli", "publint"]));
+});
+
+test.each([".ci/prepack", ".ci/postpack", ".ci/ready-to-publish"])("%s runs no other tooling", (file) => {
+  expect(listDeletedPaths(readText(file))).toEqual([]);
+});
+
+describe.each(keptFolders)("%s", (folder) => {
+  const { scripts, dependencies, devDependencies } = readManifest(folder);
+
+  test("depends on no package of the other tooling", () => {
+    const ranges = Object.entries({ ...dependencies, ...devDependencies });
+    const inWorkspace = ranges.filter(([, range]) => range.startsWith("workspace:"));
+    expect(inWorkspace.filter(([name]) => !keptNames.includes(name))).toEqual([]);
+  });
+
+  test("has no script that names a file of the other tooling", () => {
+    expect(Object.values(scripts).flatMap(listDeletedPaths)).toEqual([]);
+  });
+});
