@@ -703,9 +703,6 @@ importers:
       fast-check:
         specifier: 'catalog:'
         version: 4.11.0
-      inter-ui:
-        specifier: ^4.1.1
-        version: 4.1.1
       tsup:
         specifier: 'catalog:'
         version: 9.0.0(jiti@2.7.0)(postcss@8.5.33)(typescript@7.0.2)(yaml@2.9.1)
@@ -836,6 +833,9 @@ importers:
       ignore:
         specifier: ^7.0.18
         version: 7.0.18
+      inter-ui:
+        specifier: ^4.1.1
+        version: 4.1.1
       jsonc-parser:
         specifier: ^3.3.1
         version: 3.3.1

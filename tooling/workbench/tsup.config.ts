@@ -1,6 +1,7 @@
 import { copyFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
+import { fontFace } from "@gossip-glomers/config/fonts";
 import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { bin } from "@gossip-glomers/config/tsup";
 import { defineConfig, type Options } from "tsup";
@@ -59,11 +60,19 @@ export const commandLine: Options = {
   },
 };
 
-export default defineConfig({
+/** The fonts of the HTML reports. The judge leaves them out, so that they repeat no run on Maelstrom. */
+async function buildFontFaces(): Promise<string> {
+  const regular = await fontFace("Inter", 400, "inter-ui/web/Inter-Regular.woff2", import.meta.url);
+  const semiBold = await fontFace("Inter", 600, "inter-ui/web/Inter-SemiBold.woff2", import.meta.url);
+  return `${regular}${semiBold}`;
+}
+
+export default defineConfig(async () => ({
   ...commandLine,
+  define: { BUILT_FONT_FACES: JSON.stringify(await buildFontFaces()) },
   onSuccess: async () =>
     copyFileSync(
       fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),
       "dist/playground.html.br",
     ),
-});
+}));

@@ -14,6 +14,13 @@ test("the command line has the licence of its argument parser", () => {
   expect(scripts.some(hasNotice)).toBe(true);
 });
 
+test("the command line has the fonts of its pages, which carry their licence", () => {
+  const scripts = readdirSync(dist).filter((name) => name.endsWith(".js"));
+  const hasFonts = (name: string): boolean =>
+    readFileSync(join(dist, name), "utf8").includes("@font-face{font-family:Inter;");
+  expect(scripts.some(hasFonts)).toBe(true);
+});
+
 test("the playground has the licences of its editor and its UI library", () => {
   const page = brotliDecompressSync(readFileSync(join(dist, "playground.html.br"))).toString();
   expect(/@codemirror\/view.*:\n\nMIT License/.test(page)).toBe(true);

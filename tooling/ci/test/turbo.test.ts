@@ -84,6 +84,25 @@ test("an edit of a README repeats no build", () => {
   }
 });
 
+/** Lists the modules of `config` that nothing in `packages/` uses. */
+function listToolingHelpers(): string[] {
+  // The preset names its setup file by a URL, and does not import it.
+  const entries = [
+    ...tracked.filter((file) => file.startsWith("packages/")),
+    "tooling/config/vitest.setup.ts",
+  ];
+  const used = listReachedFiles(entries, { root, tracked, readsData: false });
+  return tracked.filter((file) => matchesGlob(file, "tooling/config/**/*.ts") && !used.includes(file));
+}
+
+const toolingHelpers = listToolingHelpers();
+
+test("the helpers for Python and for fonts belong to the tooling", () => {
+  expect(toolingHelpers).toEqual(
+    expect.arrayContaining(["tooling/config/python.ts", "tooling/config/fonts.ts"]),
+  );
+});
+
 describe.each(solutions.map(({ folder }) => basename(folder)))("the solution %s", (name) => {
   const ownFolders = [`packages/${name}/`, "packages/protocol/", "packages/kv-client/", "tooling/config/"];
   const listForeignFiles = (task: string): string[] =>
@@ -94,6 +113,14 @@ describe.each(solutions.map(({ folder }) => basename(folder)))("the solution %s"
   test.each(["build", "typecheck", "test"])("needs only the libraries and the presets for %s", (task) => {
     expect(listForeignFiles(task)).toEqual([".gitattributes", "pnpm-lock.yaml"]);
   });
+
+  test.each(["build", "typecheck", "test", "maelstrom"])(
+    "does not repeat %s for a helper of the tooling",
+    (task) => {
+      const hashed = collectHashedFiles(findTask(`@gossip-glomers/${name}#${task}`));
+      expect(toolingHelpers.filter((file) => hashed.has(file))).toEqual([]);
+    },
+  );
 
   test("is not run on Maelstrom again for a change to another solution, the playground, a page or a test", () => {
     const files = [...collectHashedFiles(findTask(`@gossip-glomers/${name}#maelstrom`))];
@@ -162,6 +189,7 @@ async function listEntryFiles({ task, directory, inputs }: Task): Promise<string
     const { include = [], exclude = [] } = config.test ?? {};
     files = files.filter((file) => matchesAny(file, include) && !matchesAny(file, exclude));
     expect(files, `${directory} ${task}`).not.toEqual([]);
+    files.push("vitest.config.ts");
   }
   return files.map((file) => join(directory, file));
 }

@@ -1,6 +1,5 @@
-/** Bundles the browser scripts, the style sheet and its fonts into strings, which every document embeds. */
+/** Bundles the browser scripts and the style sheet into strings, which every document embeds. */
 import { fileURLToPath } from "node:url";
-import { fontFace } from "@gossip-glomers/config/fonts";
 import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { build } from "esbuild";
 import type { Assets } from "../src/html/assets.ts";
@@ -24,15 +23,11 @@ export async function buildAssets(): Promise<Assets> {
   });
   const readOutput = (suffix: string): string =>
     outputFiles.find(({ path }) => path.endsWith(suffix))?.text.trim() ?? "";
-  const fonts = await Promise.all([
-    fontFace("Inter", 400, "inter-ui/web/Inter-Regular.woff2", import.meta.url),
-    fontFace("Inter", 600, "inter-ui/web/Inter-SemiBold.woff2", import.meta.url),
-  ]);
   return {
     pageScript: readOutput("page.js"),
     bootstrapScript: readOutput("bootstrap.js"),
     runListScript: readOutput("run-list.js"),
-    style: `${fonts.join("")}${readOutput(".css")}`,
+    style: readOutput(".css"),
   };
 }
 

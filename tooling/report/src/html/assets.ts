@@ -4,10 +4,14 @@ export interface Assets {
   readonly pageScript: string;
   readonly bootstrapScript: string;
   readonly runListScript: string;
-  /** The style sheet, including its fonts. */
   readonly style: string;
 }
 
 declare const BUILT_ASSETS: Assets;
 
 export const assets: Assets = BUILT_ASSETS;
+
+declare const BUILT_FONT_FACES: string | undefined;
+
+/** The program that bundles this module may define `@font-face` rules. Without them, pages use the reader's fonts. */
+export const fontFaces: string = typeof BUILT_FONT_FACES === "string" ? BUILT_FONT_FACES : "";

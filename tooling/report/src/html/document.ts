@@ -1,6 +1,6 @@
 /** Renders a self-contained HTML document. Its content security policy allows only its own scripts. */
 import { createHash } from "node:crypto";
-import { assets } from "./assets.ts";
+import { assets, fontFaces } from "./assets.ts";
 
 export interface DocumentOptions {
   readonly title: string;
@@ -27,7 +27,7 @@ export function renderDocument(options: DocumentOptions): string {
     `<title>${escapeHtml(title)}</title>`,
     `<meta http-equiv="Content-Security-Policy" content="${policy.join("; ")}">`,
     '<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">',
-    `<style>${assets.style}</style></head>`,
+    `<style>${fontFaces}${assets.style}</style></head>`,
     `<body>${body}`,
     `<script>${script}</script></body></html>\n`,
   ].join("\n");
