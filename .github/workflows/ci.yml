@@ -17,7 +17,7 @@ jobs:
     name: Build, lint, typecheck, test (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     # Without caches, a Mac compiles Go's library and runs every slow test on three cores.
-    timeout-minutes: 120
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
@@ -38,8 +38,7 @@ jobs:
           path: .turbo/cache
           key: turbo-${{ runner.os }}-${{ github.sha }}
           restore-keys: turbo-${{ runner.os }}-
-      - name: The oldest pnpm 12, which npx may have kept
-        run: npx -y pnpm@12.0.0 install --frozen-lockfile
+      - run: npx -y pnpm@12 lint
       - name: From a clone to the table of challenges
         run: npx -y pnpm@12 start
       # Both images have Python, Ruby, Rust and Chrome. That of macOS has Go only in its tool cache.
@@ -50,35 +49,17 @@ jobs:
       - name: zsh for the docs' commands, and serde_json, with which the Rust template builds offline
         if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh librust-serde-json-dev
-      - name: The oldest Python on which the runner is tested
-        id: oldest
-        uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
-        with:
-          python-version: "3.9"
-          update-environment: false
-      - name: The newest Python on which the runner is tested
-        id: newest
-        uses: actions/setup-python@5fda3b95a4ea91299a34e894583c3862153e4b97 # v7.0.0
-        with:
-          python-version: "3.14"
-          update-environment: false
+      - run: npx -y pnpm@12 typecheck
       - run: npx -y pnpm@12 test
-      - run: npx -y pnpm@12 test:all
-        env:
-          GLOMERS_TEST_PYTHONS: ${{ steps.oldest.outputs.python-path }}:${{ steps.newest.outputs.python-path }}
-      - name: Runs in virtual time, on the toolchain's Node and on this machine's
-        run: bash .ci/repeats
-      - name: The bins on the oldest Node that we support, and on older ones
-        if: runner.os == 'Linux'
-        run: bash .ci/old-nodes
       - name: Packages, types, unused code
         run: npx -y pnpm@12 run check
       - name: The next release has every package whose contents have changed
         run: npx -y pnpm@12 run check:changesets
-      - name: Packages, as their users get them
-        run: bash .ci/pack
+      - name: One install from a tarball
+        run: bash .ci/pack --quick
       - name: The action for Maelstrom, on a stand-in for its launcher
         run: bash .ci/action
+      - run: npx -y pnpm@12 test:all
       - name: The built bins, for the jobs that run them
         if: runner.os == 'Linux'
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
@@ -92,23 +73,6 @@ jobs:
             .ci/bins
           include-hidden-files: true
           retention-days: 1
-
-  browsers:
-    name: The playground in Chromium, Firefox and WebKit
-    runs-on: ubuntu-24.04
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with:
-          persist-credentials: false
-      - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
-        with:
-          node-version: 24
-          package-manager-cache: false
-      # From Ubuntu 26.04 on, the package is webkitgtk-webdriver.
-      - name: WebKit; the runner has the other two
-        run: sudo apt-get update -qq && sudo apt-get install -y -qq webkit2gtk-driver xvfb xauth
-      - run: npx -y pnpm@12 run test:browsers
 
   workflows:
     name: Workflows, shell, Python and Rust

@@ -66,6 +66,14 @@ jobs:
           commit-message: Versions and changelogs of the packages that have changed
           pr-title: Release
 
+  nightly:
+    name: The long comparisons
+    needs: mode
+    if: needs.mode.outputs.mode == 'publish'
+    permissions:
+      contents: read
+    uses: ./.github/workflows/nightly.yml
+
   pack:
     # GitHub runs no checks on a pull request that a workflow has opened, so the new versions are tested here.
     # This is a separate job, because the code that it runs must not be able to publish.
@@ -93,8 +101,6 @@ jobs:
         run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh librust-serde-json-dev
       - run: pnpm test:all
       - run: pnpm run check
-      - name: Packages, as their users get them
-        run: bash .ci/pack
       - run: bash .ci/ready-to-publish
       - id: pack
         uses: changesets/action/pack@ae32849d5ba541f9ae29e40e22a623bc13562f51 # v2.1.2
@@ -103,7 +109,7 @@ jobs:
 
   publish:
     name: Publish
-    needs: pack
+    needs: [nightly, pack]
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     environment: npm

@@ -1,160 +1,13 @@
-/**
- * Runs the commands in the docs, and compares their output with the samples (`samples.ts`). Each page gets a
- * folder with its examples, in which its `sh` blocks run in order, as if a reader typed them. A block without
- * a sample is shortened (`short-glomers.js`). Commands that need a registry are only checked for their names,
- * and those that need an account belong in `bash` blocks.
- */
-import {
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
-import { join, relative, sep } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { canTest } from "@gossip-glomers/config/languages";
-import { afterAll, expect, test } from "vitest";
-import { extractExamples } from "../src/examples.ts";
-import { type Document, documents, root } from "./documents.ts";
-import { runProgram } from "./run-program.ts";
-import { acceptsExitCodes, matchesSample, parseSteps, type Step } from "./samples.ts";
+/** The commands in the docs, except those of the pages that use the real clock. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { documents, root } from "./documents.ts";
+import { checkPage, createProject, pages, REGISTRY_COMMAND, testPages } from "./run-pages.ts";
 
-const hasPython = canTest("python3");
+const project = createProject();
 
-const scratch = mkdtempSync(join(tmpdir(), "glomers-pages-"));
-afterAll(() => rmSync(scratch, { recursive: true, force: true }));
-
-const bins = join(scratch, "bin");
-mkdirSync(bins);
-symlinkSync(join(root, "tooling/ci/test/short-glomers.js"), join(bins, "short-glomers"));
-symlinkSync(join(root, "tooling/glomers/dist/bin.js"), join(bins, "glomers"));
-for (const name of ["echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn"]) {
-  symlinkSync(join(root, `packages/${name}/dist/bin.js`), join(bins, `glomers-${name}`));
-}
-
-// The project that the pages assume: an ES module with our packages installed.
-mkdirSync(join(scratch, "node_modules"));
-symlinkSync(join(root, "packages"), join(scratch, "node_modules/@gossip-glomers"));
-symlinkSync(join(root, "tooling/glomers"), join(scratch, "node_modules/glomers"));
-symlinkSync(join(root, "tooling/ci/node_modules/@types"), join(scratch, "node_modules/@types"));
-writeFileSync(join(scratch, "package.json"), '{ "type": "module" }');
-
-writeFileSync(join(bins, "open"), "#!/bin/sh\n", { mode: 0o755 });
-
-/** The stored runs that the stand-in for Maelstrom replays, by workload. */
-const replayed = { echo: "echo/012", broadcast: "broadcast/026" };
-const corpus = join(root, "tooling/checkers/test/corpus");
-const env = {
-  ...process.env,
-  // `glomers open` would open a browser.
-  DISPLAY: "",
-  WAYLAND_DISPLAY: "",
-  // Colours and annotations would end up in the samples.
-  FORCE_COLOR: undefined,
-  GITHUB_ACTIONS: undefined,
-  XDG_STATE_HOME: join(scratch, "state"),
-  PATH: `${bins}:${process.env.PATH}`,
-  GLOMERS_MAELSTROM: join(root, "tooling/workbench/test/fixtures/stand-in-maelstrom.mjs"),
-  STAND_IN_REPLAY: JSON.stringify(
-    Object.fromEntries(Object.entries(replayed).map(([name, run]) => [name, join(corpus, run)])),
-  ),
-};
-
-/** A failed `glomers` command reports its exit code on descriptor 3, past any pipe, and the page goes on. */
-const PRELUDE = `
-exec 2>&1 3>&1
-npx() { "$@"; }
-glomers() {
-  if $has_sample; then program=glomers; else program=short-glomers; fi
-  command $program "$@" 3>&- || echo "-- exit code $? --" >&3
-}
-function ./glomers { glomers "$@"; }
-set -e
-`;
-
-const EXIT_CODE_LINE = /-- exit code (\d+) --\n/g;
-
-const REGISTRY_COMMAND = /^(npm install|npx -y pnpm@12) (.*)$/;
-
-/** A page runs in one shell, so that a `cd` lasts. This line separates the outputs of its blocks. */
-const END_OF_STEP = "-- end of block --";
-
-function renderStep({ commands, samples }: Step): string {
-  const lines = commands.filter((line) => !REGISTRY_COMMAND.test(line));
-  return [`has_sample=${samples.length > 0}`, ...lines, `echo "${END_OF_STEP}"`].join("\n");
-}
-
-const pages = documents
-  // Its JSON is generated from the schemas, and protocol's own tests keep it up to date.
-  .filter(({ path }) => path !== "packages/protocol/docs/messages.md")
-  .map((document) => ({ ...document, steps: parseSteps(document.text) }))
-  .filter(({ steps }) => steps.length > 0);
-
-const COPIED_ENTRIES = ["attempts", "dist", "examples", "package.json", "src"];
-
-/** Through a link, reports would show the clone's path, whose length changes how they wrap. */
-function copyPackages(folder: string): void {
-  const source = join(root, "packages");
-  cpSync(source, join(folder, "packages"), {
-    recursive: true,
-    filter(path) {
-      const [, entry] = relative(source, path).split(sep);
-      return entry === undefined || COPIED_ENTRIES.includes(entry);
-    },
-  });
-}
-
-/** Runs a page's commands, and describes each block whose exit codes or samples are not as the page says. */
-async function checkPage({ path, text }: Document): Promise<readonly string[]> {
-  const steps = parseSteps(text);
-  const script = PRELUDE + steps.map(renderStep).join("\n");
-  const folder = join(scratch, path.replaceAll("/", "-"));
-  mkdirSync(folder);
-  // Beside the solutions, `challenges` would test them in place of the page's own program.
-  if (script.includes("packages/")) copyPackages(folder);
-  for (const [name, source] of Object.entries(extractExamples(text))) {
-    writeFileSync(join(folder, name), source);
-  }
-
-  const options = { cwd: folder, env, timeoutMs: GO_BUILD_TIMEOUT_MS };
-  const { code, output } = await runProgram("bash", ["-c", script], options);
-  if (code !== 0) return [`${path}: a command exited with ${code}:\n\n${output}`];
-
-  const problems: string[] = [];
-  const outputs = output.split(`${END_OF_STEP}\n`);
-  for (const [index, step] of steps.entries()) {
-    const stepOutput = outputs[index] ?? "";
-    const printed = stepOutput.replace(EXIT_CODE_LINE, "");
-    const codes = [...stepOutput.matchAll(EXIT_CODE_LINE)].map(([, digits]) => Number(digits));
-    if (!acceptsExitCodes(step, codes)) {
-      const label = step.fails ? "sh fails" : "sh";
-      const ending = `exited with ${codes.join(", ") || 0}, but its label is "${label}"`;
-      problems.push(`${path}: the block "${step.commands[0]}" ${ending}:\n\n${stepOutput}`);
-    }
-    for (const { line, content } of step.samples) {
-      if (matchesSample(printed, content)) continue;
-      problems.push(`${path}:${line} must be part of what the sh block before it prints:\n\n${printed}`);
-    }
-  }
-  return problems;
-}
-
-test.concurrent.for(pages)(
-  "the commands in $path run, and print its samples",
-  { timeout: GO_BUILD_TIMEOUT_MS },
-  async (page, { expect, skip }) => {
-    const lines = page.steps.flatMap(({ commands }) => commands);
-    skip(!hasGo && lines.some((line) => line.includes("--lang go")));
-    skip(!hasPython && lines.some((line) => line.includes("--lang python")));
-    const problems = await checkPage(page);
-    expect(problems.length, problems.join("\n")).toBe(0);
-  },
-);
+testPages("virtual", project);
 
 test("a wrong example fails, although its page shows no output", async () => {
   const text = [
@@ -167,7 +20,7 @@ test("a wrong example fails, although its page shows no output", async () => {
     "glomers test -w echo --module server.ts",
     "```",
   ].join("\n");
-  const problems = await checkPage({ path: "wrong.md", text });
+  const problems = await checkPage({ path: "wrong.md", text }, project);
   expect(problems).toEqual([expect.stringContaining('exited with 1, but its label is "sh"')]);
 });
 

@@ -6,9 +6,11 @@ import { parse } from "yaml";
 
 const root = resolve(import.meta.dirname, "../../..");
 const localScript = readFileSync(join(root, ".ci/run"), "utf8");
-const workflowScripts = collectRunScripts(
-  parse(readFileSync(join(root, ".github/workflows/ci.yml"), "utf8")),
-).join("\n");
+const workflowScripts = collectRunScripts(readWorkflow("ci.yml")).join("\n");
+
+function readWorkflow(name: string): unknown {
+  return parse(readFileSync(join(root, ".github/workflows", name), "utf8"));
+}
 
 /** Collects the `run` scripts of all steps of a parsed workflow. */
 function collectRunScripts(value: unknown): readonly string[] {
@@ -19,8 +21,8 @@ function collectRunScripts(value: unknown): readonly string[] {
 }
 
 test.each(
-  [...localScript.matchAll(/^bash (\.ci\/\w+)|pnpm@12 run ([\w:]+)|(pnpm@12\.\S+ install)/gm)].map(
-    ([, script, check, install]) => [script ?? check ?? install],
+  [...localScript.matchAll(/\bbash (\.ci\/\w+)|pnpm@12 (?:run )?([\w:]+)/g)].map(
+    ([, script, name]) => [script ?? name],
   ),
 )("the workflow CI runs %s, too", (command) => expect(workflowScripts).toContain(command));
 
@@ -33,3 +35,15 @@ test.each(["test", "test:all"])(
     expect(localScript).toMatch(command);
   },
 );
+
+test("the workflow Nightly runs .ci/nightly on a schedule, and no release is published without it", () => {
+  const nightly = readWorkflow("nightly.yml");
+  expect(nightly).toHaveProperty("on.schedule");
+  expect(collectRunScripts(nightly)).toContain("bash .ci/nightly");
+  expect(readWorkflow("release.yml")).toMatchObject({
+    jobs: {
+      nightly: { uses: "./.github/workflows/nightly.yml" },
+      publish: { needs: expect.arrayContaining(["nightly"]) },
+    },
+  });
+});

@@ -92,8 +92,9 @@ const FINAL_VERDICT = /Solved|Not good enough|Invalid|Stopped|Valid, but|Unknown
 
 export function describeLessons(name: keyof typeof ENGINES): void {
   const engine = ENGINES[name];
-  // In CI, a missing browser is a failure.
-  const isSkipped = !engine.isInstalled && process.env.CI === undefined;
+  // Only Linux has drivers for all three, so only there is a missing browser a failure in CI.
+  const isRequired = process.env.CI !== undefined && process.platform === "linux";
+  const isSkipped = !engine.isInstalled && !isRequired;
   if (isSkipped) process.emitWarning(`The tests in ${name} are skipped: apt-get install ${engine.packages}`);
 
   describe.skipIf(isSkipped)(`in ${name}`, () => {
