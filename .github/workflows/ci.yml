@@ -50,6 +50,7 @@ jobs:
         if: runner.os == 'Linux'
         run: sudo apt-get update -qq && sudo apt-get install -y -qq zsh librust-serde-json-dev
       - run: npx -y pnpm@12 typecheck
+      - run: bash .ci/go --need-tools
       - run: npx -y pnpm@12 test
       - name: Packages, types, unused code
         run: npx -y pnpm@12 run check
@@ -75,7 +76,7 @@ jobs:
           retention-days: 1
 
   workflows:
-    name: Workflows, shell, Python and Rust
+    name: Workflows, shell, Python, Ruby and Rust
     runs-on: ubuntu-24.04
     timeout-minutes: 10
     steps:
@@ -104,6 +105,9 @@ jobs:
           "$CONDA/bin/conda" create -y -q -p "$RUNNER_TEMP/rust" --override-channels -c conda-forge --file .ci/rust-linters.txt
           echo "$RUNNER_TEMP/rust/bin" >>"$GITHUB_PATH"
       - run: bash .ci/rust --need-tools
+      - name: RuboCop
+        run: sudo apt-get update -qq && sudo apt-get install -y -qq rubocop
+      - run: bash .ci/ruby --need-tools
 
   bins:
     # The toolchain has its own Node, so this job runs the built programs on the versions that
