@@ -3,6 +3,8 @@
  * npm and pnpm. It also installs `glomers` from a git URL. Nothing is published, and no package of this
  * workspace is fetched from a registry.
  *
+ * With `--quick`, it only installs the tarball of `glomers` with npm, and runs one challenge in virtual time.
+ *
  * The tarballs are packed from the working tree, but the git URL names HEAD, without uncommitted changes.
  */
 import { execFile } from "node:child_process";
@@ -22,7 +24,7 @@ import { createRequire } from "node:module";
 import { availableParallelism, tmpdir } from "node:os";
 import { dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
-import { promisify } from "node:util";
+import { parseArgs, promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
 import { listDeadLinks } from "@gossip-glomers/config/packed-pages";
@@ -34,8 +36,9 @@ import {
   findUnwantedFiles,
   importAllSource,
   listEntryPoints,
-  PACKAGE_MANAGERS,
+  NPM,
   type PackageManager,
+  PNPM,
   type Sources,
 } from "./consumer.ts";
 
@@ -43,12 +46,15 @@ interface Check {
   readonly manager: PackageManager;
   readonly name: string;
   readonly sources: Sources;
-  /** Uses the installed packages. */
-  readonly use?: (project: string) => Promise<void>;
+  readonly steps: readonly Step[];
 }
+
+/** Uses the packages of these names, which are installed in the project. */
+type Step = (project: string, names: readonly string[]) => Promise<void>;
 
 const LIBRARIES: readonly string[] = ["@gossip-glomers/protocol", "@gossip-glomers/kv-client"];
 
+const { values: flags } = parseArgs({ options: { quick: { type: "boolean", default: false } } });
 const root = resolve(import.meta.dirname, "../../../..");
 const require = createRequire(import.meta.url);
 /** The Node to test the packages on. By default it is the toolchain's. */
@@ -63,38 +69,22 @@ process.on("exit", () => {
 process.on("SIGINT", () => process.exit(130));
 process.on("SIGTERM", () => process.exit(143));
 
-const packages = publishedPackages(root);
-print(`${packages.length} packages, tried on Node ${(await run(node, ["--version"], folder)).trim()}`);
-const clone = join(folder, "clone");
-await run("git", ["clone", "--quiet", root, clone], folder);
-const head = (await run("git", ["rev-parse", "HEAD"], clone)).trim();
-const gitSource = { glomers: `git+${pathToFileURL(clone)}#${head}` };
+print(`The packages are tried on Node ${(await run(node, ["--version"], folder)).trim()}`);
 // The build from the git URL reuses the repository's build cache, which all worktrees share.
 const repository = await run("git", ["rev-parse", "--path-format=absolute", "--git-common-dir"], root);
 const TURBO_CACHE_DIR = join(dirname(repository.trim()), ".turbo", "cache");
 
-const checks: Check[] = [];
-for (const manager of PACKAGE_MANAGERS) {
-  const { glomers = "", ...scoped } = await packAll(manager);
-  const libraries = Object.fromEntries(Object.entries(scoped).filter(([name]) => LIBRARIES.includes(name)));
-  checks.push(
-    { manager, name: "all packages of the scope", sources: scoped },
-    { manager, name: "glomers from its tarball", sources: { glomers }, use: checkGlomers },
-    { manager, name: "glomers from a git URL", sources: gitSource, use: checkGlomers },
-    { manager, name: "the guide to TypeScript", sources: { glomers, ...libraries }, use: followGuide },
-  );
-}
+const checks = flags.quick ? [await prepareQuickCheck()] : await prepareAllChecks();
 let failed = 0;
 const queue = checks.entries();
 const worker = async (): Promise<void> => {
-  for (const [index, { manager, name, sources, use }] of queue) {
+  for (const [index, { manager, name, sources, steps }] of queue) {
     const title = `${manager.name.padEnd(4)} ${name}`;
     const project = join(folder, `project-${index}`);
     mkdirSync(project);
     try {
       await install(manager, sources, project);
-      await checkPackages(Object.keys(sources), project);
-      await use?.(project);
+      for (const step of steps) await step(project, Object.keys(sources));
       print(`✓ ${title}`);
     } catch (error) {
       failed += 1;
@@ -106,16 +96,52 @@ await Promise.all(Array.from({ length: Math.max(2, availableParallelism()) }, wo
 print(`${checks.length - failed} passed, ${failed} failed`);
 if (failed > 0) process.exitCode = 1;
 
+async function prepareQuickCheck(): Promise<Check> {
+  const glomers = await pack(NPM, join(root, "tooling/glomers"));
+  return { manager: NPM, name: "glomers from its tarball", sources: { glomers }, steps: [runFirstChallenge] };
+}
+
+async function prepareAllChecks(): Promise<Check[]> {
+  const gitSource = { glomers: await cloneHead() };
+  const glomersSteps = [checkPackages, checkGlomers];
+  const guideSteps = [checkPackages, followGuide];
+  const all: Check[] = [];
+  for (const manager of [NPM, PNPM]) {
+    const { glomers = "", ...scoped } = await packAll(manager);
+    const libraries = Object.fromEntries(Object.entries(scoped).filter(([name]) => LIBRARIES.includes(name)));
+    all.push(
+      { manager, name: "all packages of the scope", sources: scoped, steps: [checkPackages] },
+      { manager, name: "glomers from its tarball", sources: { glomers }, steps: glomersSteps },
+      { manager, name: "glomers from a git URL", sources: gitSource, steps: glomersSteps },
+      { manager, name: "the guide to TypeScript", sources: { glomers, ...libraries }, steps: guideSteps },
+    );
+  }
+  return all;
+}
+
+/** @returns the git URL of the clone's commit */
+async function cloneHead(): Promise<string> {
+  const clone = join(folder, "clone");
+  await run("git", ["clone", "--quiet", root, clone], folder);
+  const head = (await run("git", ["rev-parse", "HEAD"], clone)).trim();
+  return `git+${pathToFileURL(clone)}#${head}`;
+}
+
 /** Packs every published package with this package manager, and returns the tarballs by package name. */
 async function packAll(manager: PackageManager): Promise<Sources> {
   const tarballs: Record<string, string> = {};
-  for (const { manifest, folder: packageFolder } of packages) {
-    const destination = mkdtempSync(join(folder, "tarball-"));
-    await run(manager.name, ["pack", "--pack-destination", destination], packageFolder);
-    const [file = ""] = readdirSync(destination);
-    tarballs[manifest.name] = `file:${join(destination, file)}`;
+  for (const { manifest, folder: packageFolder } of publishedPackages(root)) {
+    tarballs[manifest.name] = await pack(manager, packageFolder);
   }
   return tarballs;
+}
+
+/** @returns the tarball as a `file:` dependency */
+async function pack(manager: PackageManager, packageFolder: string): Promise<string> {
+  const destination = mkdtempSync(join(folder, "tarball-"));
+  await run(manager.name, ["pack", "--pack-destination", destination], packageFolder);
+  const [file = ""] = readdirSync(destination);
+  return `file:${join(destination, file)}`;
 }
 
 async function install(manager: PackageManager, sources: Sources, project: string): Promise<void> {
@@ -124,7 +150,7 @@ async function install(manager: PackageManager, sources: Sources, project: strin
 }
 
 /** Checks the packages' files, starts every program, and imports and type-checks every entry point. */
-async function checkPackages(names: readonly string[], project: string): Promise<void> {
+async function checkPackages(project: string, names: readonly string[]): Promise<void> {
   const entries: string[] = [];
   for (const name of names) {
     const packageFolder = join(project, "node_modules", name);
@@ -176,6 +202,11 @@ async function expectOutput(project: string, line: string, expected: string): Pr
   const output = await run(binPath(project, "glomers"), line.split(" "), project);
   if (!output.includes(expected))
     throw new Error(`glomers ${line} should say "${expected}", but said: ${output}`);
+}
+
+/** Runs the bundled solution of echo in virtual time, where a busy machine cannot fail it. */
+function runFirstChallenge(project: string): Promise<void> {
+  return expectOutput(project, "challenges 1 --virtual --seed 1", "1 part passed.");
 }
 
 /** Runs `glomers`, installed alone, on a Python node, a Go node and the bundled solutions. */

@@ -23,31 +23,30 @@ export interface PackageManager {
 const UNREACHABLE_REGISTRY = "http://127.0.0.1:9/";
 const NPMRC = `@gossip-glomers:registry=${UNREACHABLE_REGISTRY}\n`;
 
-export const PACKAGE_MANAGERS: readonly PackageManager[] = [
-  {
-    name: "npm",
-    files: (sources) => ({ ".npmrc": NPMRC, "package.json": manifestJson(sources, { overrides: sources }) }),
-    install: ["install", "--no-audit", "--no-fund", "--loglevel=error", "--allow-git=root"],
-    env: {},
-  },
-  {
-    name: "pnpm",
-    files: (sources) => ({
-      ".npmrc": NPMRC,
-      "package.json": manifestJson(sources, {}),
-      "pnpm-workspace.yaml": JSON.stringify({
-        packages: ["."],
-        overrides: sources,
-        // Without hoisting, a package can import only its declared dependencies.
-        hoist: false,
-        allowBuilds: Object.fromEntries(Object.entries(sources).map((source) => [source.join("@"), true])),
-      }),
+export const NPM: PackageManager = {
+  name: "npm",
+  files: (sources) => ({ ".npmrc": NPMRC, "package.json": manifestJson(sources, { overrides: sources }) }),
+  install: ["install", "--no-audit", "--no-fund", "--loglevel=error", "--allow-git=root"],
+  env: {},
+};
+
+export const PNPM: PackageManager = {
+  name: "pnpm",
+  files: (sources) => ({
+    ".npmrc": NPMRC,
+    "package.json": manifestJson(sources, {}),
+    "pnpm-workspace.yaml": JSON.stringify({
+      packages: ["."],
+      overrides: sources,
+      // Without hoisting, a package can import only its declared dependencies.
+      hoist: false,
+      allowBuilds: Object.fromEntries(Object.entries(sources).map((source) => [source.join("@"), true])),
     }),
-    install: ["install", "--no-frozen-lockfile"],
-    // Build a git dependency with the running pnpm, whichever version its repository asks for.
-    env: { PNPM_CONFIG_PM_ON_FAIL: "ignore" },
-  },
-];
+  }),
+  install: ["install", "--no-frozen-lockfile"],
+  // Build a git dependency with the running pnpm, whichever version its repository asks for.
+  env: { PNPM_CONFIG_PM_ON_FAIL: "ignore" },
+};
 
 function manifestJson(dependencies: Sources, extraFields: Readonly<Record<string, Sources>>): string {
   const project = { name: "consumer", version: "1.0.0", private: true, type: "module" };
