@@ -123,7 +123,10 @@ export class GossipLog<T extends Json> {
 
   /** Runs once, when the log starts. */
   protected beginGossip(): void {
-    scheduleRounds(this.node, this.#options.intervalMs, () => this.scheduleFlush());
+    scheduleRounds(this.node, this.#options.intervalMs, () => {
+      this.#pushPastHub();
+      this.scheduleFlush();
+    });
     // The first flush tells the peers of this incarnation, so they send what it is missing.
     this.scheduleFlush();
   }
@@ -273,6 +276,13 @@ export class GossipLog<T extends Json> {
       peer.presumeUnreachable();
     }
     this.node.after(0, () => this.#flush());
+  }
+
+  /** In a partial partition, the only path to some nodes may lead through a peer that follows another hub. */
+  #pushPastHub(): void {
+    const now = this.node.runtime.now();
+    const peer = this.#failover.chooseExtraPeer(this.peers, now);
+    if (peer !== undefined) this.#push(peer, now);
   }
 
   /** One lost message must not cause a failover, and the next round may come too late to prevent that. */

@@ -141,9 +141,9 @@ test("a node that reaches the hub only through a follower keeps following that f
   cluster.node("n2").log.append(2);
   await cluster.advance(10_000);
 
-  // If n2 took over again, it would push to every peer, including n0.
+  // If n2 took over again, it would push to n0 each time, and not only once in ten seconds.
   const routes = await cluster.recordGossip(10_000);
   expect(routes).toContain("n2>n1");
-  expect(routes).not.toContain("n2>n0");
+  expect(routes.filter((route) => route === "n2>n0")).toHaveLength(1);
   for (const id of ["n0", "n1", "n2"]) expect(cluster.node(id).values.toSorted()).toEqual([1, 2]);
 });

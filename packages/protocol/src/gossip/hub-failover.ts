@@ -14,6 +14,14 @@
  *
  * Invariant: a node's hub is itself or a node that outranks it, so following hubs never leads in a cycle.
  *
+ * In a partial partition, the only link between two hubs may join two of their followers:
+ *
+ *     n0 ── n2 ── n3 ── n1      n2 follows n0, and n3 follows n1
+ *
+ * So a node that does not follow the first node also gossips with its other peers in turn, at most one per
+ * round. Connected nodes therefore converge: either both ends of a working link follow the first node, which
+ * relays between them, or one of them uses the link.
+ *
  * "In time" follows the measured round trip to the hub. A false suspicion ends with a new measurement and is
  * therefore not repeated, which is what makes a timeout an eventually accurate failure detector.
  *
@@ -72,8 +80,17 @@ export class HubFailover {
   isHeartbeatDue(peer: Peer, now: number): boolean {
     // A substitute hub that hears from a higher-ranked node steps down without notifying its followers, so
     // they must keep probing it. The first node never steps down.
-    const hasFailedOver = this.#hubId !== this.#node.nodeIds[0];
-    return now - peer.lastReceivedAt >= (hasFailedOver ? PROBE_INTERVAL_MS : HEARTBEAT_AFTER_MS);
+    return now - peer.lastReceivedAt >= (this.#hasFailedOver ? PROBE_INTERVAL_MS : HEARTBEAT_AFTER_MS);
+  }
+
+  /**
+   * Chooses the peer to gossip with in this round, besides the hub. Peers take turns, because pushing to all
+   * would cost n² messages. A takeover has pushed to all of them, so a short partition costs nothing extra.
+   */
+  chooseExtraPeer(peers: readonly Peer[], now: number): Peer | undefined {
+    if (!this.#hasFailedOver) return undefined;
+    const neglectedPeers = peers.filter((peer) => now - peer.lastSentAt >= HEARTBEAT_AFTER_MS);
+    return neglectedPeers.toSorted((a, b) => a.lastSentAt - b.lastSentAt)[0];
   }
 
   /**
@@ -108,6 +125,10 @@ export class HubFailover {
     }
     this.#follow(this.#node.id);
     return true;
+  }
+
+  get #hasFailedOver(): boolean {
+    return this.#hubId !== this.#node.nodeIds[0];
   }
 
   /** Leaves time to repeat a lost push once. */

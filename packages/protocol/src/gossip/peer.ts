@@ -95,6 +95,11 @@ export class Peer {
     return this.#lastReceivedAt;
   }
 
+  /** When we sent the peer our latest message, or -Infinity before the first one. */
+  get lastSentAt(): number {
+    return this.#lastSentAt;
+  }
+
   /** Whether any message has arrived. Every vector names at least its sender. */
   get hasBeenHeard(): boolean {
     return Object.keys(this.#reportedVersion).length > 0;
