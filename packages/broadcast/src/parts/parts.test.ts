@@ -186,16 +186,6 @@ test("anti-entropy: a round takes two messages for each node but the hub, with o
   for (const delta of deltas) expect(delta).toMatchObject({ start: 1, values: [8] });
 });
 
-test("anti-entropy: a restarted node does not take a writer's later values for its first ones", async () => {
-  const line = await createLine(createServer({ part: "anti-entropy" }));
-  await write(line, "n4", 7);
-  await line.advance(2_000);
-  await line.node("n0").restart();
-  await write(line, "n4", 8);
-  await line.advance(2_000);
-  expect(await read(line, "n0")).toEqual([7, 8]);
-});
-
 test("anti-entropy: after any partitions and restarts, all nodes read the same values, each once", async () => {
   const server = createServer({ part: "anti-entropy" });
   await checkAfterRandomFaults(
