@@ -10,7 +10,7 @@ async function setUp(options: ClusterOptions = {}) {
   return {
     ...nodes,
     settle: <T>(promise: Promise<T>) => settle(nodes, promise),
-    /** Starts a replica whose state is the list of its commands. A command's result is its position, from 1. */
+    /** Starts a replica that lists its commands. A command's result is its position, from 1. */
     startLog(id: string) {
       const applied: string[] = [];
       const log = new SharedLog(nodes.node(id).node, (command: string) => applied.push(command));
