@@ -16,7 +16,7 @@ import { dirname, join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
-import { afterAll, inject, vi } from "vitest";
+import { afterAll, inject, onTestFinished, vi } from "vitest";
 import { splitAtTerminator } from "../src/cli/argv.ts";
 import type { Context, Output } from "../src/cli/context.ts";
 import { exitCode } from "../src/cli/exit-code.ts";
@@ -61,6 +61,13 @@ export function createTempDirectory(): TempDirectory {
       rmSync(path, { recursive: true, force: true, maxRetries: 3 });
     },
   };
+}
+
+/** Returns a directory that is removed when the current test ends. That test must not be concurrent. */
+export function createTestDirectory(): TempDirectory {
+  const directory = createTempDirectory();
+  onTestFinished(() => directory.remove());
+  return directory;
 }
 
 /** Kills the processes whose working directory is inside `directory`. Only Linux lists them. */

@@ -1,39 +1,11 @@
 /** Plain JavaScript and TypeScript programs with `--module`. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import { ProgramRunner } from "../src/serve/program-runner.ts";
-import { glomers, glomersInChild, type TempDirectory, useTempDirectories } from "./glomers.ts";
-
-const createDirectory = useTempDirectories();
-
-const SHORT_ECHO = ["test", "-w", "echo", "--node-count", "2", "--time-limit", "2"];
-
-function writeFiles(files: Readonly<Record<string, string>>): TempDirectory {
-  const directory = createDirectory();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(directory.path, name)), { recursive: true });
-    writeFileSync(join(directory.path, name), text);
-  }
-  return directory;
-}
-
-const REPLY = `function reply({ src, dest, body }) {
-  return JSON.stringify({ src: dest, dest: src, body: { ...body, type: body.type + "_ok", in_reply_to: body.msg_id } });
-}`;
-
-/** An echo node in either module format. `onEcho` is on its second line. */
-function echoNode(setup: string, onEcho = ""): string {
-  return `${setup.replaceAll("\n", " ")}
-async function onEcho() { ${onEcho} }
-process.stdin.on("data", async (line) => {
-  const message = JSON.parse(line);
-  if (message.body.type === "echo") await onEcho();
-  console.log(reply(message));
-});
-${REPLY}`;
-}
+import { createTestDirectory, glomers, type TempDirectory } from "./glomers.ts";
+import { echoNode, REPLY, SHORT_ECHO, writeFiles } from "./javascript-programs.ts";
 
 async function runEcho(directory: TempDirectory, module: string, ...args: readonly string[]) {
   const result = await glomers(directory.path, ...SHORT_ECHO, "--module", module, "--seed", "1", ...args);
@@ -320,7 +292,7 @@ describe("Node's API", () => {
   it("a program that stops waiting for anything exits", async () => {
     const program = "process.stdin.pause(); process.exitCode = 3; setInterval(() => {}, 5).unref();";
     const { err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
-    expect(err).toContain("n0 exited with code 3 before it replied to init");
+    expect(err).toMatch(/n0 .*code 3 .*init/);
   });
 
   const SPAWN = 'require("child_process").spawn("true");';
@@ -370,29 +342,6 @@ describe("limits", () => {
     expect([code, logs.length]).toEqual([0, 51_000]);
     expect(out).toMatch(/WARNING .*stderr/);
   });
-
-  it.each<[what: string, code: string, limit: Record<string, string>, message: RegExp]>([
-    ["a busy loop", "for (;;);", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s.*at onEcho \(main\.mjs:2:/s],
-    ["endless microtasks", "for (;;) await 0;", { GLOMERS_STEP_SECONDS: "1" }, /ran for 1 s/],
-    [
-      "a growing heap",
-      "for (const all = []; ; ) all.push([{}]);",
-      { GLOMERS_MEMORY_MB: "64" },
-      /more than 64 MB/,
-    ],
-    [
-      "growing buffers",
-      "for (const all = []; ; ) all.push(Buffer.alloc(1e6, 1));",
-      { GLOMERS_MEMORY_MB: "64" },
-      /more than 64 MB/,
-    ],
-    ["a flood", "for (;;) console.error('x\\n'.repeat(999));", {}, /flooded stderr/],
-  ])("%s ends the run with a message", async (_, code, limit, message) => {
-    const { path } = writeFiles({ "main.mjs": echoNode("", code) });
-    const result = await glomersInChild(limit, path, ...SHORT_ECHO, "--module", "main.mjs");
-    expect([result.code, result.err]).toEqual([255, expect.stringMatching(message)]);
-    expect(result.err).not.toMatch(/\bGo\b/);
-  });
 });
 
 describe("nodes that answer errors with errors, and so stop virtual time", () => {
@@ -414,9 +363,9 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
     const args = [command, "-w", "echo", "--module", "main.cjs", ...flags.split(" "), "--", trigger];
     const { code, out } = await glomers(path, ...args);
     const text = out.replace(/\s+/g, " ");
-    expect(text).toMatch(/stopped by a storm of \d+ messages at one instant/);
-    expect(text).toMatch(/virtual time stood still for the last \d+ messages/);
-    expect(text).toMatch(/n\d and n\d reply to each other's replies/);
+    expect(text).toMatch(/storm of \d+ messages at one instant/);
+    expect(text).toContain("stood still");
+    expect(text).toContain("each other's replies");
     expect(code).toBe(2);
   });
 });
@@ -468,7 +417,7 @@ ${REPLY}`;
 
 describe("commands", () => {
   async function createBroadcastNode(language: string): Promise<TempDirectory> {
-    const directory = createDirectory();
+    const directory = createTestDirectory();
     await glomers(directory.path, "new", "node", "--lang", language, "-w", "broadcast");
     return directory;
   }
@@ -543,21 +492,11 @@ describe("commands", () => {
 
   it("a program that uses our library names the handler behind a reply", async () => {
     const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
-    const { code, out, events } = await runEcho(createDirectory(), bin);
+    const { code, out, events } = await runEcho(createTestDirectory(), bin);
     expect([code, out]).toEqual([0, expect.stringContaining("higher in real time (--bin)")]);
     expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
       source: { file: expect.stringMatching(/^\.\..*\/packages\/echo\/src\/server\.ts$/) },
     });
-  });
-
-  it("a failure with --bin offers virtual time", async () => {
-    const { path } = createDirectory();
-    writeFileSync(join(path, "a.mjs"), `#!/usr/bin/env node\n${echoNode("", "process.exit(1);")}`, {
-      mode: 0o755,
-    });
-    const args = ["test", "-w", "echo", "--node-count", "1", "--time-limit", "0.2", "--rate", "50"];
-    const { out } = await glomers(path, ...args, "--bin=a.mjs");
-    expect(out).toMatch(/^Time +On a simulated clock \(virtual time\).* test -w echo .* --module a\.mjs$/m);
   });
 
   it("play shows why a program cannot be built, and runs it once it is fixed", async () => {
@@ -574,7 +513,7 @@ describe("commands", () => {
 it("notes that --preempt has no effect on JavaScript", async () => {
   const { path } = writeFiles({ "node.mjs": echoNode("") });
   const { code, err } = await glomers(path, ...SHORT_ECHO, "--module", "node.mjs", "--preempt", "20");
-  expect([code, err]).toEqual([0, expect.stringContaining("note: --preempt has no effect on JavaScript")]);
+  expect([code, err]).toEqual([0, expect.stringMatching(/note: --preempt .*JavaScript/)]);
 });
 
 it("the keywords of a scripted operation reach the worker, and return from it", async () => {

@@ -1,4 +1,4 @@
-/** Which clock a Python program gets, and what it keeps in both. The runner's own tests are in `guests`. */
+/** A Python program in virtual time. The runner's own tests are in `guests`. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
@@ -6,29 +6,10 @@ import { describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";
-import { glomers, glomersInChild, repeatWhileBusy, scriptOperations, spawnGlomers } from "./glomers.ts";
+import { challenge, ONE_ECHO } from "./echo-runs.ts";
+import { glomers, glomersInChild, spawnGlomers } from "./glomers.ts";
+import { ECHO, WRONG_ECHO } from "./python-programs.ts";
 import { writeFiles } from "./released/user.ts";
-
-const ECHO = `import json, sys
-for line in sys.stdin:
-    message = json.loads(line)
-    body = message["body"]
-    reply = {"type": "init_ok"} if body["type"] == "init" else {"type": "echo_ok", "echo": body["echo"]}
-    reply["in_reply_to"] = body["msg_id"]
-    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
-`;
-
-const WRONG_ECHO = ECHO.replace('body["echo"]', '"wrong"');
-
-const NEEDS_PROCESSES = 'import subprocess\nsubprocess.run(["true"])\n';
-
-const ONE_ECHO = ["-w", "echo", "--node-count", "1", ...scriptOperations('n0 echo "a"')];
-
-/** Returns the result of challenge 1. With a wrong node, that ends at the first reply, also in real time. */
-async function challenge(folder: string, ...args: readonly string[]) {
-  const { code, out } = await glomers(folder, "challenges", "1", "--json", ...args);
-  return { code, ...JSON.parse(out).tests[0] };
-}
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {
   it("is guessed for virtual time, and leaves only its store behind", async () => {
@@ -41,57 +22,12 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     expect(readdirSync(folder).sort()).toEqual(["echo.py", "names.py", "store"]);
   });
 
-  it("stays in real time with --bin, and when that is remembered or configured", async () => {
-    const expected = { code: exitCode.invalid, program: { kind: "bin", name: "python3 echo.py" } };
-    const folder = createProject({ "echo.py": WRONG_ECHO });
-    expect(await challenge(folder, "--bin", "python3 echo.py")).toMatchObject(expected);
-    expect(await challenge(folder)).toMatchObject(expected);
-    const config = JSON.stringify({ parts: { 1: { bin: "python3 echo.py" } } });
-    const configured = createProject({ "echo.py": WRONG_ECHO, "glomers.json": config });
-    expect(await challenge(configured)).toMatchObject(expected);
-  });
-
-  it("stays in real time for a test without a flag, which could not move", async () => {
-    const folder = createProject({ "echo.py": NEEDS_PROCESSES + ECHO });
-    const { code, out } = await repeatWhileBusy(() => glomers(folder, "test", ...ONE_ECHO));
-    expect(out).toContain("--bin 'python3 echo.py'");
-    expect(code).toBe(exitCode.valid);
-  });
-
-  it("is offered virtual time after a failure in real time", async () => {
-    const { out } = await glomers(createProject({ "echo.py": WRONG_ECHO }), "test", ...ONE_ECHO);
-    expect(out).toMatch(/a run repeats exactly: glomers test .*--module echo\.py/s);
-  });
-
-  it("moves to real time for a lack, with one line that says why", async () => {
-    const folder = createProject({ "echo.py": NEEDS_PROCESSES + WRONG_ECHO });
-    const { code, out } = await glomers(folder, "challenges", "1");
-    expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(/process/)]);
-    expect(out).toContain('"wrong"');
-    expect(code).toBe(exitCode.invalid);
-  });
-
-  it("is stopped in an endless loop, with its stack", async () => {
-    const spin = "def spin():\n    for _ in iter(int, 1): pass\n";
-    const folder = createProject({
-      "echo.py": `import threading\n${spin}threading.Thread(target=spin).start()\n`,
+  it("fails in virtual time for a wrong reply, at the line that sent it", async () => {
+    expect(await challenge(createProject({ "echo.py": WRONG_ECHO }))).toMatchObject({
+      code: exitCode.invalid,
+      program: { kind: "module" },
+      findings: expect.arrayContaining([expect.objectContaining({ file: "echo.py", line: 7 })]),
     });
-    const env = { GLOMERS_STEP_SECONDS: "4" };
-    const { out, err } = await glomersInChild(env, folder, "test", ...ONE_ECHO, "--module", "echo.py");
-    expect(out + err).toContain("n0 ran for 4 s of real time without waiting");
-    expect(out + err).toContain("at spin (echo.py:3)");
-  });
-
-  const HOARD = "import time\nhoard = []\nfor _ in range(30): hoard.append(b'x' * 10**7)\n";
-
-  it.runIf(process.platform === "linux").each([
-    ["within a step", `${HOARD}for _ in iter(int, 1): pass\n`],
-    ["between steps", `${HOARD.replace("10**7)", "10**7); time.sleep(0.01)")}while True: time.sleep(1e-5)\n`],
-  ])("is stopped if it exceeds the limit on memory %s", async (_when, text) => {
-    const folder = createProject({ "echo.py": text });
-    const env = { GLOMERS_MEMORY_MB: "200" };
-    const { out, err } = await glomersInChild(env, folder, "test", ...ONE_ECHO, "--module", "echo.py");
-    expect(out + err).toContain("more than 200 MB of memory");
   });
 
   it.each([
@@ -102,25 +38,6 @@ describe.skipIf(!canTest("python3"))("a Python program", () => {
     const folder = createProject({ "echo.py": check + ECHO, "data.txt": "" });
     const { code, out } = await glomers(folder, "test", ...ONE_ECHO, "--module", "echo.py");
     expect(code, out).toBe(exitCode.valid);
-  });
-
-  it("moves to real time if its interpreter is unknown", async () => {
-    const folder = createProject({ "echo.py": `#!/usr/bin/env -S python3 -I\n${WRONG_ECHO}` });
-    expect(await challenge(folder)).toMatchObject({
-      code: exitCode.invalid,
-      program: { kind: "bin", name: "echo.py" },
-      movedRuns: [{ cause: "lack", reason: expect.stringContaining("python3 -I") }],
-    });
-  });
-
-  it("moves to real time if the runner fails its self-test, which doctor tells too", async () => {
-    const folder = createProject({ "echo.py": WRONG_ECHO, "broken/queue.py": "raise OSError" });
-    const env = { PYTHONPATH: join(folder, "broken"), XDG_CACHE_HOME: join(folder, ".cache") };
-    const { code, out } = await glomersInChild(env, folder, "challenges", "1");
-    expect(out).toContain("This part moves to real time. Virtual time has failed its self-test");
-    expect(code).toBe(exitCode.invalid);
-    expect((await glomersInChild(env, folder, "doctor")).out).toContain("has failed its self-test");
-    expect((await glomersInChild({}, folder, "doctor")).out).toContain("has passed the self-test");
   });
 
   it("has failed no challenge if its interpreter is missing", async () => {
@@ -157,14 +74,6 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     const folder = createProject({ "app/echo.py": `from .names import A\n${ECHO}`, "app/names.py": "A = 1" });
     const { code, out } = await glomers(folder, "challenges", "1", "--module", "app/echo.py", "--virtual");
     expect(code, out).toBe(exitCode.valid);
-  });
-
-  it("is replayed as a process by debug", async () => {
-    const folder = createProject({ "echo.py": WRONG_ECHO });
-    await glomers(folder, "test", ...ONE_ECHO, "--module", "echo.py");
-    const { code, out } = await glomers(folder, "debug", "store/latest", "--dry-run");
-    expect(out).toContain("Its mistake will be");
-    expect(code).toBe(exitCode.valid);
   });
 
   it("is watched through a syntax error, and so is the file that it imports", async () => {

@@ -1,5 +1,5 @@
 /** `glomers test --module`: the seed determines the whole run, in any process. */
-import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
@@ -79,9 +79,25 @@ describe("a run in virtual time", () => {
         fixture("same-id.mjs"),
       ],
     );
-    expect(out).toMatch(/^INVALID {2}n0 and n1 both gave out the id 7\.$/m);
+    expect(out).toMatch(/^INVALID .*n0.*n1.*7/m);
     expect(out.trimEnd().endsWith("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻")).toBe(true);
     expect(code).toBe(1);
+    const { findings } = JSON.parse((await glomers(path, "check", "store/latest", "--json")).out);
+    expect(findings[0].story.phrases.headline).toMatchObject({
+      id: "duplicate-id",
+      params: { nodes: ["n0", "n1"], value: { edn: "7" } },
+    });
+  });
+
+  it("is debugged with a command that names a script file, if its script is long", async () => {
+    const folder = createDirectory();
+    const script = Array.from({ length: 30 }, (_, index) => ["--at", `${index * 10}ms n0 generate`]);
+    const options = ["-w", "unique-ids", "--module", fixture("same-id.mjs"), "--node-count", "1"];
+    await glomers(folder.path, "test", ...options, ...script.flat());
+    const { err } = await glomers(folder.path, "debug", "store/latest", "n0");
+    const [, file = ""] = /--inspect-brk .* --script (\S+)/.exec(err) ?? [];
+    expect(err).not.toContain("--at");
+    expect(readFileSync(join(folder.path, file), "utf8").trim().split("\n")).toHaveLength(30);
   });
 });
 

@@ -31,18 +31,6 @@ describe.concurrent("debug", () => {
     expect(code).toBe(0);
   });
 
-  it("names a script file in the command for a long scripted run in virtual time", async () => {
-    const folder = createTempDirectory();
-    scratches.push(folder);
-    const script = Array.from({ length: 30 }, (_, index) => ["--at", `${index * 10}ms n0 generate`]);
-    const options = ["-w", "unique-ids", "--module", fixture("same-id.mjs"), "--node-count", "1"];
-    await glomers(folder.path, "test", ...options, ...script.flat());
-    const { err } = await glomers(folder.path, "debug", "store/latest", "n0");
-    const [, file = ""] = /--inspect-brk .* --script (\S+)/.exec(err) ?? [];
-    expect(err).not.toContain("--at");
-    expect(readFileSync(join(folder.path, file), "utf8").trim().split("\n")).toHaveLength(30);
-  });
-
   it("reproduces a mistake whose values come from the clock", async () => {
     const path = await storeRun("tells_the_time.py", 1);
     const { code, out } = await glomers(path, "debug", "store/latest", "--dry-run");

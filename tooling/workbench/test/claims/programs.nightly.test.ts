@@ -1,9 +1,10 @@
 /**
- * Verifies the reports of the broken nodes that other tests and the write-ups use, as claims.slow.test.ts does for its
- * own. These are loaded from files, so their reports also cite lines and have the results of experiments.
+ * Verifies the reports of the broken nodes that other tests and the write-ups use, as claims.slow.test.ts
+ * does for its own. These are loaded from files, so their reports also cite lines and have the results of
+ * experiments.
  */
 import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, isAbsolute, join } from "node:path";
 import type { Finding } from "@gossip-glomers/diagnostics";
 import type { Run } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
@@ -20,12 +21,14 @@ import { verifyReport } from "./verify-report.ts";
 const createDirectory = useTempDirectories();
 const { signal } = new AbortController();
 
+const PACKAGES = join(import.meta.dirname, "../../../../packages");
+
 /** The first loses no messages, and the second may. */
 const SEEDS = [1, 2];
 
 interface BrokenNode {
   readonly workload: WorkloadName;
-  /** Relative to the fixtures. */
+  /** Absolute, or relative to the fixtures. */
   readonly file: string;
   readonly args: readonly string[];
 }
@@ -39,8 +42,8 @@ function listFiles(workload: WorkloadName, ...files: readonly string[]): readonl
 }
 
 async function listVariants(workload: WorkloadName, name: string = workload): Promise<readonly BrokenNode[]> {
-  const file = `../variants/${name}.mjs`;
-  const bugs: readonly string[] = (await import(fixture(file))).options.bug.choices;
+  const file = join(import.meta.dirname, `../variants/${name}.mjs`);
+  const bugs: readonly string[] = (await import(file)).options.bug.choices;
   return bugs.filter((bug) => bug !== "none").map((bug) => ({ workload, file, args: ["--bug", bug] }));
 }
 
@@ -73,11 +76,11 @@ const NODES = [
   ...listFiles("lin-kv", "refuses-cas.mjs"),
   ...listFiles(
     "g-counter",
-    "../../../../packages/g-counter/attempts/compare-and-set.ts",
-    "../../../../packages/g-counter/attempts/read-and-write.ts",
+    join(PACKAGES, "g-counter/attempts/compare-and-set.ts"),
+    join(PACKAGES, "g-counter/attempts/read-and-write.ts"),
   ),
-  ...listFiles("txn-rw-register", "newest-snapshot.mjs", "../../../../packages/txn/attempts/writes-first.ts"),
-  ...listFiles("unique-ids", "../../../../packages/unique-ids/attempts/count.ts"),
+  ...listFiles("txn-rw-register", "newest-snapshot.mjs", join(PACKAGES, "txn/attempts/writes-first.ts")),
+  ...listFiles("unique-ids", join(PACKAGES, "unique-ids/attempts/count.ts")),
   ...(await listVariants("echo")),
   ...(await listVariants("unique-ids")),
   ...(await listVariants("broadcast")),
@@ -116,10 +119,11 @@ function verifyCitedLines(
 
 test.each(NODES)("all claims hold about $file $args", async ({ workload, file, args }) => {
   const { path } = createDirectory();
-  const source = readFileSync(fixture(file), "utf8");
+  const original = isAbsolute(file) ? file : fixture(file);
+  const source = readFileSync(original, "utf8");
   // A module's imports would not resolve in a copy.
   const lines = source.includes("process.stdin") ? addProbes(source) : [];
-  const program = lines.length === 0 ? fixture(file) : join(path, file);
+  const program = lines.length === 0 ? original : join(path, basename(file));
   if (lines.length > 0) writeFileSync(program, [...lines, PROBE].join("\n"));
   const subject = await resolveSubject({ kind: "module", file: program, args }, path);
   if (subject.kind === "guest") onTestFinished(() => subject.pool.takeIdleWorker()?.end());

@@ -1,6 +1,6 @@
 /**
- * Verifies the reports of the broken nodes that programs.slow.test.ts cannot run: they need a project, another language,
- * or faults of their own. One report of each is verified.
+ * Verifies the reports of the broken nodes that programs.nightly.test.ts cannot run: they need a project,
+ * another language, or faults of their own. One report of each is verified.
  */
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
