@@ -1,3 +1,4 @@
+/** This test is not quick only so that an edit of the page does not repeat the quick tests. */
 import { readFileSync } from "node:fs";
 import { CHALLENGES } from "@gossip-glomers/engine/data";
 import { expect, it } from "vitest";

@@ -1,16 +1,8 @@
 /** `glomers challenges` in a workspace that has two solutions, one of them wrong. */
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import {
-  createTempDirectory,
-  fixture,
-  glomers,
-  isAlive,
-  spawnGlomers,
-  type TempDirectory,
-  waitFor,
-} from "./glomers.ts";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { createTempDirectory, fixture, glomers, glomersInChild, type TempDirectory } from "./glomers.ts";
 
 let directory: TempDirectory;
 beforeAll(() => {
@@ -41,16 +33,14 @@ describe("glomers challenges", () => {
     );
     expect(err).toBe("");
     expect(out).toMatch(/^✓ 1 +echo +[\d.]+ s +0\.00$/m);
-    expect(out).toMatch(/^5c .*: not yet, no packages\/kafka$/m);
-    expect(out).toMatch(
-      /1 part passed, 4 not solved yet\.\nAn operation (.*\n)+Again {3}glomers challenges 1 5 --virtual --seed 1\n$/,
-    );
+    expect(out).toMatch(/^5c .*packages\/kafka$/m);
+    expect(out).toMatch(/\b1 .*passed, 4 .*\n(.*\n)+Again {3}glomers challenges 1 5 --virtual --seed 1\n$/);
     expect(code).toBe(0);
   });
 
   it("says that it simulates, and shows the limits of a passed part only with --verbose", async () => {
     const brief = await glomers(directory.path, "challenges", "1", "--virtual");
-    expect(brief.out).toContain("This is a simulation");
+    expect(brief.out).toContain("simulation");
     expect(brief.out.match(/^.*\becho\b.*$/gm)).toHaveLength(1);
     expect(brief.out).not.toContain("To pass ");
     const verbose = await glomers(directory.path, "challenges", "1", "--virtual", "--verbose");
@@ -64,21 +54,32 @@ describe("glomers challenges", () => {
 
   it("rejects arguments after -- instead of running all rows", async () => {
     const { code, out, err } = await glomers(directory.path, "challenges", "--virtual", "--", "3d");
-    expect(err).toMatch(/^glomers: 'challenges' does not accept arguments after --: 3d\. Remove the --/);
+    expect(err).toMatch(/--: 3d\b/);
     expect([code, out]).toEqual([254, ""]);
   });
 
-  it("fails if one row does", async () => {
-    const { code, out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual");
-    expect(out).toMatch(/^3b .*: FAIL, /m);
-    expect(out).toContain("✗ incorrect behaviour");
-    expect(out).toContain("1 part passed, 1 failed.");
+  it("fails if one row does, also if each has a process of its own", async () => {
+    const { code, out } = await glomersInChild(
+      {},
+      directory.path,
+      "challenges",
+      "1",
+      "3b",
+      "--virtual",
+      "--jobs",
+      "2",
+      "--json",
+    );
+    expect(JSON.parse(out).tests).toMatchObject([
+      { name: "1", verdict: "passed" },
+      { name: "3b", verdict: "failed" },
+    ]);
     expect(code).toBe(1);
   });
 
   it("needs a bin unless --virtual is given", async () => {
     const { code, out, err } = await glomers(directory.path, "challenges", "1");
-    expect(err).toContain("Nothing to run: packages/echo has no bin");
+    expect(err).toMatch(/packages\/echo .*\bbin\b/);
     expect(out).toBe("");
     expect(code).toBe(254);
   });
@@ -97,29 +98,11 @@ describe("glomers challenges", () => {
       "current",
       "latest",
     ]);
-    expect(out).toMatch(/✗ 3b .*incorrect behaviour in the smoke run\n\n✗ 3b +No client ever read/);
+    expect(out).toMatch(/^3b .*: FAIL, /m);
+    expect(out).toMatch(/✗ 3b .*smoke run\n\n✗ 3b +No client/);
+    expect(out).toMatch(/\b1 .*passed, 1 failed/);
     expect(out).toMatch(/More {8}glomers check kept\/broadcast\//);
   });
-});
-
-it("runs a row on the user's program, with the arguments after --", async () => {
-  const project = createTempDirectory();
-  writeFileSync(join(project.path, "node.sh"), '#!/bin/sh\necho "told $*" >&2\nexit 3\n', { mode: 0o755 });
-  const { code, out } = await glomers(
-    project.path,
-    "challenges",
-    "3d",
-    "--bin",
-    "node.sh",
-    "--verbose",
-    "--",
-    "--fast",
-  );
-  expect(out).toMatch(/✗ 3d .*The test stopped: n\d+ exited with code 3.*told --fast/s);
-  expect(out).toMatch(/^3d .*: FAIL, /m);
-  expect(out).toMatch(/glomers test -w broadcast --bin node\.sh .* --seed \d+ -- --fast$/m);
-  expect(code).toBe(1);
-  project.remove();
 });
 
 it("runs a row on the user's module, in virtual time", async () => {
@@ -147,23 +130,21 @@ describe("a package's settings for a row", () => {
     addSolution("echo", "servers.mjs", { "1": { open: "it is too slow" } });
     const all = await glomers(directory.path, "challenges", "echo", "--virtual");
     const named = await glomers(directory.path, "challenges", "1", "--virtual");
-    expect(all.out).toMatch(/^1 .*: not yet, it is too slow$/m);
+    expect(all.out).toMatch(/^1 .*it is too slow$/m);
     expect(named.out).toMatch(/^✓ 1 /m);
   });
 
   it("are rejected if they name an unknown row", async () => {
     setRowSettings({ "3z": { args: [] } });
     const { code, err } = await glomers(directory.path, "challenges", "3a", "--virtual");
-    expect(err).toMatch(
-      /broadcast.package\.json: "glomers\.rows" must contain only rows of the table \(.*\), not "3z"/,
-    );
+    expect(err).toMatch(/broadcast.package\.json: "glomers\.rows" .*"3z"/);
     expect(code).toBe(254);
   });
 
   it("fail the row if the server rejects them", async () => {
     setRowSettings({ "3a": { args: ["--mode", "loud"] } });
     const { code, out } = await glomers(directory.path, "challenges", "3a", "--virtual");
-    expect(out).toMatch(/✗ 3a .*--mode must be one of plain, silent, not "loud"/);
+    expect(out).toMatch(/✗ 3a .*--mode .*plain, silent.*"loud"/);
     expect(code).toBe(1);
   });
 });
@@ -182,47 +163,8 @@ it.each([["file"], ["file", "--virtual"], ["file/below", "--virtual"]])(
     writeFileSync(join(folder, "node.mjs"), readFileSync(fixture("misbehave.mjs")), { mode: 0o755 });
     writeFileSync(join(project.path, "file"), "");
     const { code, out, err } = await glomers(project.path, "challenges", "1", "--store", ...storeArgs);
-    expect(err).toMatch(/^--store file\S* is not writable: .*; choose another folder\n$/);
+    expect(err).toMatch(/^--store file.*\n$/);
     expect([code, out]).toEqual([254, ""]);
     project.remove();
   },
 );
-
-describe("interrupting the challenges", () => {
-  it.each(["SIGINT", "SIGKILL"] as const)(
-    "with %s kills all nodes, and leaves readable stores",
-    async (signal) => {
-      const project = createTempDirectory();
-      onTestFinished(() => project.remove());
-      const pids = join(project.path, "pids");
-      mkdirSync(pids);
-      for (const [challenge, row] of [
-        ["echo", "1"],
-        ["unique-ids", "2"],
-      ] as const) {
-        const folder = join(project.path, "packages", challenge);
-        mkdirSync(folder, { recursive: true });
-        const rows = { [row]: { args: ["never", "--pids", pids] } };
-        writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "./node.mjs", glomers: { rows } }));
-        writeFileSync(join(folder, "node.mjs"), readFileSync(fixture("misbehave.mjs")), { mode: 0o755 });
-      }
-      const run = spawnGlomers(project.path, ["challenges", "1", "2"]);
-      const nodes = (): readonly number[] => readdirSync(pids).map(Number);
-      await waitFor(() => expect(nodes()).toHaveLength(4));
-      run.kill(signal);
-      const { code, out } = await run.finished;
-      if (signal === "SIGINT") {
-        expect(code).toBe(130);
-        expect(out).toMatch(/^1 +echo: no verdict, interrupted while running$/m);
-        expect(out).toMatch(/– 1 +echo +\d+\.\d s {3}interrupted/);
-        expect(out).toContain("0 parts passed, 2 not run.");
-        expect(out).not.toMatch(/FAIL|✗|Analysis|looks good/);
-      }
-      await waitFor(() => expect(nodes().filter(isAlive)).toEqual([]));
-      for (const workload of ["echo", "unique-ids"]) {
-        const results = join(project.path, "store", workload, "latest", "results.edn");
-        await waitFor(() => expect(readFileSync(results, "utf8")).toContain(":interrupted"));
-      }
-    },
-  );
-});

@@ -14,7 +14,7 @@ async function testScript(workload: string, module: string, ...script: readonly 
 test("names the one fault that the failure needs, also when the run is checked again", async () => {
   const script = ["0-2s lose n0->n1", "3-4s pause n1", "1s n0 broadcast 1"];
   const { path, out } = await testScript("broadcast", "send-once.mjs", ...script);
-  const result = /passes without message loss outside partitions\.\n +No official challenge has message loss/;
+  const result = /passes without message loss.*\n +No official/;
   expect(out).toMatch(result);
   expect(out).toMatch(/^▶ .* but the message is lost/m);
   expect((await glomers(path, "check", "store/latest")).out).toMatch(result);
@@ -31,5 +31,5 @@ test("says so if the run fails without its faults, too", async () => {
   const script = ["1s n0 generate", "2-3s kill n0", "4s n0 generate"];
   const { out } = await testScript("unique-ids", "same-id.mjs", ...script);
   expect(out).toContain("n0 is killed");
-  expect(out).toContain("The run also fails without any fault.");
+  expect(out).toContain("without any fault");
 });

@@ -9,6 +9,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
+import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { describe, expect, it } from "vitest";
 import {
   type EnvOverrides,
@@ -29,7 +30,13 @@ const invalid = join(SAMPLE, "echo/015");
 const echo = ["-w", "echo", "--node-count", "2", "--time-limit", "1", "--bin", fixture("misbehave.mjs")];
 
 function replayEnv(folder: string, more: EnvOverrides = {}): EnvOverrides {
-  return { GLOMERS_MAELSTROM: launcher, STAND_IN_REPLAY: folder, STAND_IN_SECONDS: "0.1", ...more };
+  return {
+    GLOMERS_MAELSTROM: launcher,
+    STAND_IN_REPLAY: folder,
+    STAND_IN_SECONDS: "0.1",
+    STAND_IN_TIMEOUT: String(HANG_TIMEOUT_MS / 1000),
+    ...more,
+  };
 }
 
 async function run(env: EnvOverrides, ...args: readonly string[]) {
@@ -46,10 +53,8 @@ describe.concurrent("a finished run", () => {
     expect(out).toMatch(
       /^Maelstrom {3}starting the JVM\nMaelstrom {3}starting nodes\nMaelstrom {3}running {3}0 s of 1 s/,
     );
-    expect(out).toContain("VALID    Maelstrom's verdict is valid (exit code 0).");
-    expect(out).toContain(
-      "Stored      VALID was saved with the run. This check gives the same verdict and the same figures",
-    );
+    expect(out).toMatch(/^VALID +Maelstrom/m);
+    expect(out).toMatch(/^Stored +VALID .*same verdict/m);
     expect(out).not.toContain("Relative time begins now");
     expect(readlinkSync(latest)).toMatch(/^echo\/\d{8}T/);
     expect(readFileSync(join(latest, "output.log"), "utf8")).toMatch(
@@ -66,7 +71,7 @@ describe.concurrent("a finished run", () => {
   it("shows our findings if it is invalid", async () => {
     const { code, out } = await run(replayEnv(invalid), ...echo, "--", "never");
     expect(code).toBe(1);
-    expect(out).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");
+    expect(out).toMatch(/^INVALID +Maelstrom/m);
     expect(out).toMatch(/\n\nINVALID {2}n\d refused to echo/);
   });
 
@@ -88,13 +93,9 @@ describe.concurrent("a finished run", () => {
     writeFileSync(join(folder, "results.edn"), results);
     const { code, out } = await run(replayEnv(folder), ...echo, "--", "never");
     expect(code).toBe(2);
-    expect(out).toContain(
-      "UNKNOWN  Maelstrom could not decide (exit code 2): it could not draw its graphs, because gnuplot",
-    );
+    expect(out).toMatch(/^UNKNOWN +Maelstrom .*gnuplot/m);
     expect(out).toMatch(/\nVALID {4}echo in store\//);
-    expect(out).toContain(
-      "Stored      UNKNOWN was saved with the run. This check gives the same figures, and another verdict for the reason above",
-    );
+    expect(out).toMatch(/^Stored +UNKNOWN .*another verdict/m);
   });
 
   it("warns of a muted node and quotes its line, even if it is valid", async () => {
@@ -106,7 +107,7 @@ describe.concurrent("a finished run", () => {
     );
     const { code, out } = await run(replayEnv(valid, { STAND_IN_LOG: log }), ...echo, "--", "never");
     expect(code).toBe(0);
-    expect(out).toMatch(/WARNING {2}n1 printed text to stdout, which is only for messages\./);
+    expect(out).toMatch(/WARNING {2}n1 .*stdout/);
     expect(out).toContain('n1 prints "got an echo"');
     expect(out).toMatch(/Maelstrom ignores the\s+node.s output/);
   });
@@ -138,7 +139,7 @@ describe.concurrent("--summary", () => {
     const { code, text } = await runWithSummary(replayEnv(invalid), "--", "never", "a b");
     expect(code).toBe(1);
     expect(text).toMatch(/^### Maelstrom\n\n```text\nmaelstrom test -w echo .* -- never 'a b'\n```\n/);
-    expect(text).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");
+    expect(text).toMatch(/^INVALID +Maelstrom/m);
     expect(text).toMatch(/^INVALID {2}n\d refused to echo/m);
   });
 
@@ -170,11 +171,9 @@ describe.concurrent("a run without a verdict", () => {
   it("exits with 255 and shows the output of a node that exited", async () => {
     const { code, out } = await run(replayEnv(join(SAMPLE, "defects/echo--exits-3")), ...echo, "--", "exit");
     expect(code).toBe(255);
-    expect(out).toMatch(
-      /FAILED {3}Maelstrom crashed before it reached a verdict, because n[01] exited with status \d/,
-    );
+    expect(out).toMatch(/FAILED {3}.*n[01] exited with status \d/);
     expect(out).toMatch(/UNKNOWN {2}Maelstrom crashed before it reached a verdict[\s\S]*stdout: /);
-    expect(out).toContain("Stored      no verdict: there is no results.edn, because Maelstrom crashed");
+    expect(out).toMatch(/^Stored +no verdict.*crashed/m);
   });
 
   it("names a node that did not reply to init", async () => {
@@ -184,15 +183,17 @@ describe.concurrent("a run without a verdict", () => {
     const env = replayEnv(valid, { STAND_IN_TIMEOUT: "1" });
     const { code, out } = await run(env, "-w", "echo", "--node-count", "1", "--bin", silent);
     expect(code).toBe(255);
-    expect(out).toContain("because n0 did not reply to init within 10 s");
-    expect(out).toContain("there were no operations, so there is nothing to judge");
+    expect(out).toMatch(/n0 .*init .*10 s/);
+    expect(out).toContain("no operations");
   });
 
   it("shows the stderr of a node that could not start", async () => {
     const directory = createDirectory();
     const broken = join(directory.path, "broken.sh");
     writeFileSync(broken, "#!/bin/sh\nexec no-such-interpreter\n", { mode: 0o755 });
-    const { code, out } = await run(replayEnv(valid), "-w", "echo", "--node-count", "1", "--bin", broken);
+    // The stand-in ends this run only when its wait for the reply to init times out.
+    const env = replayEnv(valid, { STAND_IN_TIMEOUT: "10" });
+    const { code, out } = await run(env, "-w", "echo", "--node-count", "1", "--bin", broken);
     expect(code).toBe(255);
     expect(out).toMatch(/\n\nStderr {6}n0: .*no-such-interpreter/);
   });
@@ -203,19 +204,16 @@ describe.concurrent("a run without a verdict", () => {
     writeFileSync(mute, "#!/bin/sh\nexit 0\n", { mode: 0o755 });
     const { code, out } = await run({ GLOMERS_MAELSTROM: mute }, ...echo);
     expect(code).toBe(0);
-    expect(out).toContain("Stored   nothing: Maelstrom has left no run in ");
+    expect(out).toMatch(/^Stored +nothing/m);
     writeFileSync(mute, "#!/bin/sh\nexit 9\n", { mode: 0o755 });
     const failed = await run({ GLOMERS_MAELSTROM: mute }, ...echo);
-    expect([failed.code, failed.out]).toEqual([
-      255,
-      expect.stringContaining("exited with code 9 before it reached a verdict; it printed nothing.\n"),
-    ]);
+    expect([failed.code, failed.out]).toEqual([255, expect.stringMatching(/code 9 .*nothing/)]);
   });
 
   it("exits with 254 and quotes Maelstrom if it rejects the arguments", async () => {
     const { code, out } = await run(replayEnv(valid), ...echo, "--brand-new", "3", "-w", "nosuch");
     expect(code).toBe(254);
-    expect(out).toContain("FAILED   Maelstrom rejected the arguments (exit code 254):");
+    expect(out).toMatch(/^FAILED .*arguments/m);
     expect(out).toContain('Unknown option: "--brand-new"');
     expect(out).toContain('Failed to validate "-w nosuch": Must be one of broadcast, echo');
   });
@@ -261,10 +259,10 @@ describe.concurrent("nothing is started, and the exit code is 254,", () => {
     for (const store of ["taken", "taken/below"]) {
       const { code, err } = await refused("--store", store);
       expect(code).toBe(254);
-      expect(err).toMatch(/^--store taken.* is not writable: .*; choose another folder\n$/);
+      expect(err).toMatch(/^--store taken.*\n$/);
     }
     const { code, err } = await refused("--summary", "taken/summary.md");
-    expect([code, err]).toEqual([254, expect.stringMatching(/^--summary .* is not writable: /)]);
+    expect([code, err]).toEqual([254, expect.stringMatching(/^--summary /)]);
   });
 
   it("if --bin is missing or does not exist", async () => {

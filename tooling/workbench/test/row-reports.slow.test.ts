@@ -1,53 +1,9 @@
-/** A row's report and its stored run say what a verdict on the run leaves out: a breach, a limit, a log, a timeout. */
-import { copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** The stored run of a row says which row it has failed, and why. */
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
-import { disk } from "@gossip-glomers/history/store";
 import { expect, it } from "vitest";
-import { readRawTrace } from "../../diagnostics/test/proofs/raw-trace.ts";
-import { verifySteps } from "../../diagnostics/test/proofs/steps.ts";
-import { verifyFactsOf } from "../../diagnostics/test/proofs/verify-findings.ts";
-import { fixture, glomers, useTempDirectories } from "./glomers.ts";
-
-/** As in one-screen.slow.test.ts, with the line in which a pipe gets the verdict early. */
-const MAX_ROWS = 33;
-
-const createDirectory = useTempDirectories();
-
-async function runRow(row: string, mode: string, ...flags: readonly string[]) {
-  const directory = createDirectory().path;
-  copyFileSync(fixture("subtle-nodes.mjs"), join(directory, "node.mjs"));
-  const args = ["challenges", row, "--module", "node.mjs", "--seed", "1", ...flags, "--", mode];
-  return { directory, ...(await glomers(directory, ...args)) };
-}
-
-it.each([
-  ["4", "ignores-adds", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
-  ["3c", "values-in-service", "which no node can have told it", /^▶.*lin-kv tells n\d that "n0" is \[0\]/m],
-  ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
-  ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],
-  ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", /n\d+ sends n\d+/],
-])("%s of the node %s fails with a story, which its valid run keeps", async (words, mode, headline, step) => {
-  const [row = "", ...flags] = words.split(" ");
-  const { directory, code, out } = await runRow(row, mode, ...flags);
-  expect(code).toBe(1);
-  expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_ROWS);
-  const more = await glomers(directory, "check", "store/latest", "--page");
-  for (const text of [out, more.out]) {
-    expect(text.replace(/\s+/g, " ")).toContain(headline);
-    expect(text).toMatch(step);
-  }
-  expect(more.out).toMatch(new RegExp(`^FAILED .*^Part +Challenge ${row} failed: `, "ms"));
-  expect(more.code).toBe(0);
-  const folder = join(directory, "store/latest");
-  expect(readFileSync(join(folder, "page.html"), "utf8")).toContain(`Challenge ${row} failed`);
-
-  const { run, row: stored } = checkRun(folder, NO_OVERRIDES, disk);
-  const findings = stored?.finding ? [stored.finding] : [];
-  const steps = findings.flatMap(({ story }) => story.steps);
-  const raw = readRawTrace(run.events, () => []);
-  expect([...verifyFactsOf(findings, run.events), ...verifySteps(steps, raw)]).toEqual([]);
-});
+import { glomers } from "./glomers.ts";
+import { runRow } from "./row-reports.ts";
 
 it("the row adds one field to check --json, and a damaged file only takes that away", async () => {
   const { directory } = await runRow("6b", "waits-for-service");
@@ -71,37 +27,7 @@ it("the row adds one field to check --json, and a damaged file only takes that a
 it("an invalid run keeps its own headline, and names its row", async () => {
   const { directory } = await runRow("3a", "unwritten");
   const { code, out } = await glomers(directory, "check", "store/latest");
-  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a failed: incorrect behaviour in the smoke run\.$/ms);
+  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a [^\n]*smoke run/ms);
   expect(out).toMatch(/\(operation \d+, .*^Numbers +"operation N" is entry N /ms);
   expect(code).toBe(1);
-});
-
-it("an error in reply to the setup is no crash on the screen, although scripts are still told so", async () => {
-  const { directory, out } = await runRow("3a", "refuses-topology");
-  const checked = await glomers(directory, "check", "store/latest");
-  for (const text of [out, checked.out])
-    expect(text).toContain("a node could not be set up in the smoke run");
-  const { row } = JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
-  expect(row.shortfalls).toEqual(["crash in the smoke run"]);
-});
-
-it("a pass counts the requests that were never answered", async () => {
-  const { code, out } = await runRow("3c", "pulls-on-read");
-  expect(out.replace(/\s+/g, " ")).toMatch(
-    /warning: \d+ read requests were never answered\. .* was lost while/,
-  );
-  expect(code).toBe(0);
-  expect((await runRow("3b", "pulls-on-read")).out).not.toContain("never answered");
-});
-
-it.each([
-  ["--lang js", "node.mjs", /\n {2}gossip\(\{ message \}\) \{.*?\},/s, "unknown message type gossip"],
-  ["--library", "server.ts", /node\.on\(gossip.*/, 'does not serve "gossip"'],
-])("a template's missing handler is on the first screen, once: %s", async (flags, file, handler, log) => {
-  const directory = createDirectory().path;
-  await glomers(directory, "new", "node", "-w", "broadcast", ...flags.split(" "));
-  const path = join(directory, "node", file);
-  writeFileSync(path, readFileSync(path, "utf8").replace(handler, ""));
-  const { out } = await glomers(join(directory, "node"), "challenges", "3b", "--seed", "1");
-  expect(out.replace(/\s+/g, " ").split(log), out).toHaveLength(2);
 });

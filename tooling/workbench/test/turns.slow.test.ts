@@ -1,13 +1,16 @@
 /** Clients take turns as Maelstrom's do, except in the repeat of a run in which they did not. */
-import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { copyRun, findDebugArguments } from "./turns.ts";
 
 const createDirectory = useTempDirectories();
+
+const RELEASED = join(import.meta.dirname, "released/0f13afb");
 
 describe("a node that loses one of two values in a row", () => {
   function testNode(options: string) {
@@ -25,48 +28,28 @@ describe("a node that loses one of two values in a row", () => {
     const options = "--time-limit 2 --seed 4";
     expect((await testNode(options)).code).toBe(exitCode.valid);
     const { out } = await testNode(`${options} --at '0.01-0.02s cut n4'`);
-    expect(out).toContain("The run also fails without any fault.");
+    expect(out).toContain("without any fault");
   });
 });
 
 describe("a run of a release whose clients took even turns", () => {
-  function copyRun(name: string): string {
-    const { path } = createDirectory();
-    cpSync(fixture(name), join(path, "run"), { recursive: true });
-    symlinkSync(fixture("../variants"), join(path, "variants"));
-    return path;
-  }
+  test.each([
+    { name: "even-turns-run", folder: fixture("even-turns-run") },
+    { name: "older-run", folder: join(RELEASED, "older-run") },
+  ])("is repeated by debug and its page: $name", async ({ folder }) => {
+    const path = copyRun(folder);
+    await glomers(path, ...(await findDebugArguments(path)));
+    const readHistory = (run: string) =>
+      [...readTrace(join(path, run)).events].filter(({ kind }) => kind === "op");
+    expect(readHistory("store/latest")).toEqual(readHistory("run"));
 
-  async function findDebugArguments(path: string): Promise<readonly string[]> {
-    const { err } = await glomers(path, "debug", "run");
-    return splitShellWords(/ (test -.*)/.exec(err)?.[1] ?? "");
-  }
-
-  test.each(["even-turns-run", "../released/0f13afb/older-run"])(
-    "is repeated by debug and its page: %s",
-    async (name) => {
-      const path = copyRun(name);
-      await glomers(path, ...(await findDebugArguments(path)));
-      const readHistory = (run: string) =>
-        [...readTrace(join(path, run)).events].filter(({ kind }) => kind === "op");
-      expect(readHistory("store/latest")).toEqual(readHistory("run"));
-
-      const page = new URL((await glomers(path, "open", "run")).out.trim());
-      expect(readFileSync(page, "utf8")).toMatch(/glomers test (--latency \d+ )?--even-turns -w broadcast/);
-    },
-  );
-
-  test("shrinks, although its seed passes with Maelstrom's turns", async () => {
-    const path = copyRun("even-turns-run");
-    const args = (await findDebugArguments(path)).filter((word) => word !== "--even-turns");
-    expect((await glomers(path, ...args)).code).toBe(exitCode.valid);
-    expect((await glomers(path, "shrink", "store/latest")).code).toBe(exitCode.valid);
-    expect((await glomers(path, "shrink", "run")).code).toBe(exitCode.invalid);
+    const page = new URL((await glomers(path, "open", "run")).out.trim());
+    expect(readFileSync(page, "utf8")).toMatch(/glomers test (--latency \d+ )?--even-turns -w broadcast/);
   });
 });
 
 test("a sweep with --even-turns makes the run that its seed had in an older release", async () => {
-  const race = fixture("../released/0f13afb/swept-run/race.mjs");
+  const race = join(RELEASED, "swept-run/race.mjs");
   const { path } = createDirectory();
   const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
   expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
@@ -83,7 +66,7 @@ test("challenges passes --even-turns on to its runs", async () => {
 
 test("the command of an older release's run starts this copy, since that release lacks --even-turns", async () => {
   const { path } = createDirectory();
-  cpSync(fixture("../released/0f13afb/swept-run"), join(path, "old/run"), { recursive: true });
+  cpSync(join(RELEASED, "swept-run"), join(path, "old/run"), { recursive: true });
   for (const name of ["run.json", "failure.json"]) {
     const file = join(path, "old/run", name);
     writeFileSync(file, readFileSync(file, "utf8").replace("glomers test", "node older/bin.js test"));

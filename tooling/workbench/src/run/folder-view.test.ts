@@ -1,28 +1,25 @@
 /** A file that is taken for a node's is hidden from a repeat, and can leave a failing row not judged. */
-import { closeSync, openSync, statSync, utimesSync, writeFileSync } from "node:fs";
+import { closeSync, openSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { listWrittenFiles } from "../src/run/folder-view.ts";
-import { useTempDirectories } from "./glomers.ts";
+import { createProject } from "../program/files/project.fixture.ts";
+import { listWrittenFiles } from "./folder-view.ts";
 
-const createDirectory = useTempDirectories();
-
-function createProject() {
-  const cwd = createDirectory().path;
+function createSubject() {
+  const cwd = createProject({ file: "" });
   const file = join(cwd, "file");
-  writeFileSync(file, "");
   return { file, subject: { kind: "bin", file: "node", args: [], cwd } as const, store: join(cwd, "store") };
 }
 
 test("a file that is dated in the future does not count as written", () => {
-  const { file, subject, store } = createProject();
+  const { file, subject, store } = createSubject();
   const inAnHour = new Date(Date.now() + 3_600_000);
   utimesSync(file, inAnHour, inAnHour);
   expect(listWrittenFiles(subject, statSync(file).ctimeMs, store)).toEqual([]);
 });
 
 test("the file that takes our own output does not count as written", () => {
-  const { file, subject, store } = createProject();
+  const { file, subject, store } = createSubject();
   const descriptor = openSync(join(subject.cwd, "out.log"), "w");
   onTestFinished(() => closeSync(descriptor));
   expect(listWrittenFiles(subject, 0, store, [descriptor])).toEqual([file]);

@@ -1,0 +1,204 @@
+/** When a run of a challenge moves from virtual to real time, and what it reports then. */
+import { copyFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { withoutTargets } from "@gossip-glomers/engine";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
+import type { Runner } from "../src/challenges/run/execute-plan.ts";
+import type { ChallengeTask } from "../src/challenges/run/task.ts";
+import { createProject } from "../src/program/files/project.fixture.ts";
+import { fixture, glomers } from "./glomers.ts";
+import {
+  createTask,
+  forbidRealTime,
+  runBesideStandIn,
+  runEcho,
+  SHORT_ECHO,
+  STARTS_HEAVILY,
+  USES_LOCKS,
+  writeEcho,
+  writeServer,
+} from "./two-clocks.ts";
+
+describe("a program that uses what virtual time lacks", () => {
+  it("moves the whole row if the first run needs it, and says why once", async () => {
+    expect(await runEcho(createProject({ "node.mjs": USES_LOCKS }))).toMatchObject({
+      outcome: "passed",
+      moves: ["smoke: lack", "official: lack"],
+      notices: [
+        "This part moves to real time. n0 uses navigator at node.mjs:5, which cannot work in virtual time.",
+      ],
+    });
+  });
+
+  it("moves only the later run that needs it", async () => {
+    const node = writeEcho("if (count === 50) process.resourceUsage();");
+    expect(await runEcho(createProject({ "node.mjs": node }))).toMatchObject({
+      outcome: "passed",
+      moves: ["official: lack"],
+      notices: [
+        expect.stringMatching(/^The official run moves to real time\. n0 uses process\.resourceUsage/),
+      ],
+    });
+  });
+
+  it("is a bin in --json if it was our guess", async () => {
+    const folder = createProject({ "echo.mjs": writeEcho('new Blob([]); echo = "wrong"; /* "init_ok" */') });
+    const { out } = await glomers(folder, "challenges", "1", "--json");
+    expect(JSON.parse(out).tests[0].program).toMatchObject({
+      kind: "bin",
+      name: "node echo.mjs",
+      origin: "guessed",
+    });
+  });
+
+  it("is not judged if it does not start as a process", async () => {
+    const node = writeEcho("new Blob([]);", "if (process.env.PATH) process.exit(1);");
+    expect(await runEcho(createProject({ "node.mjs": node }))).toMatchObject({
+      outcome: "not judged",
+      moves: [],
+    });
+  });
+
+  it.each([
+    'import("node:fs/promises").then((fs) => fs.stat("."))',
+    'crypto.subtle.digest("SHA-256", new Uint8Array())',
+  ])("moves if it is a server that waits for real I/O: %s", async (operation) => {
+    const folder = createProject({
+      "server.mjs": writeServer(`await ${operation}; return { echo: request.echo };`),
+    });
+    const result = await runEcho(folder, "server.mjs", { isOfficialOnly: true });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: lack"] });
+  });
+
+  it("runs as a process in TypeScript that Node alone cannot run", async () => {
+    const files = { "node.ts": writeEcho("new Blob([Kind.A]);", 'import { Kind } from "./kind";') };
+    const folder = createProject({ ...files, "kind.ts": 'export enum Kind { A = "a" }' });
+    const result = await runEcho(folder, "node.ts", { isOfficialOnly: true });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: lack"] });
+  });
+
+  it.skipIf(!hasGo)(
+    "runs natively in Go that does not compile to WebAssembly",
+    { timeout: GO_BUILD_TIMEOUT_MS },
+    async () => {
+      const folder = createProject({});
+      await glomers(folder, "new", "mine", "--lang", "go", "-w", "echo");
+      writeFileSync(join(folder, "mine/lock.go"), 'package main\nimport "syscall"\nvar _ = syscall.Flock\n');
+      expect(await runEcho(folder, "mine", { isOfficialOnly: true })).toMatchObject({
+        outcome: "passed",
+        moves: ["official: lack"],
+        notices: [expect.stringContaining("not for WebAssembly")],
+      });
+    },
+  );
+});
+
+describe("a node that crashes in virtual time", () => {
+  it("moves if it starts as a process", async () => {
+    const node = writeEcho("", 'process.env.PATH.split(":");');
+    expect(
+      await runEcho(createProject({ "node.mjs": node }), "node.mjs", { isOfficialOnly: true }),
+    ).toMatchObject({
+      outcome: "passed",
+      moves: ["official: crash"],
+      notices: [expect.stringMatching(/^This part moves to real time\. Only in virtual time: n0 /)],
+    });
+  });
+
+  it("keeps its report from virtual time if it crashes as a process too", async () => {
+    const { report, ...result } = await runEcho(createProject({ "node.mjs": writeEcho("echo.no.such;") }));
+    expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+    expect(report.again).toContain("--module");
+  });
+
+  it("fails if only the official run is long enough for its bug", async () => {
+    const folder = createProject({ "node.mjs": writeEcho("if (count === 50) echo.no.such;") });
+    // On a busy machine, one second of real time may have fewer than 50 requests. The crash ends a longer run early.
+    const row = { ...SHORT_ECHO, args: "-w echo --node-count 1 --time-limit 10 --rate 100 --recovery 0" };
+    const { report, ...result } = await runEcho(folder, "node.mjs", { row });
+    expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+    expect(report.again).toContain("--time-limit 10");
+  });
+
+  it("keeps the line of an endless loop, which only silences a process", async () => {
+    vi.stubEnv("GLOMERS_STEP_SECONDS", "0.5");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    // As a process, the node sleeps, and so leaves the processor to other tests.
+    const folder = createProject({ "node.mjs": writeEcho("if (process.env.PATH) return; for (;;);") });
+    const { report, ...result } = await runEcho(folder, "node.mjs", { isOfficialOnly: true });
+    expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
+    expect(report.text).toContain("node.mjs:5");
+  });
+});
+
+describe("the budget", () => {
+  const KAFKA = withoutTargets(getChallenge("5b"));
+
+  it("ends the official run of a naive log in JavaScript, and no hard run", async () => {
+    const task = createTask(KAFKA, fixture("one-key-log/node.mjs"));
+    expect(await findFirstMovedRun(task, createProject({}))).toBe("official");
+  });
+
+  it.skipIf(!hasGo)("does the same in Go", { timeout: GO_BUILD_TIMEOUT_MS }, async () => {
+    const folder = createProject({});
+    await glomers(folder, "new", "mine", "--lang", "go", "-w", "kafka");
+    copyFileSync(fixture("one-key-log/main.go"), join(folder, "mine/main.go"));
+    expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official");
+  });
+
+  /** A real run would take half a minute, so the row ends where it would begin. */
+  function findFirstMovedRun(task: ChallengeTask, directory: string): Promise<unknown> {
+    const realTime: Runner = { execute: ({ name }) => Promise.reject(name), close: async () => {} };
+    return runBesideStandIn(task, directory, async () => realTime).catch((name: unknown) => name);
+  }
+
+  it("moves a run, which then passes in real time", async () => {
+    const result = await runEcho(createProject({ "node.mjs": STARTS_HEAVILY }), "node.mjs", {
+      isOfficialOnly: true,
+    });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: budget"] });
+  });
+
+  it("moves a run of a module that exports a server, with its arguments", async () => {
+    const server = `const echo = { type: "echo", replyType: "echo_ok", checkRequest: null, checkReply: null };
+      const pad = { ...echo, type: "pad", replyType: "pad_ok" };
+      export const options = { works: { type: "boolean", default: false, description: "" } };
+      export const createServer = ({ works }) => (node) => {
+        let count = 0;
+        node.on(pad, () => {});
+        node.on(echo, (request) => {
+          if (++count === 1) node.send(node.id, pad, { pad: "x".repeat(2 ** 24) });
+          return { echo: works ? request.echo : "wrong" };
+        });
+      };
+      export const server = createServer({ works: false });`;
+    const subject = { kind: "module", file: "server.mjs", args: ["--works"] } as const;
+    const result = await runEcho(createProject({ "server.mjs": server }), "", {
+      subject,
+      isOfficialOnly: true,
+    });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: budget"] });
+  });
+
+  it("leaves a row not judged under --virtual if its run outgrows the limit on stdout", async () => {
+    const folder = createProject({ "node.mjs": writeEcho('process.stdout.write(" ".repeat(2 ** 22));') });
+    const row = { ...SHORT_ECHO, args: "-w echo --node-count 1 --time-limit 20 --rate 5" };
+    const result = await runEcho(folder, "node.mjs", { row, isOfficialOnly: true, isVirtualOnly: true });
+    expect(result).toMatchObject({
+      outcome: "not judged",
+      report: { text: expect.stringContaining("256 MB") },
+    });
+  });
+
+  it.each([
+    ["3b", "ping-pong"],
+    ["3b", "flood"],
+  ])("leaves a storm in the official run of %s to virtual time: %s", async (id, mode) => {
+    const subject = { kind: "module", file: fixture("subtle-nodes.mjs"), args: [mode] } as const;
+    const task = createTask(withoutTargets(getChallenge(id)), "", { subject, isOfficialOnly: true });
+    const [run] = await runBesideStandIn(task, createProject({}), forbidRealTime);
+    expect(run?.run.outcome).toMatchObject({ judged: { interrupted: expect.stringContaining("storm") } });
+  });
+});

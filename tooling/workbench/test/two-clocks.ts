@@ -1,0 +1,109 @@
+/** Short rows and echo nodes for the tests of the move from virtual to real time. */
+import { type Challenge, planRuns, withoutTargets } from "@gossip-glomers/engine";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
+import { createExecutor } from "../src/challenges/run/create-executor.ts";
+import { createRunner, executePlan, type Runner } from "../src/challenges/run/execute-plan.ts";
+import { runChallenge } from "../src/challenges/run/run-challenge.ts";
+import type { ChallengeTask } from "../src/challenges/run/task.ts";
+import { createTwoClockRunner } from "../src/challenges/run/two-clocks.ts";
+import { Interruption } from "../src/cli/interruption.ts";
+import { resolveSubject } from "../src/program/resolve-subject.ts";
+
+/** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official run about 100. */
+export const SHORT_ECHO: Challenge = {
+  ...withoutTargets(getChallenge("1")),
+  args: "-w echo --node-count 1 --time-limit 1 --rate 100 --recovery 0",
+};
+
+/** @param onEcho - statements on line 5, which may use `count` and change `echo` */
+export function writeEcho(onEcho: string, setup = ""): string {
+  return `import { createInterface } from "node:readline"; ${setup}
+let count = 0;
+createInterface({ input: process.stdin }).on("line", async (line) => {
+  let { src, dest, body: { type, msg_id, echo } } = JSON.parse(line);
+  if (type === "echo") { count += 1; ${onEcho} }
+  if (!src.startsWith("c")) return;
+  console.log(JSON.stringify({ src: dest, dest: src, body: { type: type + "_ok", in_reply_to: msg_id, echo } }));
+});`;
+}
+
+/** @param onEcho - the body of the handler, which gets `request` */
+export function writeServer(onEcho: string): string {
+  return `const echo = { type: "echo", replyType: "echo_ok", checkRequest: null, checkReply: null };
+    export function server(node) { node.on(echo, async (request) => { ${onEcho} }); }`;
+}
+
+export function createTask(
+  row: Challenge,
+  file: string,
+  changes: Partial<ChallengeTask> = {},
+): ChallengeTask {
+  return {
+    row,
+    subject: { kind: "module", file, args: [] },
+    isGuess: false,
+    seed: 1,
+    testArguments: [],
+    isOfficialOnly: false,
+    isVirtualOnly: false,
+    overlapsWith: "none",
+    store: "store",
+    storesPassingRuns: false,
+    presentation: {
+      colours: false,
+      columns: 100,
+      interactive: false,
+      isVerbose: false,
+      isOwnProgram: true,
+      offersHint: false,
+    },
+    ...changes,
+  };
+}
+
+function createContext(directory: string) {
+  return {
+    directory,
+    interruption: new Interruption(() => {}),
+    version: "0",
+    isWorthShrinking: async () => false,
+  };
+}
+
+export async function runEcho(directory: string, file = "node.mjs", changes: Partial<ChallengeTask> = {}) {
+  const notices: string[] = [];
+  const result = await runChallenge(
+    createTask(SHORT_ECHO, file, changes),
+    createContext(directory),
+    (progress) => {
+      if (progress.notice !== undefined) notices.push(progress.notice);
+    },
+  );
+  if (result.kind !== "decided") throw new Error(`the row has ended as ${result.kind}`);
+  const moves = (result.movedRuns ?? []).map(({ run, cause }) => `${run}: ${cause}`);
+  return { outcome: result.verdict.outcome, moves, notices, report: result.report };
+}
+
+/** Makes a row's runs in virtual time. `openRealTime` stands in for the other clock. */
+export async function runBesideStandIn(
+  task: ChallengeTask,
+  directory: string,
+  openRealTime: () => Promise<Runner>,
+) {
+  const context = createContext(directory);
+  const { signal } = context.interruption;
+  const plan = planRuns(task.row, { isOfficialOnly: task.isOfficialOnly });
+  const executor = createExecutor(task, await resolveSubject(task.subject, directory), context, () => {});
+  const virtual = createRunner(task.row, plan, executor);
+  const runner = createTwoClockRunner({ virtual, openRealTime, directory, signal, notify: () => {} });
+  return executePlan(plan, runner, signal);
+}
+
+export const forbidRealTime = () => Promise.reject(new Error("asked for real time"));
+
+export const USES_LOCKS = writeEcho('await navigator.locks.request("count", () => {});');
+
+/** Only its first message is large, so that the projection is over the budget, and the run is not. */
+export const STARTS_HEAVILY = writeEcho(
+  'if (count === 1) console.log(JSON.stringify({ src: dest, dest, body: { type: "pad", pad: "x".repeat(2 ** 24) } }));',
+);
