@@ -117,7 +117,10 @@ function verifyCitedLines(
   return probed.filter((line) => !logged.has(`ran ${line}`)).map((line) => `Never ran: ${lines[line - 1]}`);
 }
 
-test.each(NODES)("all claims hold about $file $args", async ({ workload, file, args }) => {
+// Vitest would shorten a whole path in the title, and so cut off the name.
+const NAMED_NODES = NODES.map((node) => ({ ...node, name: basename(node.file) }));
+
+test.each(NAMED_NODES)("all claims hold about $name $args", async ({ workload, file, args }) => {
   const { path } = createDirectory();
   const original = isAbsolute(file) ? file : fixture(file);
   const source = readFileSync(original, "utf8");
