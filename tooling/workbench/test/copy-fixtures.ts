@@ -18,6 +18,7 @@ export function setup(project: TestProject): () => void {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), "glomers-test-")));
   const fixturesFolder = join(folder, "test/fixtures");
   cpSync(join(import.meta.dirname, "fixtures"), fixturesFolder, { recursive: true });
+  cpSync(join(import.meta.dirname, "variants"), join(folder, "test/variants"), { recursive: true });
   writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
   symlinkSync(join(import.meta.dirname, "../node_modules"), join(folder, "node_modules"));
   project.provide("fixturesFolder", fixturesFolder);

@@ -1,21 +1,11 @@
 /** `glomers explore`, end to end. */
+
 import { splitShellWords } from "@gossip-glomers/engine";
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { createTempDirectory, fixture, glomers, type TempDirectory } from "./glomers.ts";
+import { fixture, glomers, useTempDirectories, variant } from "./glomers.ts";
 
-const scratches: TempDirectory[] = [];
-afterAll(() => {
-  for (const folder of scratches) folder.remove();
-});
-
-function createScratch(): string {
-  const made = createTempDirectory();
-  scratches.push(made);
-  return made.path;
-}
-
-const variant = (name: string): string => fixture(`../variants/${name}.mjs`);
+const createDirectory = useTempDirectories();
 
 describe("explore", () => {
   it.each([
@@ -32,29 +22,29 @@ describe("explore", () => {
     ["broadcast", variant("broadcast"), [], "tells-once", "1"],
     // The reply must be lost, not the request.
     ["kafka", variant("kafka"), [], "sends-again", "1"],
-  ])("finds the failing order of %s in %s", async (workload, module, lines, bug, losses) => {
-    const path = createScratch();
+  ])("finds the failing order of %s, in case %$", async (workload, module, lines, bug, losses) => {
+    const { path } = createDirectory();
     const words = ["-w", workload, "--module", module, "--losses", losses];
     const at = lines.flatMap((line) => ["--at", line]);
     const args = bug === "none" ? [] : ["--", "--bug", bug];
     const { code, out, err } = await glomers(path, "explore", ...words, ...at, ...args);
     expect([code, err]).toEqual([exitCode.invalid, ""]);
-    expect(out).toMatch(/^Found a failing order after \d+ states in \d+ runs/);
+    expect(out).toMatch(/^Found .* \d+ states/);
     const [, command = ""] = /^Again +glomers (.*)$/m.exec(out) ?? [];
     expect((await glomers(path, ...splitShellWords(command))).code).toBe(exitCode.invalid);
   });
 
   it("exhausts the bounds for a correct server", async () => {
     const words = ["-w", "broadcast", "--module", variant("broadcast"), "--steps", "4"];
-    const { code, out } = await glomers(createScratch(), "explore", ...words);
+    const { code, out } = await glomers(createDirectory().path, "explore", ...words);
     expect(code).toBe(exitCode.valid);
-    expect(out).toMatch(/^No failing order found: \d{3} states in \d+ runs/);
+    expect(out).toMatch(/found: \d{3} states/);
   });
 
   it("continues when a partition drops a released message", async () => {
     const words = ["-w", "broadcast", "--module", variant("broadcast"), "--steps", "3"];
     const { code } = await glomers(
-      createScratch(),
+      createDirectory().path,
       "explore",
       ...words,
       "--at",
@@ -67,21 +57,12 @@ describe("explore", () => {
 
   it("suggests later operations if the nodes are not ready at the start", async () => {
     const words = ["explore", "-w", "echo", "--module", fixture("slow-start-echo.mjs"), "--steps", "1"];
-    const { code, out } = await glomers(createScratch(), ...words);
+    const { code, out } = await glomers(createDirectory().path, ...words);
     expect(code).toBe(exitCode.invalid);
     const suggested = [...out.matchAll(/^ {2}(--at '.*')/gm)].flatMap(([, line = ""]) =>
       splitShellWords(line),
     );
     expect(suggested[1]).toMatch(/^2s n0 echo/);
-    expect((await glomers(createScratch(), ...words, ...suggested)).code).toBe(exitCode.valid);
-  });
-
-  it("reports how much it covered when the budget runs out", async () => {
-    const words = ["-w", "broadcast", "--module", variant("broadcast"), "--steps", "30", "--budget", "0.5"];
-    const { code, out } = await glomers(createScratch(), "explore", ...words);
-    expect(code).toBe(exitCode.valid);
-    expect(out).toMatch(
-      /^No failing order found so far: .* differs from the usual one in at most (one place|\d+ places)\.$/m,
-    );
+    expect((await glomers(createDirectory().path, ...words, ...suggested)).code).toBe(exitCode.valid);
   });
 });

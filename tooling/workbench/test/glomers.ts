@@ -31,6 +31,11 @@ export function fixture(name: string): string {
   return join(inject("fixturesFolder"), name);
 }
 
+/** Returns the absolute path of a server in the copy of `test/variants`, whose `--bug` selects a seeded bug. */
+export function variant(name: string): string {
+  return fixture(`../variants/${name}.mjs`);
+}
+
 export interface CliResult {
   readonly code: number | null;
   readonly out: string;

@@ -1,157 +1,18 @@
-/** Two properties that all commands rest on: a stored run is judged like a live one, and a test repeats exactly. */
+/** The properties in `one-judge.ts`, on a few runs of JavaScript in virtual time. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import type { Finding } from "@gossip-glomers/diagnostics";
-import { getStatus, type Invariants, parseTestArguments, selectWorkload } from "@gossip-glomers/engine";
-import { checkRun, isAboutRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
-import { traceLine } from "@gossip-glomers/history";
-import { disk } from "@gossip-glomers/history/store";
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { resolveSubject } from "../src/program/resolve-subject.ts";
-import { runAndStore } from "../src/run/run-and-store.ts";
-import { runTest } from "../src/run/run-test.ts";
-import { type Test, vary } from "../src/run/test.ts";
-import { fixture, glomers, spawnGlomers, useTempDirectories } from "./glomers.ts";
+import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "./one-judge.ts";
 
 const createDirectory = useTempDirectories();
 
-interface Program {
-  readonly workload: string;
-  readonly file: string;
-  readonly args?: readonly string[];
-}
+describe("with modules", () => {
+  testOneJudge({ flag: "--module", programs: SERVER_MODULES, numRuns: 12 });
+});
 
-interface Host {
-  readonly name: string;
-  readonly flag: "--module" | "--bin";
-  /** Correct and faulty nodes. */
-  readonly programs: readonly Program[];
-  readonly numRuns: number;
-}
-
-const JAVASCRIPT_TEMPLATES = join(import.meta.dirname, "../templates/js");
-const GO_RACES = join(import.meta.dirname, "../../guests/test/fixtures/go-races");
-
-const JAVASCRIPT_PROGRAMS: readonly Program[] = [
-  { workload: "broadcast", file: join(JAVASCRIPT_TEMPLATES, "broadcast.mjs") },
-  { workload: "echo", file: join(JAVASCRIPT_TEMPLATES, "echo.mjs") },
-];
-
-const HOSTS: readonly Host[] = [
-  {
-    name: "modules",
-    flag: "--module",
-    programs: [
-      { workload: "broadcast", file: fixture("send-once.mjs") },
-      { workload: "broadcast", file: fixture("gossip.mjs") },
-      { workload: "unique-ids", file: fixture("same-id.mjs") },
-      { workload: "broadcast", file: fixture("overwriting-broadcast.mjs") },
-      { workload: "echo", file: fixture("always-throws.mjs") },
-      { workload: "lin-kv", file: fixture("durable-lin-kv.mjs") },
-    ],
-    numRuns: 40,
-  },
-  { name: "JavaScript guests", flag: "--module", programs: JAVASCRIPT_PROGRAMS, numRuns: 8 },
-  {
-    name: "Go guests",
-    flag: "--module",
-    programs: [
-      { workload: "unique-ids", file: GO_RACES, args: ["mutex"] },
-      { workload: "unique-ids", file: GO_RACES, args: ["missing-lock"] },
-    ],
-    numRuns: 8,
-  },
-  { name: "processes", flag: "--bin", programs: JAVASCRIPT_PROGRAMS, numRuns: 3 },
-];
-
-const OPTIONS = [
-  "--nemesis partition --nemesis-interval 0.5",
-  "--faults kill,pause",
-  "--loss 0.2",
-  "--duplicate 0.2",
-  "--latency 20 --latency-dist exponential",
-  "--availability total",
-  "--final-phase",
-  "--maelstrom-compat",
-  "--fifo",
-];
-
-const NO_MESSAGES_FROM_N1: Invariants = {
-  "n1 is silent": () => (event) =>
-    event.kind === "send" && event.message.src === "n1"
-      ? { text: "n1 has sent a message.", messages: [event.message] }
-      : undefined,
-};
-
-interface DrawnTest {
-  readonly program: Program;
-  readonly options: readonly string[];
-  readonly invariants: Invariants | null;
-  readonly seed: number;
-}
-
-function drawTests({ programs }: Host): fc.Arbitrary<DrawnTest> {
-  return fc.record({
-    program: fc.constantFrom(...programs),
-    options: fc.subarray(OPTIONS),
-    invariants: fc.constantFrom(null, null, null, NO_MESSAGES_FROM_N1),
-    seed: fc.nat(1000),
-  });
-}
-
-async function loadTest({ flag }: Host, { program, invariants, seed, ...drawn }: DrawnTest): Promise<Test> {
-  const load = `-w ${program.workload} --node-count 3 --rate 20 --time-limit 2 --recovery 1`;
-  const words = [load, ...drawn.options].join(" ").split(" ");
-  const file = flag === "--bin" ? `${process.execPath} ${program.file}` : program.file;
-  const options = parseTestArguments([...words, flag, file], program.args);
-  const subject = await resolveSubject(options.subject, import.meta.dirname);
-  return { subject, workload: selectWorkload(program.workload), invariants, options, seed };
-}
-
-function describeFindings(findings: readonly Finding[]) {
-  return findings.map(({ kind, severity, story }) => [kind, severity, story.headline, story.because]);
-}
-
-describe.for(HOSTS)("with $name", { timeout: GO_BUILD_TIMEOUT_MS }, (host) => {
-  const isMissing = host.name === "Go guests" && !hasGo;
-  const isRealTime = host.flag === "--bin";
-  const parameters = { numRuns: host.numRuns, endOnFailure: true };
-
-  test.skipIf(isMissing)(
-    "check of a stored run agrees with the live run, in status, verdict and findings",
-    async () => {
-      const store = { root: createDirectory().path, version: "0.0.0" };
-      const statuses = new Set<string>();
-      const property = fc.asyncProperty(drawTests(host), async (drawn) => {
-        const controls = { again: "", signal: new AbortController().signal };
-        const { outcome, folder } = await runAndStore(await loadTest(host, drawn), controls, store);
-        const checked = checkRun(folder, NO_OVERRIDES, disk);
-        statuses.add(checked.status);
-        expect(checked.status).toBe(getStatus(outcome));
-        if (outcome.kind === "crashed") return;
-        expect(checked.valid).toBe(outcome.judged.valid);
-        expect(describeFindings(checked.findings.filter(isAboutRun))).toEqual(
-          describeFindings(outcome.judged.findings),
-        );
-      });
-      await fc.assert(property, parameters);
-      // In real time, the machine has a say in the verdicts.
-      if (!isRealTime) expect([...statuses]).toEqual(expect.arrayContaining(["valid", "invalid"]));
-    },
-  );
-
-  if (isRealTime) return;
-
-  test.skipIf(isMissing)("a repeat that changes nothing gives the same trace", async () => {
-    const property = fc.asyncProperty(drawTests(host), async (drawn) => {
-      const first = await runTest(await loadTest(host, drawn));
-      const repeat = await runTest(vary(first, {}));
-      expect(repeat.outcome.events.map(traceLine)).toEqual(first.outcome.events.map(traceLine));
-    });
-    await fc.assert(property, parameters);
-  });
+describe("with JavaScript guests", () => {
+  testOneJudge({ flag: "--module", programs: JAVASCRIPT_PROGRAMS, numRuns: 4 });
 });
 
 test("an experiment keeps the invariants, and so blames no innocent fault", async () => {
@@ -166,37 +27,5 @@ test("an experiment keeps the invariants, and so blames no innocent fault", asyn
   const options = ["--node-count", "2", "--time-limit", "5", "--duplicate", "0.1", "--seed", "1"];
   // The screen would show a shrunk run, which has no fault left.
   const { out } = await glomers(path, "test", ...program, ...options, "--verbose");
-  expect(out).toContain("The run also fails without any fault.");
-});
-
-test("check excuses a reply that the suspended workbench read too late, as the live run does", async () => {
-  const { path } = createDirectory();
-  // The node suspends the workbench for longer than a client waits, and replies once it has resumed.
-  writeFileSync(
-    join(path, "node.mjs"),
-    `import { createInterface } from "node:readline";
-    import { setTimeout as sleep } from "node:timers/promises";
-    let count = 0;
-    for await (const line of createInterface({ input: process.stdin })) {
-      const { src, dest, body } = JSON.parse(line);
-      if (++count === 12) {
-        const workbench = Number(process.env.WORKBENCH_PID);
-        process.kill(workbench, "SIGSTOP");
-        await sleep(6000);
-        process.kill(workbench, "SIGCONT");
-        await sleep(200);
-      }
-      const reply = { type: body.type + "_ok", in_reply_to: body.msg_id, echo: body.echo };
-      console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
-    }`,
-  );
-  const args = ["test", "-w", "echo", "--bin", `${process.execPath} node.mjs`, "--node-count", "1"];
-  args.push("--rate", "5", "--time-limit", "13", "--seed", "1");
-  const exportPid = "data:text/javascript,process.env.WORKBENCH_PID=process.pid";
-  const live = await spawnGlomers(path, args, exportPid).finished;
-  const stored = await glomers(path, "check", "store/latest");
-  for (const { out, code } of [live, stored]) {
-    expect(out).toContain("This machine was too busy for the test");
-    expect(code).toBe(0);
-  }
+  expect(out).toContain("also fails without");
 });

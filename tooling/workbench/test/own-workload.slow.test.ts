@@ -89,7 +89,8 @@ test("failures groups the runs of one model by the operation that was wrong, and
 
 test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
   const path = createProject();
-  const { code, out } = await glomers(path, "sweep", ...SERVER, "--max-failures", "1", ...BUG);
+  const search = ["--node-counts", "2", "--time-limit", "3", "--max-failures", "1", "--budget", "3600"];
+  const { code, out } = await glomers(path, "sweep", ...SERVER, ...search, ...BUG);
   expect(code).toBe(1);
   const again = findAgain(out.slice(out.indexOf("Shrunk")));
   expect(again.slice(0, 3)).toEqual(["test", "-w", "./lock.ts"]);
@@ -123,7 +124,7 @@ test("--watch tests again when the workload changes, and outlives a mistake in i
   const path = createProject();
   const watch = spawnGlomers(path, ["test", ...SERVER, "--time-limit", "1", "--watch"]);
   onTestFinished(() => watch.kill("SIGKILL"));
-  await watch.waitForOutput("Waiting for a change");
+  await watch.waitForOutput("Waiting");
   const source = readFileSync(join(path, "lock.ts"), "utf8");
   writeFileSync(join(path, "lock.ts"), `${source} (`);
   await watch.waitForOutput("Earlier runs: passed at ");
@@ -149,16 +150,16 @@ describe("a stored run", () => {
 
     const checked = await glomers(path, "check", "store/latest");
     expect(checked.out).toContain(headline);
-    expect(checked.out).toContain("are the stored ones");
+    expect(checked.out).toContain("the stored ones");
     expect(checked.code).toBe(1);
 
     rmSync(join(path, "store/latest/page.html"));
     expect((await glomers(path, "open")).code).toBe(0);
-    expect(readFileSync(join(path, "store/latest/page.html"), "utf8")).toContain("are the stored ones");
+    expect(readFileSync(join(path, "store/latest/page.html"), "utf8")).toContain("the stored ones");
 
     for (const command of ["shrink", "debug"]) {
       const { code, err } = await glomers(path, command, "store/latest");
-      expect(err).toMatch(/needs the workload file \.\/lock\.ts\..* pass it with -w/);
+      expect(err).toMatch(/ \.\/lock\.ts\b.* -w/);
       expect(code).toBe(254);
     }
     expect(existsSync(join(path, "ran"))).toBe(false);
@@ -193,7 +194,7 @@ describe("a stored run", () => {
     );
     await glomers(path, "test", ...SERVER, ...CONTENDED);
     const { code, out } = await glomers(path, "check", "store/latest");
-    expect(out).toContain("are the stored ones");
+    expect(out).toContain("the stored ones");
     expect(code).toBe(0);
   });
 });

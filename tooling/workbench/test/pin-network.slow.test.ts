@@ -1,3 +1,4 @@
+/** The shrinker pins the network, so that an edit does not change the fates of other messages. */
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { involvesClient, type Run } from "@gossip-glomers/history";
 import { expect, test } from "vitest";

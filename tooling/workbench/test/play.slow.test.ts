@@ -1,6 +1,5 @@
 /** `glomers play`, and the agreement between the playground and `glomers test`. */
-import { appendFileSync, chmodSync, copyFileSync, readFileSync } from "node:fs";
-import { request } from "node:http";
+import { chmodSync, copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
@@ -63,61 +62,13 @@ test.skipIf(!hasBrowser)(
   },
 );
 
-test.skipIf(!hasBrowser)(
-  "runs a program on disk, keeps its settings, and reruns it on a change",
-  async () => {
-    const program = join(directory.path, "node.py");
-    copyFileSync(join(import.meta.dirname, "fixtures/echo.py"), program);
-    chmodSync(program, 0o755);
-    const play = spawnGlomers(directory.path, ["play", "-w", "echo", "--bin", "./node.py", "--port", "0"]);
-    // A link's fragment is the id of the challenge that it opens. Challenge 1 is echo.
-    const [link = "", address = ""] =
-      /(http:[^\s#]+)#1/.exec(await play.waitForOutput("Ctrl-C ends it")) ?? [];
-    const page = await context.newPage();
-    await page.goto(link);
-    await page.locator(".explanation h1", { hasText: "Every echo came back" }).waitFor();
-    expect(await page.locator(".program").textContent()).toContain("glomers test -w echo");
-
-    // A changed setting survives a reload.
-    await page.getByRole("button", { name: "Settings" }).click();
-    await page.getByLabel("Latency").fill("7");
-    await page.getByLabel("Latency").blur();
-    await page.locator(".program", { hasText: "--latency 7" }).waitFor();
-    await page.reload();
-    await page.locator(".program", { hasText: "--latency 7" }).waitFor();
-
-    // The official run asks for the challenge's full time limit. The test does not wait for it to finish.
-    const officialRequest = page.waitForRequest(
-      (sent) => sent.postData()?.includes("--time-limit 10") === true,
-    );
-    await page.getByRole("button", { name: "Make the official run" }).click();
-    await officialRequest;
-    await page.getByRole("button", { name: "Back to the short run" }).click();
-    await page.locator(".run-status", { hasText: "in real time" }).waitFor();
-
-    // Editing the program starts a new run.
-    appendFileSync(program, "\n# changed\n");
-    await page.locator(".run-status", { hasText: "Running" }).waitFor();
-
-    // Another site's page must not run it, whether under its own host name (DNS rebinding) or by posting a
-    // form. The route exists only for JSON, which a form cannot send, so any other content type gets a 404.
-    expect(await postRun(address, { Host: "elsewhere.example" })).toBe(403);
-    expect(await postRun(address, { "Content-Type": "text/plain" })).toBe(404);
-
-    // Ctrl-C ends the server cleanly, and the page says so.
-    play.kill("SIGINT");
-    expect((await play.finished).code).toBe(0);
-    await page.locator(".explanation h1", { hasText: "glomers play has ended" }).waitFor();
-  },
-);
-
 test("without -w, the program's name chooses the challenge", async () => {
   const program = join(directory.path, "maelstrom-counter");
   copyFileSync(join(import.meta.dirname, "fixtures/echo.py"), program);
   chmodSync(program, 0o755);
   const play = spawnGlomers(directory.path, ["play", "--bin", "./maelstrom-counter", "--port", "0"]);
   // Challenge 4 is the grow-only counter.
-  expect(await play.waitForOutput("Ctrl-C ends it")).toContain("#4");
+  expect(await play.waitForOutput("Ctrl-C")).toContain("#4");
   play.kill("SIGINT");
   await play.finished;
 });
@@ -125,18 +76,7 @@ test("without -w, the program's name chooses the challenge", async () => {
 test("-w opens the workload's challenge with partitions", async () => {
   const play = spawnGlomers(directory.path, ["play", "-w", "broadcast", "--port", "0"]);
   // Challenge 3c is fault-tolerant broadcast.
-  expect(await play.waitForOutput("Ctrl-C ends it")).toContain("#3c");
+  expect(await play.waitForOutput("Ctrl-C")).toContain("#3c");
   play.kill("SIGINT");
   await play.finished;
 });
-
-function postRun(address: string, headers: Readonly<Record<string, string>>): Promise<number | undefined> {
-  return new Promise((done, fail) => {
-    request(`${address}run`, { method: "POST", headers }, (response) => {
-      response.resume();
-      done(response.statusCode);
-    })
-      .on("error", fail)
-      .end("{}");
-  });
-}

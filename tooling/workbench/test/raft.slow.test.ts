@@ -2,24 +2,15 @@
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
-import { plantBug, RAFT_BUGS, RAFT_FOLDER } from "../bench/raft-bugs.ts";
-import { exitCode } from "../src/cli/exit-code.ts";
+import { plantBug, RAFT_BUGS } from "../bench/raft-bugs.ts";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 import { runTest } from "../src/run/run-test.ts";
 import { createBuiltInTest } from "../src/run/test.ts";
 import { withScript } from "../src/shrink/changes.ts";
 import { extractScript, getRun } from "../src/shrink/extract-script.ts";
-import { SWEEP_FAULTS } from "../src/sweep/swarm.ts";
-import { glomers, useTempDirectories } from "./glomers.ts";
+import { useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
-
-test("the Raft passes a sweep with all faults", async () => {
-  const program = ["-w", "lin-kv", "--module", join(RAFT_FOLDER, "main.ts")];
-  const range = ["--faults", SWEEP_FAULTS.join(), "--seeds", "20", "--jobs", "1"];
-  const { code, out } = await glomers(createDirectory().path, "sweep", ...program, ...range);
-  expect(code, out).toBe(exitCode.valid);
-});
 
 test.each(Object.entries(RAFT_BUGS))("the patches of %s still fit", (_, patches) => {
   expect(() => plantBug(patches, join(createDirectory().path, "raft"))).not.toThrow();

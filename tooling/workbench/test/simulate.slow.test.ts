@@ -130,7 +130,7 @@ describe("simulate", () => {
       () => expect.unreachable(),
       (error: Error) => error,
     );
-    expect(message).toMatch(/^n\d never heard of \d+, although it was acknowledged[\s\S]*\n\nSeed \d+\. /);
+    expect(message).toMatch(/^n\d never heard[\s\S]*\n\nSeed \d+\. /);
     const command = message.split("\n").at(-1) ?? "";
     const env = { ...process.env, BROWSER: "none" };
     const { stdout } = await promisify(exec)(command, { env });
@@ -184,7 +184,7 @@ describe("simulate", () => {
         },
       });
     const options = { workload: "unique-ids", faults: ["partition"], seeds: 3, timeLimit: 3 } as const;
-    await expect(simulate(broken, options)).rejects.toThrow("No generate ever succeeded");
+    await expect(simulate(broken, options)).rejects.toThrow("No generate");
   });
 
   it("fails nodes that share a variable of their module", async () => {

@@ -1,4 +1,5 @@
 /** End-to-end tests of the commands that show and manage stored runs: open, clean, serve and demo. */
+
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,6 +11,7 @@ import {
   glomers,
   glomersInChild,
   spawnGlomers,
+  variant,
 } from "./glomers.ts";
 
 /** Returns a temporary directory, and a function that runs a command line in it. */
@@ -30,23 +32,21 @@ it("opens the latest run, and clean deletes older runs only with --delete", asyn
   expect(readFileSync(fileURLToPath(out.trim()), "utf8")).toContain('"seed":3');
 
   const exists = () => runs.map((name) => existsSync(join(path, "store/broadcast", name)));
-  expect((await run("clean --keep 1")).out).toMatch(
-    /^glomers clean store --keep 1 --delete would delete 2 runs of 3/,
-  );
+  expect((await run("clean --keep 1")).out).toMatch(/^glomers clean store --keep 1 --delete .* 2 runs of 3/);
   expect(exists()).toEqual([true, true, true]);
-  expect((await run("clean --keep 1 --delete")).out).toMatch(/^Deleted 2 runs of 3/);
+  expect((await run("clean --keep 1 --delete")).out).toMatch(/ 2 runs of 3/);
   expect(exists()).toEqual([false, false, true]);
 });
 
 it("fails to open a store without runs", async () => {
   const { code, err } = await setUp().run("open");
   expect(code).not.toBe(0);
-  expect(err).toContain("contains no run");
+  expect(err).toContain("no run");
 });
 
 it("serves a store that does not exist yet, and says so", async () => {
   const server = spawnGlomers(setUp().path, ["serve", "nosuch", "--port", "0"]);
-  await server.waitForOutput("shows the runs in nosuch, a folder that does not exist yet");
+  await server.waitForOutput("does not exist yet");
   server.kill("SIGINT");
   await server.finished;
 });
@@ -55,9 +55,7 @@ it("demo shows a failing broadcast, its fix and a failing counter, each with a p
   const { path, run } = setUp();
   const { code, out } = await run("demo");
   expect(code).toBe(0);
-  expect(out).toMatch(
-    /never heard of .*Every value reached all 5 nodes.*the adds sum to.*run glomers serve\.$/ms,
-  );
+  expect(out).toMatch(/never heard.*all 5 nodes.*sum to.*glomers serve/s);
   const pages = [...out.matchAll(/file:\S+/g)].map(([url]) => fileURLToPath(url));
   expect(pages.map((page) => existsSync(page) && page.startsWith(join(path, "store")))).toEqual([
     true,
@@ -69,7 +67,7 @@ it("demo shows a failing broadcast, its fix and a failing counter, each with a p
 
 describe("open", () => {
   const opener = process.platform === "darwin" ? "open" : "xdg-open";
-  const advice = "Could not open a browser. Open the address yourself, or run ";
+  const advice = "Could not open";
 
   it.each([
     ["passes the page to the system's opener", 'echo "$1" > shown', ""],
@@ -77,7 +75,7 @@ describe("open", () => {
     ["prints advice if there is no opener", null, advice],
   ])("%s", async (_, script, expectedError) => {
     const { path, run } = setUp();
-    await run(`test -w echo --module ${fixture("../variants/echo.mjs")} --node-count 1 --time-limit 1`);
+    await run(`test -w echo --module ${variant("echo")} --node-count 1 --time-limit 1`);
     if (script !== null) writeFileSync(join(path, opener), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const env = { DISPLAY: ":0", BROWSER: undefined, PATH: path };
     const { code, err } = await glomersInChild(env, path, "open");

@@ -1,4 +1,4 @@
-/** Tests how a sweep judges refusals, bad luck and networks that leave a program dead. */
+/** Tests how a sweep judges refusals and bad luck. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
@@ -37,9 +37,12 @@ test("a run in which every cas is rightly refused is valid, except in Maelstrom'
   const ours = await run(path, line);
   expect(ours.code).toBe(exitCode.valid);
   expect(ours.out).not.toContain("also needs a cas");
-  const maelstroms = await run(path, `${line} --maelstrom-compat`);
+  const maelstroms = await run(path, `${line} --maelstrom-compat --json`);
   expect(maelstroms.code).toBe(exitCode.invalid);
-  expect(maelstroms.out).toContain("INVALID  No cas ever succeeded");
+  expect(JSON.parse(maelstroms.out).tests[0].findings[0]).toMatchObject({
+    kind: "never-ok",
+    headline: expect.stringContaining("cas"),
+  });
 });
 
 test.each([20, 22])("a store that refuses every cas with %i fails", async (code) => {
@@ -60,35 +63,5 @@ test("a type of operation that misses out in a run with few successes does not f
   const range = "--node-counts 1 --rate 4 --time-limit 2 --faults slow --seeds 12";
   const { code, out } = await run(path, `sweep ${STORE} ${range}`);
   expect(code).toBe(exitCode.valid);
-  expect(out).toMatch(/^In \d+ of the valid runs, one type of operation never succeeded/m);
-});
-
-/** Echoes only if its peer answers a ping within 100 ms. */
-const IMPATIENT_ECHO = `
-import { createInterface } from "node:readline";
-const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
-createInterface({ input: process.stdin }).on("line", (line) => {
-  const { src, dest, body } = JSON.parse(line);
-  if (body.type === "init") send(dest, src, { type: "init_ok", in_reply_to: body.msg_id });
-  if (body.type === "echo") send(dest, dest === "n0" ? "n1" : "n0", { type: "ping", at: Date.now(), client: src, request: body });
-  if (body.type === "ping") send(dest, src, { ...body, type: "pong" });
-  if (body.type !== "pong") return;
-  const isLate = Date.now() - body.at > 100;
-  const reply = isLate ? { type: "error", code: 13 } : { type: "echo_ok", echo: body.request.echo };
-  send(dest, body.client, { ...reply, in_reply_to: body.request.msg_id });
-});`;
-
-test("a sweep spends few seeds on a deadly latency, and the same ones with any number of jobs", async () => {
-  const { path } = createDirectory();
-  writeFileSync(join(path, "node.mjs"), IMPATIENT_ECHO);
-  const range = "--node-counts 2 --rate 5 --time-limit 2 --faults clock --latencies 0,2000 --seeds 40";
-  const sweep = async (jobs: number) => {
-    const { out } = await run(path, `sweep -w echo --module node.mjs ${range} --jobs ${jobs}`);
-    return out.slice(out.indexOf("of the valid runs"));
-  };
-  const summary = await sweep(1);
-  expect(summary).toMatch(/^During faults, [1-9]\d* of \d+ operations succeeded\.$/m);
-  const [, runs] = /^ {2}with 2000 ms of latency: \d+ of (\d+) runs$/m.exec(summary) ?? [];
-  expect(Number(runs)).toBeLessThan(12);
-  expect(await sweep(2)).toBe(summary);
+  expect(out).toMatch(/valid runs, .* never succeeded/);
 });

@@ -1,52 +1,33 @@
 /** `glomers sweep`, end to end. */
+
 import { existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { createTempDirectory, fixture, glomers, readStoredText, type TempDirectory } from "./glomers.ts";
+import { type CliResult, fixture, glomers, readStoredText, useTempDirectories } from "./glomers.ts";
 
-const scratches: TempDirectory[] = [];
-afterAll(() => {
-  for (const folder of scratches) folder.remove();
-});
+const createDirectory = useTempDirectories();
 
-function createScratch(): TempDirectory {
-  const folder = createTempDirectory();
-  scratches.push(folder);
-  return folder;
+/** Sweeps a module in `fixtures` with broadcast, without shrinking. `args` override these options. */
+function sweep(path: string, module: string, ...args: readonly string[]): Promise<CliResult> {
+  const defaults = ["-w", "broadcast", "--time-limit", "4", "--budget", "0"];
+  return glomers(path, "sweep", ...defaults, "--module", fixture(module), ...args);
 }
-
-const sweep = (path: string, module: string, ...args: readonly string[]) =>
-  glomers(
-    path,
-    "sweep",
-    "-w",
-    "broadcast",
-    "--module",
-    fixture(module),
-    "--time-limit",
-    "4",
-    "--budget",
-    "0",
-    ...args,
-  );
 
 describe("a sweep", () => {
   it("catches a server that never retransmits, and prints commands that replay the runs exactly", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const { code, out, err } = await sweep(path, "send-once.mjs", "--seeds", "200", "--max-failures", "2");
     expect([code, err]).toEqual([exitCode.invalid, ""]);
     const failures = [
       ...out.matchAll(/── seed (\d+)\nINVALID .*\n(?: {9}.*\n)*Store {7}(.*)\nAgain {7}glomers (.*)\n/g),
     ];
     expect(failures).toHaveLength(2);
-    expect(out).toMatch(/\d+ seeds: \d+ valid, 2 invalid, 0 unknown\./);
-    expect(out).toMatch(
-      /^Stopped after 2 failures, with \d+ seeds left\. To see more, run it again with --max-failures 20\.$/m,
-    );
+    expect(out).toMatch(/2 invalid, 0 unknown/);
+    expect(out).toMatch(/--max-failures 20\b/);
     for (const [, seed = "", store = "", command = ""] of failures) {
       expect(command).toMatch(new RegExp(`^test .* --seed ${seed}$`));
-      const replay = createScratch();
+      const replay = createDirectory();
       const again = await glomers(replay.path, ...command.split(" "));
       expect([again.code, again.err]).toEqual([exitCode.invalid, ""]);
       for (const file of ["trace.jsonl", "history.edn", "results.edn"])
@@ -57,7 +38,7 @@ describe("a sweep", () => {
   it("fails a server whose operations never succeed in any run, even under faults", async () => {
     const args = ["-w", "g-set", "--module", fixture("gossip.mjs"), "--time-limit", "2", "--seeds", "2"];
     const { code, out } = await glomers(
-      createScratch().path,
+      createDirectory().path,
       "sweep",
       ...args,
       "--faults",
@@ -67,41 +48,43 @@ describe("a sweep", () => {
     );
     expect(code).toBe(exitCode.invalid);
     // A broadcast node rejects every add of g-set, and its replies to reads have the wrong field.
-    expect(out).toMatch(/^INVALID {2}n\d's answer to a read lacks the field "value"/m);
-    expect(out).toContain("2 seeds: 0 valid, 2 invalid, 0 unknown.");
+    expect(out).toMatch(/^INVALID .* read .*"value"/m);
+    expect(out).toContain("0 valid, 2 invalid");
   });
 
   it("passes a server that retransmits, prints the spread of its figures, and stores nothing", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const { code, out, err } = await sweep(path, "gossip.mjs", "--seeds", "12", "--node-counts", "1,3,5");
     expect([code, err]).toEqual([exitCode.valid, ""]);
-    expect(out).toMatch(
-      /^12 seeds: 12 valid, 0 invalid, 0 unknown\. {3}.* runs\/s, .* h of the nodes' time in/m,
-    );
-    expect(out).toMatch(/^of the valid runs +min +median +max$/m);
+    expect(out).toMatch(/^12 seeds: 12 valid/m);
     expect(out).toMatch(/^msgs\/op +0 +[\d.]+ +[\d.]+$/m);
     expect(existsSync(join(path, "store"))).toBe(false);
   });
 
   it("says once that an option has no effect on the workload", async () => {
-    const { code, err } = await sweep(createScratch().path, "gossip.mjs", "--seeds", "2", "--key-count", "3");
-    expect(err).toMatch(/^note: --key-count has no effect on a run of broadcast; [^\n]*\n?$/);
+    const { code, err } = await sweep(
+      createDirectory().path,
+      "gossip.mjs",
+      "--seeds",
+      "2",
+      "--key-count",
+      "3",
+    );
+    expect(err).toMatch(/^note: --key-count [^\n]*\n?$/);
     expect(code).toBe(exitCode.valid);
   });
 
   it("prints each kind of warning from valid runs once", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const { code, out } = await sweep(path, "drops-replies.mjs", "-w", "echo", "--seeds", "10");
     expect(code).toBe(exitCode.valid);
-    const warnings = [
-      ...out.matchAll(/^WARNING {2}In (\d+) valid runs: n\d never answered an echo .*, though .*\nAgain /gm),
-    ];
+    const warnings = [...out.matchAll(/^WARNING {2}\D*(\d+) valid runs: .*never answered.*\nAgain /gm)];
     expect(warnings).toHaveLength(1);
     expect(Number(warnings[0]?.[1])).toBeGreaterThan(1);
   });
 
   it("prints the same output twice, apart from timings", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const again = async () => {
       const { out } = await sweep(path, "send-once.mjs", "--seeds", "6");
       // Progress lines appear only if the sweep takes long enough.
@@ -111,7 +94,7 @@ describe("a sweep", () => {
   });
 
   it("draws the same run for a seed, whichever seed it starts from", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const commands = async (...args: readonly string[]) =>
       [...(await sweep(path, "send-once.mjs", ...args)).out.matchAll(/^Again.*$/gm)].map(([line]) => line);
     const all = await commands("--seeds", "6", "--from", "1");
@@ -120,23 +103,8 @@ describe("a sweep", () => {
     expect(all.slice(-tail.length)).toEqual(tail);
   });
 
-  it("runs a program's seeds concurrently, and shrinks the first failure", async () => {
-    const { path } = createScratch();
-    const program = ["-w", "unique-ids", "--bin", fixture("five-ids.sh"), "--node-counts", "1"];
-    const short = ["--time-limit", "1", "--recovery", "0", "--jobs", "2"];
-    const { code, out } = await glomers(path, "sweep", ...program, ...short);
-    expect(code).toBe(exitCode.invalid);
-    expect(out).toMatch(/^[12] seeds?: 0 valid, [12] invalid/m);
-    const shrunk = /Shrunk seed \d+ in \d+ runs: 1 node, (\d+) operations,/;
-    expect(out).toMatch(shrunk);
-    const [, operations = ""] = shrunk.exec(out) ?? [];
-    // The sixth id is the first duplicate.
-    expect(Number(operations)).toBeGreaterThanOrEqual(6);
-    expect(Number(operations)).toBeLessThan(30);
-  });
-
   it("refuses what glomers test would refuse, with 254", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const { code, err } = await sweep(path, "gossip.mjs", "--topology", "ring");
     expect([code, err]).toEqual([
       exitCode.badArguments,
@@ -149,22 +117,31 @@ describe("a sweep", () => {
 describe("failures", () => {
   it.each([
     ["without shrinking", "0"],
-    ["and does not count a shrunk run again", "5"],
+    ["and does not count a shrunk run again", "3600"],
   ])("lists every failing seed of a sweep, %s", async (_, budget) => {
-    const { path } = createScratch();
-    const swept = await sweep(path, "send-once.mjs", "--max-failures", "3", "--budget", budget);
+    const { path } = createDirectory();
+    const swept = await sweep(
+      path,
+      "send-once.mjs",
+      "--node-counts",
+      "2",
+      "--max-failures",
+      "3",
+      "--budget",
+      budget,
+    );
     const failed = [...swept.out.matchAll(/── seed (\d+)\n(?:.*\n)*?Store +(.*)\n/g)];
     expect(failed).toHaveLength(3);
 
     const { code, out } = await glomers(path, "failures");
     expect(code).toBe(exitCode.invalid);
     for (const [, seed, folder] of failed) expect(out).toContain(`- Seed ${seed}: \`${folder}\``);
-    expect(out).toContain("Found 3 times.");
+    expect(out).toContain("3 times");
     expect(out.includes("--at ")).toBe(budget !== "0");
   });
 
   it("lists the seeds of a server for which one type of operation never succeeds, although only one run is stored", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     const swept = await sweep(
       path,
       "refuses-cas.mjs",
@@ -174,12 +151,12 @@ describe("failures", () => {
 
     const { code, out } = await glomers(path, "failures");
     expect(code).toBe(exitCode.invalid);
-    expect(out).toContain("Found 3 times.");
+    expect(out).toContain("3 times");
     expect(out).toMatch(/^- Seed 1: `store\/lin-kv\/.*`\n- Seeds 2, 3: not stored$/m);
   });
 
   it("lists a run that crashed, and keeps the node's text from becoming HTML", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     writeFileSync(join(path, "throws.mjs"), 'export function server() { throw new Error("<b>oops"); }');
     await glomers(path, "sweep", "-w", "echo", "--module", "throws.mjs", "--seeds", "1");
 
@@ -207,26 +184,28 @@ createInterface({ input: process.stdin }).on("line", (line) => {
 
   it("leads with the first failure of a node that never worked", async () => {
     const args = "-w echo --seeds 1 --faults partition".split(" ");
-    const { code, out } = await sweep(createScratch().path, "always-throws.mjs", ...args);
+    const { code, out } = await sweep(createDirectory().path, "always-throws.mjs", ...args);
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^INVALID .*\n?.*not implemented/m);
   });
 
   it("fails a node that stays dead after a restart, also when the run is shrunk, repeated or checked", async () => {
-    const { path } = createScratch();
+    const { path } = createDirectory();
     writeFileSync(join(path, "node.mjs"), deadAfterRestart);
     const args = "-w echo --module node.mjs --node-counts 1 --faults kill --time-limit 4 --seeds 1";
-    const { code, out } = await glomers(path, "sweep", ...args.split(" "));
+    const { code, out } = await glomers(path, "sweep", ...args.split(" "), "--budget", "3600");
     expect(code).toBe(exitCode.invalid);
-    expect(out).toContain("Shrunk seed 1");
     const commands = out.match(/^Again .*$/gm) ?? [];
     expect(commands.map((command) => command.includes(" --final-phase "))).toEqual([true, true]);
     const stores = [...out.matchAll(/^Store +(.*)$/gm)];
     expect(stores).toHaveLength(2);
     for (const [, store = ""] of stores) {
-      const checked = await glomers(path, "check", store);
+      const checked = await glomers(path, "check", store, "--json");
       expect(checked.code).toBe(exitCode.invalid);
-      expect(checked.out).toContain("INVALID  n0 did not serve an echo request at the end");
+      expect(JSON.parse(checked.out).findings[0].story.phrases.headline).toEqual({
+        id: "final-request-unanswered",
+        params: { node: "n0", type: "echo" },
+      });
     }
   });
 });

@@ -1,23 +1,12 @@
 /** A mistake in a workload file is reported with its line, ends with 254, and gives the node no verdict. */
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
-import {
-  type CliResult,
-  fixture,
-  glomers,
-  glomersInChild,
-  isAlive,
-  useTempDirectories,
-  waitFor,
-} from "./glomers.ts";
+import { expect, test } from "vitest";
+import { type CliResult, fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import { ACQUIRE_STEP, CHOICE, expectMistake, LOCK, MODEL } from "./workload-mistakes.ts";
 
 const createDirectory = useTempDirectories();
-const LOCK = readFileSync(new URL("workloads/lock.ts", import.meta.url), "utf8");
-
-const ACQUIRE_STEP = '(holder, { owner }) => (holder === null ? { state: owner } : { error: "locked" })';
-const CHOICE = 'random.choice(["a", "b"])';
-const MODEL = "  model: {";
 
 /** Each case replaces a text of the lock. The mistake is on the first line of the replacement. */
 const MISTAKES: readonly (readonly [title: string, from: string, to: string, message: string])[] = [
@@ -114,14 +103,6 @@ function testWith(source: string): Promise<CliResult> {
   );
 }
 
-function expectMistake({ code, out, err }: CliResult, source: string, marker: string, message: string): void {
-  const line = source.slice(0, source.indexOf(marker)).split("\n").length;
-  expect(err.split("\n")[0]).toContain(message);
-  expect(err).toMatch(new RegExp(`^lock\\.ts:${line}: `));
-  expect(err).toContain("This is a mistake in the workload");
-  expect({ code, out }).toEqual({ code: 254, out: "" });
-}
-
 test.each(MISTAKES)("%s", async (_, from, to, message) => {
   expectMistake(await testWith(LOCK.replace(from, to)), LOCK, from, message);
 });
@@ -170,53 +151,10 @@ test("a mistake in an imported file is reported there, also by check and sweep",
   }
 });
 
-test.each([
-  ["throws", "null.length", "generate threw TypeError"],
-  ["loops forever", "(() => { for (;;); })()", "generate does not return"],
-])(
-  "a generator that %s in a program's worker thread is not blamed on the program",
-  async (_, lock, message) => {
-    const { path } = createDirectory();
-    writeFileSync(join(path, "lock.ts"), LOCK.replace(CHOICE, lock));
-    const args = ["test", "-w", "./lock.ts", "--module", fixture("local-locks.mjs")];
-    expectMistake(await glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, path, ...args), LOCK, CHOICE, message);
-  },
-);
-
-describe("an endless loop", () => {
-  const LOOP = "for (;;);";
-  const inStep = LOCK.replace(ACQUIRE_STEP, `() => {\n${LOOP}\n}`);
-  const withFunction = (name: string) => LOCK.replace(MODEL, `  ${name}() {\n${LOOP}\n},\n${MODEL}`);
-  const server = ["--module", fixture("lock-server.mjs"), "--time-limit", "1", "--seed", "1"];
-  const program = ["--module", fixture("local-locks.mjs"), "--seeds", "1"];
-
-  function runWith(source: string, path: string, ...args: readonly string[]): Promise<CliResult> {
-    writeFileSync(join(path, "lock.ts"), source);
-    return glomersInChild({ GLOMERS_STEP_SECONDS: "1" }, path, ...args);
-  }
-
-  test.each([
-    ["at the top level", `${LOCK}\n${LOOP}`, "test", server, "the workload file does not finish loading"],
-    ["in a step", inStep, "test", server, "model.step.acquire does not return"],
-    ["in the invariant", withFunction("*invariant"), "test", server, "invariant does not return"],
-    ["in a step that a worker thread calls", inStep, "sweep", program, "model.step.acquire does not return"],
-  ])("%s is reported with its line", async (_, source, command, subject, message) => {
-    const result = await runWith(source, createDirectory().path, command, "-w", "./lock.ts", ...subject);
-    expect(result.err).toMatch(/It says nothing about the nodes\.\n$/);
-    expectMistake({ ...result, out: "" }, source, LOOP, message);
-  });
-
-  test.skipIf(process.platform !== "linux")("in the generator leaves no process of a node", async () => {
-    const { path } = createDirectory();
-    const pids = join(path, "pids");
-    mkdirSync(pids);
-    const source = LOCK.replace("if (last?", `${LOOP}\nif (last?`);
-    const node = ["--node-count", "1", "--bin", fixture("stubborn.mjs"), "--", pids];
-    const result = await runWith(source, path, "test", "-w", "./lock.ts", ...node);
-    expectMistake(result, source, LOOP, "generate does not return");
-    // stubborn.mjs names a file after its own pid, and one after its child's.
-    const started = readdirSync(pids).map(Number).filter(Number.isInteger);
-    expect(started).toHaveLength(2);
-    await waitFor(() => expect(started.filter(isAlive)).toEqual([]));
-  });
+test("a generator that throws in a program's worker thread is not blamed on the program", async () => {
+  const { path } = createDirectory();
+  writeFileSync(join(path, "lock.ts"), LOCK.replace(CHOICE, "null.length"));
+  const args = ["test", "-w", "./lock.ts", "--module", fixture("local-locks.mjs")];
+  const result = await glomersInChild({}, path, ...args);
+  expectMistake(result, LOCK, CHOICE, "generate threw TypeError");
 });

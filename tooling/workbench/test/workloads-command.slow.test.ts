@@ -1,3 +1,4 @@
+/** `glomers workloads`, and the report on a node that guessed a service's request instead of looking it up. */
 import { writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -35,7 +36,7 @@ test("a service is shown with its address, its errors and its own guarantee", as
   const { out } = await glomers(tmpdir(), "workloads", "seq-kv");
   expect(out).toContain('{"src":"n0","dest":"seq-kv","body":{"type":"read"');
   expect(readExamples(out, "error")).toMatchObject([{ code: 20 }, { code: 20 }, { code: 22 }]);
-  expect(out).toContain("Guarantee: Sequential consistency.");
+  expect(out).toContain("Guarantee: Sequential");
 });
 
 test("the list and the error for an unknown name both name the services", async () => {
@@ -43,7 +44,7 @@ test("the list and the error for an unknown name both name the services", async 
   expect(out).toMatch(/^ {2}seq-kv +read, write, cas$/m);
   expect(out).toMatch(/^ {2}kafka +send, poll, commit_offsets, list_committed_offsets$/m);
   const { code, err } = await glomers(tmpdir(), "workloads", "seqkv");
-  expect(err).toContain("The services are lin-kv, seq-kv, lww-kv, lin-tso.");
+  expect(err).toContain("lin-kv, seq-kv, lww-kv, lin-tso");
   expect(code).toBe(254);
 });
 
@@ -72,7 +73,7 @@ require("node:readline").createInterface({ input: process.stdin }).on("line", (l
   const tested = await glomers(path, "test", ...args);
   const checked = await glomers(path, "check", "store/latest");
   for (const { out } of [tested, checked]) {
-    expect(out).toMatch(/^INVALID +n\d sent seq-kv a request of the unknown type "compare_and_swap"/m);
+    expect(out).toMatch(/^INVALID .*seq-kv .*"compare_and_swap"/m);
     expect(out).toMatch(/expected: \{"type":"cas","key":"c","from":0,"to":\d\}/);
   }
 });

@@ -1,8 +1,10 @@
+/** The runner of `glomers play --bin`, on the real clock. */
 import { expect, test } from "vitest";
+import { fixture } from "../../test/glomers.ts";
 import { ProgramRunner } from "./program-runner.ts";
 
 test("a program's run is graded against the limits of its challenge", async () => {
-  const file = `${import.meta.dirname}/../../test/fixtures/echo.py`;
+  const file = fixture("echo.py");
   const runs = await ProgramRunner.create({ kind: "bin", file, args: [] }, "/", new AbortController().signal);
   const options = "-w echo --node-count 1 --time-limit 1 --rate 5";
   const outcome = await runs.run({ options, seed: 1, challengeId: "3d" });

@@ -1,7 +1,7 @@
 import type { Status } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
-import { sweepProgressLine, sweepSummary, Tally } from "./tally.ts";
+import { stopText, sweepProgressLine, sweepSummary, Tally } from "./tally.ts";
 
 const HOUR = 3.6e12;
 
@@ -48,5 +48,11 @@ test("crashes are listed only if there were any", () => {
 test("the summary of an empty sweep has no NaN and no table", () => {
   expect(sweepSummary(new Tally(), 0, false)).toBe(
     "0 seeds: 0 valid, 0 invalid, 0 unknown.   0.0 runs/s, 0 h of the nodes' time in 0.0 s",
+  );
+});
+
+test("a sweep that stops early says how to see more failures", () => {
+  expect(stopText(2, 190)).toBe(
+    "Stopped after 2 failures, with 190 seeds left. To see more, run it again with --max-failures 20.",
   );
 });

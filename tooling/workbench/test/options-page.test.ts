@@ -1,6 +1,6 @@
 /**
  * docs/reference/options.md lists the options in the help of every command. After changing an option, update
- * the page with `npx vitest run test/options-page.slow.test.ts -u`.
+ * the page with `npx vitest run test/options-page.test.ts -u`.
  */
 import { expect, it } from "vitest";
 import { createRecordedOutput } from "../src/cli/recorded-output.fixture.ts";

@@ -1,16 +1,8 @@
-/** On Linux, no process outlives its run, even if it has its own session or its parent was killed. */
+/** Helpers for the tests of a node whose child has its own session. */
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it, type TestContext } from "vitest";
-import {
-  createTempDirectory,
-  fixture,
-  isAlive,
-  type RunningCli,
-  scriptOperations,
-  spawnGlomers,
-  waitFor,
-} from "./glomers.ts";
+import { expect, type TestContext } from "vitest";
+import { createTempDirectory, fixture, isAlive, type RunningCli, spawnGlomers, waitFor } from "./glomers.ts";
 
 interface StartedRun {
   readonly run: RunningCli;
@@ -21,7 +13,7 @@ interface StartedRun {
 }
 
 /** @param context - needed for cleanup, because the global `onTestFinished` fails in concurrent tests */
-async function startRun(
+export async function startRun(
   { onTestFinished }: TestContext,
   args: (pids: string) => readonly string[],
 ): Promise<StartedRun> {
@@ -58,32 +50,7 @@ async function startRun(
   return { run, nodes: listNodes(), parentPid: Number(parentFile?.slice("parent-".length)) };
 }
 
-async function expectAllKilled(nodes: readonly number[]): Promise<void> {
+export async function expectAllKilled(nodes: readonly number[]): Promise<void> {
   expect(nodes).toHaveLength(2);
   await waitFor(() => expect(nodes.filter(isAlive)).toEqual([]));
 }
-
-describe.skipIf(process.platform !== "linux")("no process is left", { concurrent: true }, () => {
-  it("after a run that finishes", async (context) => {
-    const test = ["test", "-w", "echo", "--node-count", "1", ...scriptOperations('n0 echo "hi"'), "--bin"];
-    const { run, nodes } = await startRun(context, (pids) => [...test, fixture("stubborn.mjs"), "--", pids]);
-    expect((await run.finished).code).toBe(0);
-    await expectAllKilled(nodes);
-  });
-
-  it("after interrupted challenges", async (context) => {
-    const { run, nodes } = await startRun(context, () => ["challenges", "1", "2"]);
-    run.kill("SIGINT");
-    expect((await run.finished).code).toBe(130);
-    await expectAllKilled(nodes);
-  });
-
-  it("after the process of a challenge is killed", async (context) => {
-    const { run, nodes, parentPid } = await startRun(context, () => ["challenges", "1", "2"]);
-    process.kill(parentPid, "SIGKILL");
-    const { code, out } = await run.finished;
-    expect(out).toContain("The process of row 1 was killed (SIGKILL)");
-    expect(code).toBe(1);
-    await expectAllKilled(nodes);
-  });
-});

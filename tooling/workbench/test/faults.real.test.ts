@@ -5,7 +5,7 @@ import { fixture, glomers, scriptOperations, useTempDirectories } from "./glomer
 
 const createDirectory = useTempDirectories();
 
-describe.concurrent("processes", () => {
+describe("processes", () => {
   it.each([
     [
       "are paused and cut off",
