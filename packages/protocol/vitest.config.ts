@@ -1,4 +1,10 @@
-import { preset } from "@gossip-glomers/config/vitest";
+import { preset, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
-export default defineConfig(preset);
+/** These run the compiler. */
+const RELEASED_TIERS = { "test/released/*/types.test.ts": "slow" };
+
+export default defineConfig(({ mode }) => ({
+  ...preset,
+  test: { ...preset.test, ...selectTier(mode, RELEASED_TIERS) },
+}));

@@ -37,7 +37,7 @@ export const preset: ViteUserConfig = {
 /**
  * A file's name says which tier it is in. A name without one of these, `NAME.test.ts`, is in the tier `quick`.
  *
- * - `NAME.slow.test.ts`: whole commands, compilers or a browser, in virtual time.
+ * - `NAME.slow.test.ts`: whole commands, compilers, a browser, or many random runs. None depends on the real clock.
  * - `NAME.real.test.ts`: the few tests on the real clock. They run last, and one at a time.
  * - `NAME.nightly.test.ts`: long comparisons across clocks, languages, browsers and versions.
  */
@@ -49,14 +49,22 @@ export interface TierSettings {
   readonly env: Record<string, string>;
 }
 
-/** @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected. */
-export function selectTier(mode: string): TierSettings {
-  const suffix = NAMED_TIERS.includes(mode) ? `.${mode}.test.ts` : ".test.ts";
+/**
+ * @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected.
+ * @param releasedTiers - the tiers of released tests that are not quick, by glob. Those files keep their names.
+ */
+export function selectTier(mode: string, releasedTiers: Readonly<Record<string, string>> = {}): TierSettings {
+  const isNamed = NAMED_TIERS.includes(mode);
+  const include = [isNamed ? `{src,test}/**/*.${mode}.test.ts` : "{src,test}/**/*.test.ts"];
   const exclude = [...defaultExclude];
   if (mode === "quick") exclude.push(`**/*.{${NAMED_TIERS.join(",")}}.test.ts`);
+  for (const [glob, tier] of Object.entries(releasedTiers)) {
+    if (tier === mode) include.push(glob);
+    else if (mode === "quick") exclude.push(glob);
+  }
 
   // These tiers share the processors with compilers, so a run in real time could miss a timeout.
   const runsUnderLoad = mode === "quick" || mode === "slow";
   const env = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
-  return { include: [`{src,test}/**/*${suffix}`], exclude, env };
+  return { include, exclude, env };
 }

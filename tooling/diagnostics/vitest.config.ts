@@ -1,4 +1,4 @@
-import { preset } from "@gossip-glomers/config/vitest";
+import { preset, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
-export default defineConfig(preset);
+export default defineConfig(({ mode }) => ({ ...preset, test: { ...preset.test, ...selectTier(mode) } }));

@@ -3,18 +3,13 @@ import { pathWithPython } from "@gossip-glomers/config/python";
 import { preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
-/** Released tests are never renamed, so their names cannot say their tier. */
-const RELEASED = "test/released/**/*.test.ts";
-const RELEASED_IN_REAL_TIME = "test/released/0f13afb/node-logs.test.ts";
+const RELEASED_TIERS = {
+  "test/released/*/!(node-logs).test.ts": "slow",
+  "test/released/*/node-logs.test.ts": "real",
+};
 
 export default defineConfig(({ mode }) => {
-  const { include, exclude, env } = selectTier(mode);
-  if (mode === "quick") exclude.push(RELEASED);
-  if (mode === "real") include.push(RELEASED_IN_REAL_TIME);
-  if (mode === "slow") {
-    include.push(RELEASED);
-    exclude.push(RELEASED_IN_REAL_TIME);
-  }
+  const { include, exclude, env } = selectTier(mode, RELEASED_TIERS);
   return {
     ...preset,
     // The workloads in `test/workloads` import the API as a user does.

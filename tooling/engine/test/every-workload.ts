@@ -1,5 +1,5 @@
 /**
- * Runs every workload under faults, on nodes that use timers, randomness and a service. `browser.test.ts`
+ * Runs every workload under faults, on nodes that use timers, randomness and a service. `browser.slow.test.ts`
  * bundles this file for a browser.
  */
 import { printEdn, traceHeaderLine, traceLine } from "@gossip-glomers/history";
