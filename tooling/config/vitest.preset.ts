@@ -65,6 +65,6 @@ export function selectTier(mode: string, releasedTiers: Readonly<Record<string, 
 
   // These tiers share the processors with compilers, so a run in real time could miss a timeout.
   const runsUnderLoad = mode === "quick" || mode === "slow";
-  const env = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
+  const env: Record<string, string> = runsUnderLoad ? { GLOMERS_TEST_FORBID_REAL_TIME: "1" } : {};
   return { include, exclude, env };
 }
