@@ -75,6 +75,8 @@ test("a backlog is split into deltas of 5,000 entries", () => {
   const a = createReplica(0);
   const b = createReplica(1);
   for (const value of range(12_000)) a.replica.append(value);
+  const { entries, upTo } = a.replica.computeDelta({});
+  expect(upTo).toBe(entries.at(-1)?.[0]);
   expect(sync(a, b)).toBe(3);
   expect(b.applied).toEqual(range(12_000));
 });
@@ -103,6 +105,17 @@ test("compaction drops superseded entries, and a new replica still catches up", 
   sync(a, b);
   expect(b.applied).toEqual(range(10_000).slice(9_990));
   expect(isBehind(b.replica.version, a.replica.version)).toBe(false);
+});
+
+test("compaction waits until the log has doubled", () => {
+  let checkCount = 0;
+  function isNeeded(): boolean {
+    checkCount += 1;
+    return true;
+  }
+  const { replica } = createReplica(0, { isNeeded });
+  for (const value of range(30_000)) replica.append(value);
+  expect(checkCount).toBe(10_000 + 20_000);
 });
 
 test("despite loss, duplication and reordering, a replica has exactly what its vector covers", () => {

@@ -13,6 +13,57 @@ test("an entry goes to the hub, and from there to every node", async () => {
   expect(node("n4").values).toEqual([7]);
 });
 
+test("the hub forwards the entries of one batch delay together, and followers acknowledge in the next round", async () => {
+  const { node, advance, recordGossip } = await createLogCluster(3, OPTIONS);
+  await advance(3_200);
+  node("n1").log.append(1);
+  await advance(50);
+  node("n2").log.append(2);
+  expect(await recordGossip(70)).toEqual(["n2>n0", "n0>n1", "n0>n2"]);
+  node("n0").log.append(3);
+  expect(await recordGossip(99)).toEqual([]);
+  expect(await recordGossip(580)).toEqual(["n0>n1", "n0>n2"]);
+  expect(await recordGossip(500)).toEqual(["n1>n0", "n2>n0"]);
+});
+
+test("on a slow link, a push is sent once, and its ack gets no reply", async () => {
+  const { node, advance, recordGossip } = await createLogCluster(2, { intervalMs: 100 }, 150);
+  await advance(3_000);
+  node("n0").log.append(7);
+  expect(await recordGossip(2_000)).toEqual(["n0>n1", "n1>n0"]);
+});
+
+test("in a full mesh, a follower neither acknowledges nor forwards another's entry before its round", async () => {
+  const { node, advance, recordGossip } = await createLogCluster(3, { ...OPTIONS, fullMesh: true });
+  await advance(5_200);
+  node("n2").log.append(7);
+  expect(await recordGossip(100)).toEqual(["n2>n0", "n2>n1"]);
+});
+
+test("gossip from outside the cluster is ignored", async () => {
+  const { node, advance } = await createLogCluster(2, OPTIONS);
+  const gossip = {
+    type: "gossip",
+    seq: 1,
+    since: {},
+    entries: [[5, "c1-a", 7]],
+    sentAt: 0,
+    wantsAnswer: true,
+  };
+  node("n0").testNode.deliver("c1", gossip);
+  await advance(100);
+  expect(node("n0").values).toEqual([]);
+  expect(node("n0").testNode.logged).toEqual([]);
+});
+
+test("of two concurrent entries, the later one by the wall clock has the greater timestamp", async () => {
+  const { node, advance } = await createLogCluster(2, { intervalMs: 1_000 });
+  let earlierTimestamp = 0;
+  for (let value = 0; value < 100; value += 1) earlierTimestamp = node("n1").log.append(value);
+  await advance(1);
+  expect(node("n0").log.append(-1)).toBeGreaterThan(earlierTimestamp);
+});
+
 test("without a batch delay, entries wait for the next round and share its messages", async () => {
   const { node, advance, recordGossip } = await createLogCluster(3, { intervalMs: 1_000 });
   await advance(3_001);
@@ -71,6 +122,29 @@ test("a gap is repaired within a round trip of the next message, and vectors the
   await advance(110);
   expect(node("n2").values).toEqual([1, 2, 3]);
   expect(node("n0").testNode.sent.findLast(({ dest }) => dest === "n2")?.body).not.toHaveProperty("since");
+});
+
+test("a message that lacks an overdue ack makes the hub rewind, without waiting for a resync", async () => {
+  const { node, advance, isolate, heal, recordGossip } = await createLogCluster(2, OPTIONS);
+  await advance(3_200);
+  isolate("n1");
+  node("n0").log.append(1);
+  await advance(650);
+  heal();
+  node("n1").log.append(2);
+  expect(await recordGossip(145)).toEqual(["n1>n0", "n0>n1"]);
+  expect(node("n1").values).toEqual([2, 1]);
+});
+
+test("a reply to a resync is acknowledged, so its entries are not sent again", async () => {
+  const { node, advance, isolate, heal, recordGossip } = await createLogCluster(2, OPTIONS);
+  await advance(3_600);
+  isolate("n1");
+  node("n0").log.append(1);
+  await advance(150);
+  heal();
+  node("n0").log.append(2);
+  expect(await recordGossip(2_000)).toEqual(["n0>n1", "n1>n0", "n0>n1", "n1>n0"]);
 });
 
 test("an unreachable node costs the hub one message per second", async () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createLogCluster } from "../../test/log-cluster.ts";
+import { createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 import { probe } from "../testing/index.ts";
 import { HubFailover } from "./hub-failover.ts";
 import { Link } from "./link.ts";
@@ -16,16 +16,19 @@ async function sendToHub(rttSamplesMs: readonly number[] = [20]) {
   for (const sample of rttSamplesMs) hub.rtt.addSample(sample);
   hub.recordSent({ n2: 5 }, true, world.now);
   const repeatedAt: number[] = [];
-  void failover.takeOverUnlessAcked(hub, { n2: 5 }, world.now, () => repeatedAt.push(world.now));
-  return { failover, hub, world, repeatedAt };
+  const hasTakenOver = failover.takeOverUnlessAcked(hub, { n2: 5 }, world.now, () =>
+    repeatedAt.push(world.now),
+  );
+  return { failover, hub, world, repeatedAt, hasTakenOver };
 }
 
-test("a node keeps a hub that acknowledges in time", async () => {
-  const { failover, hub, world } = await sendToHub();
-  await world.advance(999);
+test.each([0, 999])("a node keeps a hub that acknowledges after %d ms", async (delayMs) => {
+  const { failover, hub, world, hasTakenOver } = await sendToHub();
+  await world.advance(delayMs);
   hub.recordReceived({ known: { n2: 5 }, wantsAnswer: false, sentAt: 0 }, world.now);
   await world.advance(5_000);
   expect(failover.hubId).toBe("n0");
+  expect(await hasTakenOver).toBe(false);
 });
 
 test.each([
@@ -82,8 +85,10 @@ test.each([400, 1_000, 2_000])(
 
 test("a node gives up a hub that sends messages but does not receive them", async () => {
   const { failover, hub, world } = await sendToHub();
-  hub.recordReceived({ known: { n2: 2 }, wantsAnswer: true, sentAt: 0 }, world.now);
-  await world.advance(1_100);
+  for (let count = 0; count < 11; count += 1) {
+    hub.recordReceived({ known: { n2: 2 }, wantsAnswer: true, sentAt: 0 }, world.now);
+    await world.advance(100);
+  }
   expect(failover.isHub).toBe(true);
 });
 
@@ -95,6 +100,24 @@ test("a node follows a sender only if it outranks the current hub", async () => 
     return failover.hubId;
   });
   expect(hubIds).toEqual(["n2", "n1", "n0", "n0"]);
+  expect(failover.recordReceived("n0")).toBe(false);
+});
+
+test("a timeout that began before the hub changed is void", async () => {
+  const { failover, hub, world } = await sendToHub();
+  await world.advance(1_000);
+  void failover.takeOverUnlessAcked(hub, { n2: 6 }, world.now, () => {});
+  await world.advance(100);
+  failover.recordReceived("n1");
+  await world.advance(5_000);
+  expect(failover.hubId).toBe("n1");
+});
+
+test("a node with nothing to send gives up a hub that ignores its heartbeat", async () => {
+  const { advance, isolate, recordGossip } = await createLogCluster(3, OPTIONS);
+  await advance(3_000);
+  isolate("n0");
+  expect(await recordGossip(12_000)).toContain("n1>n2");
 });
 
 test("a heartbeat is due after ten seconds of silence, or after one during a failover", async () => {
@@ -146,4 +169,79 @@ test("a node that reaches the hub only through a follower keeps following that f
   expect(routes).toContain("n2>n1");
   expect(routes.filter((route) => route === "n2>n0")).toHaveLength(1);
   for (const id of ["n0", "n1", "n2"]) expect(cluster.node(id).values.toSorted()).toEqual([1, 2]);
+});
+
+/** Creates a quiet cluster with long rounds, so that every message of the next four seconds has another cause. */
+async function startBetweenRounds(nodeCount: number): Promise<LogCluster> {
+  const cluster = await createLogCluster(nodeCount, { intervalMs: 5_000, batchDelayMs: 100 });
+  await cluster.advance(5_500);
+  return cluster;
+}
+
+test("a push is not repeated while a later one is in flight", async () => {
+  const { node, advance, isolate, recordGossip } = await startBetweenRounds(2);
+  isolate("n0");
+  node("n1").log.append(1);
+  await advance(400);
+  node("n1").log.append(2);
+  expect(await recordGossip(400)).toEqual(["n1>n0"]);
+});
+
+test("news from another follower makes a node try its idle hub at once", async () => {
+  const { node, advance, isolate, recordGossip } = await startBetweenRounds(3);
+  isolate("n0");
+  node("n2").log.append(7);
+  await advance(1_000);
+  expect(await recordGossip(200)).toContain("n1>n0");
+});
+
+test("a new hub presumes that its peers have what the old one had, and a wrong guess costs a round trip", async () => {
+  const { node, advance, isolate } = await startBetweenRounds(3);
+  isolate("n2");
+  node("n1").log.append(1);
+  await advance(600);
+  isolate("n0");
+  node("n1").log.append(2);
+  await advance(1_135);
+
+  const toN2 = node("n1").testNode.sent.filter(({ dest }) => dest === "n2");
+  expect(toN2[0]?.body.entries).toHaveLength(1);
+  expect(node("n2").values).toEqual([1, 2]);
+});
+
+test("a node that steps down hands its entries to the hub at once", async () => {
+  const { node, advance, isolate, heal } = await startBetweenRounds(2);
+  isolate("n0");
+  node("n1").log.append(1);
+  await advance(2_000);
+  heal();
+  node("n0").log.append(2);
+  await advance(125);
+  expect(node("n0").values).toEqual([2, 1]);
+});
+
+test("a node that steps down does not repeat a push that is in flight", async () => {
+  const { node, advance, dropMessages, recordGossip } = await startBetweenRounds(2);
+  dropMessages(({ src }) => src === "n1");
+  node("n1").log.append(1);
+  await advance(2_000);
+  node("n1").log.append(2);
+  await advance(200);
+  // This message has nothing new for n1, so its latest push is still up to date.
+  const duplicate = node("n0").testNode.sent.findLast(({ dest }) => dest === "n1");
+  if (duplicate === undefined) throw new Error("n0 has not gossiped");
+  const routes = recordGossip(100);
+  node("n1").testNode.deliver("n0", duplicate.body);
+  expect(await routes).toEqual([]);
+});
+
+test("a node that steps down for a restarted hub answers it with a single message", async () => {
+  const { node, advance, isolate, heal, restart, recordGossip } = await startBetweenRounds(2);
+  isolate("n0");
+  node("n1").log.append(1);
+  await advance(2_000);
+  await restart("n0");
+  heal();
+  node("n0").log.start();
+  expect(await recordGossip(115)).toEqual(["n0>n1", "n1>n0"]);
 });

@@ -93,7 +93,14 @@ test("a request for a resync does not repeat the entries of the node that asks",
 test("a backlog takes one round trip for each truncated delta", () => {
   const { a, b } = connect();
   for (let value = 0; value < 12_000; value += 1) a.replica.append(value);
-  exchange(a, b, 3);
+  const isReplyDue: boolean[] = [];
+  for (let count = 0; count < 3; count += 1) {
+    b.receive(a.send());
+    isReplyDue.push(b.link.isReplyDue);
+    a.receive(b.send());
+    isReplyDue.push(a.link.isReplyDue);
+  }
+  expect(isReplyDue).toEqual([true, true, true, true, false, false]);
   expect(b.values).toEqual(a.values);
 });
 
@@ -101,8 +108,104 @@ test("a peer that acknowledges a forgotten packet still gets its entries through
   const { a, b } = connect();
   for (let count = 0; count < 1_500; count += 1) a.send();
   b.replica.append(7);
-  exchange(b, a, 2);
+  expect(a.receive(b.send())).toBeUndefined();
+  exchange(a, b, 1);
   expect(a.values).toEqual([7]);
+});
+
+test("the rest of a backlog waits for the acknowledgement of the part before it", () => {
+  const { a, b } = connect();
+  for (let value = 0; value < 5_001; value += 1) a.replica.append(value);
+  a.send();
+  a.receive(b.send());
+  expect(a.link.isReplyDue).toBe(false);
+});
+
+test("a link forgets the packets before an acknowledged one", () => {
+  const { a, b } = connect();
+  const acknowledgedSeq = a.link.latestSeq;
+  exchange(a, b, 1);
+  expect(a.receive({ ...b.send(), ack: acknowledgedSeq })).toBeUndefined();
+});
+
+test("an ack that was meant for another incarnation makes a link forget nothing", () => {
+  const { a, b } = connect();
+  b.link.rewind();
+  a.receive({ ...b.send(), ack: a.link.latestSeq + 5_000 });
+  expect(a.receive(b.send())).toBeDefined();
+});
+
+test("a sequence number that is a whole window behind belongs to a new incarnation", () => {
+  const { a, b } = connect();
+  expect(b.link.isNewest(a.link.latestSeq - 999)).toBe(false);
+  expect(b.link.isNewest(a.link.latestSeq - 1_000)).toBe(true);
+});
+
+test("packets can be read before the receiver has sent any", () => {
+  const a = new Endpoint(0, 0.25);
+  const b = new Endpoint(1, 0.5);
+  for (const value of [7, 8]) {
+    a.replica.append(value);
+    b.receive(a.send());
+  }
+  expect(b.values).toEqual([7, 8]);
+  expect(b.link.isReplyDue).toBe(false);
+});
+
+test("an overtaken packet is not the newest, and neither is a duplicate after it", () => {
+  const { a, b } = connect();
+  const first = a.send();
+  const second = a.send();
+  b.receive(second);
+  expect(b.link.isNewest(first.seq)).toBe(false);
+  b.receive(first);
+  expect(b.link.isNewest(second.seq)).toBe(false);
+  expect(b.link.isNewest(second.seq + 1)).toBe(true);
+});
+
+test("a rejected delta asks for a resync, unless a later packet has been read", () => {
+  const { a, b } = connect();
+  const first = a.send();
+  const second = a.send();
+  b.receive(first);
+  b.receive(second);
+  b.link.recordRejected(first);
+  expect(b.send()).not.toHaveProperty("resync");
+  b.link.recordRejected(second);
+  expect(b.send().resync).toBe(second.seq);
+});
+
+test("a packet that follows a rewind is repeated if it is rejected too", () => {
+  const { a, b } = connect();
+  a.replica.append(7);
+  a.link.rewind();
+  const rewound = a.send();
+  b.link.receive(rewound);
+  b.link.recordRejected(rewound);
+  a.receive(b.send());
+  b.receive(a.send());
+  expect(b.values).toEqual([7]);
+});
+
+test.each([0.1, 0.9])(
+  "a restarted node ignores a resync that was meant for its predecessor: %d",
+  (random) => {
+    const { a, b } = connect();
+    a.send();
+    b.receive(a.send());
+    const restarted = new Endpoint(0, random);
+    restarted.link.receive(b.send());
+    expect(restarted.link.isReplyDue).toBe(false);
+  },
+);
+
+test("the former names isRepairDue and reset still work", () => {
+  const { a, b } = connect();
+  a.send();
+  b.receive(a.send());
+  expect(b.link.isRepairDue).toBe(true);
+  a.link.reset();
+  expect(a.send()).toHaveProperty("since");
 });
 
 test("despite loss, duplication, reordering and restarts, a packet is read exactly or not at all", () => {

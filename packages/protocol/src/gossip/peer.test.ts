@@ -89,3 +89,64 @@ test("a presumed version does not count as reported, and the peer's next message
   peer.recordReceived({ ...ACK, known: { n0: 3 } }, 0);
   expect(peer.presumedVersion).toEqual({ n0: 3 });
 });
+
+test("a presumed version never takes back what the peer has reported", () => {
+  const peer = createPeer();
+  peer.recordReceived({ ...ACK, known: { n0: 9 } }, 0);
+  peer.presumeVersion({ n0: 3 });
+  expect(peer.presumedVersion).toEqual({ n0: 9 });
+});
+
+test("a peer has been heard once a message has named a writer", () => {
+  const peer = createPeer();
+  expect(peer.hasBeenHeard).toBe(false);
+  peer.recordReceived({ ...ACK, known: { n1: 0 } }, 0);
+  expect(peer.hasBeenHeard).toBe(true);
+});
+
+test("only a push is in flight, because an ack awaits no reply", () => {
+  const peer = createPeer();
+  peer.recordSent({ n0: 1 }, false, 5_000);
+  expect(peer.isPushInFlight({ n0: 1 }, 5_001)).toBe(false);
+  peer.recordSent({ n0: 1 }, true, 5_000);
+  expect(peer.isPushInFlight({ n0: 1 }, 5_001)).toBe(true);
+});
+
+test("a push seems lost after its timeout, unless it is acknowledged or new entries follow it", () => {
+  const peer = createPeer();
+  peer.recordSent({ n0: 1 }, true, 5_000);
+  const timeoutAt = 5_000 + peer.rtt.timeoutMs;
+  expect(peer.isLossSuspected({ n0: 1 }, timeoutAt - 1)).toBe(false);
+  expect(peer.isLossSuspected({ n0: 1 }, timeoutAt)).toBe(true);
+  expect(peer.isLossSuspected({ n0: 2 }, timeoutAt)).toBe(false);
+  peer.recordReceived({ ...ACK, known: { n0: 1 } }, timeoutAt);
+  expect(peer.isLossSuspected({ n0: 1 }, timeoutAt)).toBe(false);
+});
+
+test("once a peer is silent for a round and a timeout, a push seems lost even if new entries follow it", () => {
+  const peer = createPeer();
+  peer.recordSent({ n0: 1 }, true, 0);
+  const lastChanceAt = ROUND_INTERVAL_MS + peer.rtt.timeoutMs;
+  expect(peer.isLossSuspected({ n0: 2 }, lastChanceAt)).toBe(false);
+  expect(peer.isLossSuspected({ n0: 2 }, lastChanceAt + 1)).toBe(true);
+});
+
+test("an old ack shows a loss only if our latest message has had time to arrive", () => {
+  const peer = createPeer();
+  const { latestSeq } = peer.link;
+  peer.recordSent({}, false, 5_000);
+  const timeoutAt = 5_000 + peer.rtt.timeoutMs;
+  expect(peer.hasMissedLatest(latestSeq - 1, timeoutAt - 1)).toBe(false);
+  expect(peer.hasMissedLatest(latestSeq - 1, timeoutAt)).toBe(true);
+  expect(peer.hasMissedLatest(latestSeq, timeoutAt)).toBe(false);
+});
+
+test("a peer is idle after a second of silence, unless a push to it is under way", () => {
+  const peer = createPeer();
+  peer.rtt.addSample(20);
+  peer.recordReceived(ACK, 5_000);
+  expect(peer.isIdle(5_999)).toBe(false);
+  expect(peer.isIdle(6_000)).toBe(true);
+  peer.recordSent({}, true, 6_000);
+  expect(peer.isIdle(6_001)).toBe(false);
+});

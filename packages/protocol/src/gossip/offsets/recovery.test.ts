@@ -34,6 +34,7 @@ test("a restarted node refuses to append for as long as a peer is silent", async
   isolate("n2");
   await advance(60_000);
   expect(() => node("n1").log.append(7)).toThrow(expect.objectContaining({ code: 11 }));
+  expect(() => node("n1").log.append(7)).toThrow("append once canAppend is true");
   heal();
   await advance(2_000);
   expect(node("n1").log.canAppend).toBe(true);
@@ -53,6 +54,20 @@ test.each([
   },
 );
 
+test("a node without peers does not wait for isFirstStart", async () => {
+  const isFirstStart = (): Promise<boolean> => new Promise(() => {});
+  const { node } = await createOffsetLogCluster(1, { ...OPTIONS, isFirstStart });
+  expect(node("n0").log.append(7)).toBe(1);
+});
+
+test("after recovery, a node gossips only with its hub, in rounds, and is silent when idle", async () => {
+  const { node, advance, recordGossip } = await createOffsetLogCluster(3, { intervalMs: 1_000 });
+  await advance(4_500);
+  expect(await recordGossip(2_000)).toEqual([]);
+  node("n1").log.append(7);
+  expect(await recordGossip(1_000)).toEqual(["n1>n0", "n0>n1", "n0>n2"]);
+});
+
 test.each([500, 1_000, 2_000])(
   "at a latency of %d ms, recovery ends and entries are acknowledged",
   async (latencyMs) => {
@@ -69,9 +84,10 @@ test("gossip that is delayed past its sender's recovery is rejected", async () =
   const { node, advance, restart, dropMessages, heal } = await startCluster();
   dropMessages(({ src }) => src === "n1");
   const offset = node("n1").log.append(1);
-  await advance(100);
-  const delayed = node("n1").testNode.sent.findLast(({ body }) => body.type === "gossip");
-  if (delayed === undefined) throw new Error("n1 has not gossiped");
+  // A repeated push is a full packet. An incremental one would be unreadable later, even without fencing.
+  await advance(1_000);
+  const delayed = node("n1").testNode.sent.findLast(({ dest }) => dest === "n0");
+  if (delayed?.body.since === undefined) throw new Error("n1 has not repeated its push");
 
   await restart("n1");
   heal();
@@ -80,6 +96,24 @@ test("gossip that is delayed past its sender's recovery is rejected", async () =
   node("n0").testNode.deliver("n1", delayed.body);
   await advance(3_000);
   for (const id of NODE_IDS) expect(node(id).values).toEqual([2]);
+});
+
+test("a live sender that is fenced off gets its entry through one round trip later", async () => {
+  const { node, advance, restart, dropMessages } = await createOffsetLogCluster(3, {
+    intervalMs: 1_000,
+    batchDelayMs: 100,
+  });
+  await advance(4_200);
+  dropMessages(({ src, dest }) => src === "n2" && dest === "n1");
+  await restart("n2");
+  node("n2").log.start();
+  await advance(20);
+  // The hub has heard of the new n2, and has not yet told n1.
+  node("n1").log.append(7);
+  await advance(15);
+  expect(node("n0").values).toEqual([]);
+  await advance(20);
+  expect(node("n0").values).toEqual([7]);
 });
 
 test("however nodes crash and messages are delayed, no entry ever arrives below a watermark", async () => {

@@ -48,3 +48,14 @@ test("the replicated watermark waits until enough peers have the entry too", asy
   await advance(3_000);
   expect(node("n0").log.getReplicatedWatermark(2)).toBe(offset);
 });
+
+test.each(["n1", "n2"])("the replicated watermark follows the peer that is ahead, and not %s", async (id) => {
+  const options = { intervalMs: 100, fullMesh: true };
+  const { node, advance, dropMessages } = await createOffsetLogCluster(3, options);
+  await advance(1_000);
+  dropMessages(({ dest }) => dest === id);
+  const offset = node(id).log.append(7);
+  await advance(1_000);
+  const watermarks = [0, 1, 2, 3].map((peerCount) => node("n0").log.getReplicatedWatermark(peerCount));
+  expect(watermarks).toEqual([offset, offset, 0, 0]);
+});
