@@ -40,8 +40,8 @@ const DEFAULT_HELP_COLUMNS = 100;
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
- * @param program The options, and the details for `--help` and `--version`. The name defaults to that of the
- * executable's file.
+ * @param program The options, and the texts for `--help` and `--version`. It may be left out. It is a rest
+ * parameter, so that a function that requires both arguments can stand in for `runNode`.
  *
  * @example
  * ```ts
@@ -50,23 +50,17 @@ const DEFAULT_HELP_COLUMNS = 100;
  */
 export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,
-  program?: Partial<Program<O>>,
+  ...program: Program<O>[]
 ): void;
-/** Runs a node with all details. As the last signature, this is the one that `Parameters<typeof runNode>` sees. */
+/** As the last signature, this is the one that `Parameters<typeof runNode>` sees. */
 export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,
   program: Program<O>,
 ): void;
 export function runNode<O extends Options>(
   setup: (node: Node, options: ValuesOf<O>) => void,
-  details: Partial<Program<O>> = {},
+  program: Program<O> = describeUnnamedProgram(),
 ): void {
-  const program: Program<O> = {
-    ...details,
-    name: details.name ?? getExecutableName(),
-    version: details.version ?? "(no version)",
-    description: details.description ?? "A Maelstrom node.",
-  };
   main(setup, program).catch((error: unknown) => {
     // If stderr is closed too, the exit code must still report the original error.
     process.stderr.on("error", () => {});
@@ -80,10 +74,10 @@ export function runNode<O extends Options>(
   });
 }
 
-function getExecutableName(): string {
+function describeUnnamedProgram(): ProgramInfo {
   // There is no path if the code came from `node --eval`.
   const path = process.argv[1] ?? "node";
-  return path.replace(/.*[\\/]/, "");
+  return { name: path.replace(/.*[\\/]/, ""), version: "(no version)", description: "A Maelstrom node." };
 }
 
 async function main<O extends Options>(

@@ -56,3 +56,13 @@ test("a test that plays the service itself gets no hint", async () => {
   node.deliver("lin-kv", { type: "error", code: 11, text: "not now", in_reply_to: msgId });
   await expect(reply).rejects.toEqual(RpcError.temporarilyUnavailable("not now"));
 });
+
+test("a test of an outage gets the node's own error, without a hint", async () => {
+  const outage = RpcError.temporarilyUnavailable("the store is down");
+  const node = await probe((node) => {
+    node.on(ask, async () => {
+      await node.rpc("lin-kv", kv.read, { key: 1 }).catch(() => Promise.reject(outage));
+    });
+  });
+  await expect(node.request("c1", ask, {})).rejects.toEqual(outage);
+});

@@ -4,23 +4,34 @@ import { RpcError } from "../error/rpc-error.ts";
 import type { World } from "./world.ts";
 
 /**
- * Returns a hint if a node has sent messages to a service that is not attached, and otherwise undefined.
+ * Lists the services that are not attached, although a node has sent messages to them.
  * @param senders The addresses from which messages have come. A test may play a service itself.
  */
-export function describeMissingServices(world: World, senders: ReadonlySet<string>): string | undefined {
-  const missing = Object.keys(serviceContracts).filter(
+export function listMissingServices(world: World, senders: ReadonlySet<string>): readonly string[] {
+  return Object.keys(serviceContracts).filter(
     (name) => !world.isAttached(name) && !senders.has(name) && world.sent.some(({ dest }) => dest === name),
   );
-  if (missing.length === 0) return undefined;
+}
+
+export function describeMissingServices(missing: readonly string[]): string {
   return (
     `This test has not attached ${missing.join(" or ")}, so nothing there replies. ` +
     'Call attachServices(world) from "@gossip-glomers/kv-client/testing".'
   );
 }
 
-/** Adds a line to an error's message. Its `text` stays the one that the node sent, which a test may compare. */
-export function addHint(error: RpcError, hint: string): RpcError {
+/**
+ * Adds the hint to the message of an error whose text names a missing service. Any other error may be unrelated,
+ * or be the one that a test of an outage expects. The `text` stays the one that the node sent.
+ */
+export function explainError(error: RpcError, missing: readonly string[]): RpcError {
+  const named = missing.filter((name) => error.text?.includes(name));
+  if (named.length === 0) return error;
   // The stack repeats the message, so changing only the message would hide the hint from an uncaught error.
-  const withHint = new RpcError(error.code, `${error.text ?? "no text"}\n${hint}`, error.fields);
-  return Object.assign(withHint, { text: error.text });
+  const explained = new RpcError(
+    error.code,
+    `${error.text}\n${describeMissingServices(named)}`,
+    error.fields,
+  );
+  return Object.assign(explained, { text: error.text });
 }

@@ -7,7 +7,7 @@ import { Node, type NodeOptions } from "../node/node.ts";
 import { buildRequestBody, type ReservedInSend } from "../node/outgoing.ts";
 import { readReply } from "../node/pending-rpcs.ts";
 import { type NodeSetup, setUpNode } from "../node/setup.ts";
-import { addHint, describeMissingServices } from "./missing-services.ts";
+import { describeMissingServices, explainError, listMissingServices } from "./missing-services.ts";
 import { type AnyBody, copyViaJson, type LoggedLine, type SentMessage, TestRuntime } from "./test-runtime.ts";
 import type { World } from "./world.ts";
 
@@ -158,8 +158,7 @@ export class TestNode {
     const reply = await this.#requestBody(src, body);
     const outcome = readReply(definition, this.id, reply);
     if ("payload" in outcome) return outcome.payload;
-    const hint = describeMissingServices(this.world, this.#senders);
-    throw hint === undefined ? outcome.error : addHint(outcome.error, hint);
+    throw explainError(outcome.error, listMissingServices(this.world, this.#senders));
   }
 
   async #requestBody(src: string, body: AnyBody): Promise<AnyBody> {
@@ -178,8 +177,8 @@ export class TestNode {
     const problem =
       `request: ${this.id} did not reply to ${body.type} (msg_id ${msgId}) from ${src} ` +
       `within ${CLIENT_TIMEOUT_MS} ms; its log:${log || " empty"}`;
-    const hint = describeMissingServices(this.world, this.#senders);
-    throw new Error(hint === undefined ? problem : `${problem}\n${hint}`);
+    const missing = listMissingServices(this.world, this.#senders);
+    throw new Error(missing.length === 0 ? problem : `${problem}\n${describeMissingServices(missing)}`);
   }
 }
 

@@ -61,7 +61,9 @@ export function collect<Value extends Json>(node: Node, isValue: (value: Json) =
 }
 
 runNode(server);
-runNode(server, { name: "my-broadcast" });
 runNode((node, { shape }) => node.log.info(shape satisfies "tree" | "grid"), {
+  name: "my-broadcast",
+  version: "1.0.0",
+  description: "Shares all values.",
   options: { shape: { type: "choice", choices: ["tree", "grid"], default: "tree", description: "A shape." } },
 });
