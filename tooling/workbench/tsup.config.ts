@@ -60,7 +60,7 @@ export const commandLine: Options = {
   },
 };
 
-/** The fonts of the HTML reports. The judge leaves them out, so that they repeat no run on Maelstrom. */
+/** The fonts of the HTML reports. The task `judge` omits them, so a change of font does not repeat the runs on Maelstrom. */
 async function buildFontFaces(): Promise<string> {
   const regular = await fontFace("Inter", 400, "inter-ui/web/Inter-Regular.woff2", import.meta.url);
   const semiBold = await fontFace("Inter", 600, "inter-ui/web/Inter-SemiBold.woff2", import.meta.url);

@@ -4,8 +4,10 @@ import { preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
 const RELEASED_TIERS = {
-  "test/released/*/!(node-logs).test.ts": "slow",
-  "test/released/*/node-logs.test.ts": "real",
+  "test/released/*/!(node-logs|which-program).test.ts": "slow",
+  "test/released/!(97e378c)/which-program.test.ts": "slow",
+  "test/released/0f13afb/node-logs.test.ts": "real",
+  "test/released/97e378c/which-program.test.ts": "real",
 };
 
 export default defineConfig(({ mode }) => {

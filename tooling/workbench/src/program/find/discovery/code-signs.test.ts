@@ -4,7 +4,6 @@ import { readCodeSigns } from "./code-signs.ts";
 test.each([
   ["broadcast", "narrowValues(broadcast, isNumber)"],
   ["kafka", "narrowValues(kafka, isNumber)"],
-  ["txn-rw-register", "narrowKeys(txnRwRegister, isNumber)"],
 ])("a node that serves a narrowed contract of %s shows its workload", (workload, contract) => {
   const text = `const workload = ${contract};\nnode.serve(workload, handlers);`;
   expect(readCodeSigns({ path: "server.ts", text }, []).workloads).toEqual([workload]);

@@ -57,7 +57,7 @@ const WORKLOAD_SIGNS: readonly (readonly [workload: string, request: string, def
   ["broadcast", "broadcast", /\bbroadcast\.(topology|broadcast)\b|(\.serve|\bnarrowValues)\(broadcast,/],
   ["g-counter", "add", /\bgCounter\.add\b|\.serve\(gCounter,/],
   ["kafka", "poll", /\bkafka\.poll\b|(\.serve|\bnarrowValues)\(kafka,/],
-  ["txn-rw-register", "txn", /\btxn\w*\.txn\b|(\.serve|\bnarrowKeys)\(txnRwRegister,/],
+  ["txn-rw-register", "txn", /\btxn\w*\.txn\b|\.serve\(txnRwRegister,/],
 ];
 
 /** Whether code can show that it serves a workload. `add`, for one, does not tell a set from a counter. */
