@@ -100,3 +100,21 @@ test("in a long partition, a follower pushes to its other peers in turn, one per
   }
   expect(extraRoutes.toSorted()).toEqual(["n6>n0", "n6>n2", "n6>n3", "n6>n4", "n6>n5"]);
 });
+
+test("two followers of the same hub do not send each other the entries that it has relayed", async () => {
+  const cluster = await createLogCluster(4, { intervalMs: 1_000, batchDelayMs: 100 });
+  const betweenFollowers: string[] = [];
+  cluster.dropMessages(({ src, dest, body }) => {
+    if (src === "n3" && dest === "n2") betweenFollowers.push(JSON.stringify(body));
+    return src === "n0" || dest === "n0";
+  });
+  await cluster.advance(30_000);
+  betweenFollowers.length = 0;
+  const value = 987_654_321;
+  cluster.node("n1").log.append(value);
+  await cluster.advance(30_000);
+
+  expect(cluster.node("n3").values).toEqual([value]);
+  expect(betweenFollowers).not.toEqual([]);
+  expect(betweenFollowers.filter((body) => body.includes(String(value)))).toEqual([]);
+});

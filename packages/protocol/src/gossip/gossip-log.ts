@@ -282,7 +282,15 @@ export class GossipLog<T extends Json> {
   #pushPastHub(): void {
     const now = this.node.runtime.now();
     const peer = this.#failover.chooseExtraPeer(this.peers, now);
-    if (peer !== undefined) this.#push(peer, now);
+    if (peer === undefined) return;
+    const hub = this.peers.find(({ id }) => id === this.#failover.hubId);
+    if (hub !== undefined) {
+      // Most such peers follow our hub too, so presume that they have its entries, instead of continuing from
+      // our last packet to them. A wrong guess costs one round trip.
+      peer.presumeVersion(hub.presumedVersion);
+      peer.link.rewind();
+    }
+    this.#push(peer, now);
   }
 
   /** One lost message must not cause a failover, and the next round may come too late to prevent that. */
