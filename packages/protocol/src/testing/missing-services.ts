@@ -21,17 +21,15 @@ export function describeMissingServices(missing: readonly string[]): string {
 }
 
 /**
- * Adds the hint to the message of an error whose text names a missing service. Any other error may be unrelated,
- * or be the one that a test of an outage expects. The `text` stays the one that the node sent.
+ * Adds the hint to the message of a timeout, or of an error that names a missing service. Any other error may be
+ * unrelated, or be the one that a test of an outage expects. The `text` stays the node's own.
  */
 export function explainError(error: RpcError, missing: readonly string[]): RpcError {
-  const named = missing.filter((name) => error.text?.includes(name));
-  if (named.length === 0) return error;
+  const isTimeout = error.codeName === "timeout";
+  const suspects = missing.filter((name) => isTimeout || error.text?.includes(name));
+  if (suspects.length === 0) return error;
+  const text = `${error.text ?? "no text"}\n${describeMissingServices(suspects)}`;
   // The stack repeats the message, so changing only the message would hide the hint from an uncaught error.
-  const explained = new RpcError(
-    error.code,
-    `${error.text}\n${describeMissingServices(named)}`,
-    error.fields,
-  );
+  const explained = new RpcError(error.code, text, error.fields);
   return Object.assign(explained, { text: error.text });
 }
