@@ -1,4 +1,4 @@
-/** What `glomers test` does with a program, its arguments and its store before a run begins. */
+/** `glomers test` checks a program, its arguments and its store before a run begins. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
