@@ -19,6 +19,7 @@ import {
   listOpenQuestions,
   type ProgramTable,
 } from "../challenges/assign/assign-programs.ts";
+import { rememberProgram } from "../challenges/assign/remember-program.ts";
 import { saveTable } from "../challenges/assign/save-table.ts";
 import { skipUnchanged } from "../challenges/assign/skip-unchanged.ts";
 import {
@@ -32,7 +33,6 @@ import { hintOption, printHint } from "../challenges/print/print-hint.ts";
 import { printList } from "../challenges/print/print-list.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
 import { renderProgramTable } from "../challenges/print/render-program-table.ts";
-import { rememberProgram } from "../challenges/run/prepare-program.ts";
 import { runRows } from "../challenges/run/run-rows.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";

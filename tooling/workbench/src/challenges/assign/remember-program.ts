@@ -1,0 +1,42 @@
+/** Remembers a program that the user has named, so that the next command needs no flag. */
+import type { Challenge } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { isWithin } from "../../program/files/project-files.ts";
+import { guessProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
+import { Folder } from "../../program/find/folder.ts";
+import { rememberPrograms } from "../../program/find/remembered.ts";
+import type { Program } from "../../program/program.ts";
+import { getGoal, getWorkload } from "../challenge-options.ts";
+import type { Assignment } from "./assign-programs.ts";
+
+/** Remembers a program that has been built, if the command line names it or its build. */
+export function rememberIfNamed(program: Program, rows: readonly Challenge[], context: Context): void {
+  const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
+  if (program.origin !== "named" && !hasNewBuild) return;
+  rememberProgram({ program, rows: selectRowsToRemember(program, rows, context) }, context);
+}
+
+/**
+ * A program from outside the folder does not replace the folder's own: someone who tries another's solution once
+ * would get its passes afterwards. A program with a build is made from this folder, wherever the build puts it.
+ */
+function selectRowsToRemember(
+  { subject, path }: Program,
+  rows: readonly Challenge[],
+  context: Context,
+): readonly Challenge[] {
+  if (subject.build !== undefined || isWithin(path, context.directory)) return rows;
+  const folder = new Folder(context);
+  return rows.filter((row) => !("subject" in guessProgram(NO_FLAGS, getGoal(row), folder)));
+}
+
+export function rememberProgram({ program, rows }: Assignment, context: Context): void {
+  if (rows.length === 0) return;
+  const entries = rows.map((row) => ({ row: row.id, workload: getWorkload(row), subject: program.entry }));
+  try {
+    rememberPrograms(entries, context);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    context.output.printError(`note: the program cannot be remembered for the next time: ${reason}`);
+  }
+}
