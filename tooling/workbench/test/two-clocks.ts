@@ -7,6 +7,7 @@ import { runChallenge } from "../src/challenges/run/run-challenge.ts";
 import type { ChallengeTask } from "../src/challenges/run/task.ts";
 import { createTwoClockRunner } from "../src/challenges/run/two-clocks.ts";
 import { Interruption } from "../src/cli/interruption.ts";
+import { createProgram } from "../src/program/program.ts";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 
 /** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official run about 100. */
@@ -72,8 +73,10 @@ function createContext(directory: string) {
 
 export async function runEcho(directory: string, file = "node.mjs", changes: Partial<ChallengeTask> = {}) {
   const notices: string[] = [];
+  const task = createTask(SHORT_ECHO, file, changes);
   const result = await runChallenge(
-    createTask(SHORT_ECHO, file, changes),
+    task,
+    createProgram(task.subject, { directory }),
     createContext(directory),
     (progress) => {
       if (progress.notice !== undefined) notices.push(progress.notice);

@@ -19,7 +19,7 @@ import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-o
 import { announceProgram } from "../program/describe-program.ts";
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
-import { resolveProgram } from "../program/program.ts";
+import { resolveProgram } from "../program/resolve-program.ts";
 import { resultOptions } from "../result/options.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { OPT_IN_FAULTS, SWEEP_FAULTS, type SweepFault } from "../sweep/swarm.ts";

@@ -32,6 +32,7 @@ import type { Executable } from "./executable.ts";
 import { findBin, GENERATED_NODES } from "./find/package-manifest.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
+import { RUNTIMES } from "./runtimes/detect.ts";
 import { createSelfTestRunner } from "./self-test.ts";
 
 /** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */
@@ -94,7 +95,7 @@ export async function resolveSubject(
     }
     const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, spareWorker);
     watch?.lendWorker(pool);
-    return { kind: "guest", pool };
+    return { kind: "guest", pool, runtime: RUNTIMES[program.language] };
   } catch (error) {
     if (!keepsWorker) spareWorker?.end();
     if (error instanceof InvalidValue) throw invalidOptionError("--module", file, error.message, error);

@@ -1,10 +1,16 @@
 import type { Server } from "@gossip-glomers/engine";
 import type { GuestPool, SourceRoot } from "@gossip-glomers/guests/node";
 import type { Executable } from "./executable.ts";
+import type { Runtime } from "./runtimes/runtime.ts";
 
 /** The code that a command line names: an executable at its absolute path, or a guest with its workers. */
-export type ResolvedSubject =
-  ({ readonly kind: "bin" } & Executable) | { readonly kind: "guest"; readonly pool: GuestPool };
+export type ResolvedSubject = ({ readonly kind: "bin" } & Executable) | ResolvedGuest;
+
+export interface ResolvedGuest {
+  readonly kind: "guest";
+  readonly pool: GuestPool;
+  readonly runtime: Runtime;
+}
 
 /** A server that `simulate` or `demo` has as a function. That cannot be sent to a worker, so it runs in this thread. */
 export interface FunctionSubject {

@@ -13,7 +13,7 @@ import { getStatus, hasFailed, type RunResult, type TestOptions } from "@gossip-
 import { toExperimentsFile } from "@gossip-glomers/engine/stored";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { listFaultNames, selectUnofficial, withoutFaults } from "./fault-options.ts";
-import { type CompletedRun, runTrial } from "./run-test.ts";
+import { type CompletedRun, runForVerdict } from "./run-test.ts";
 import { vary } from "./test.ts";
 
 type TryVariant = (options: TestOptions) => Promise<Trial>;
@@ -33,7 +33,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     nemesisTurns: listNemesisTurns(outcome.events),
   };
   const controls = { signal, baseline, omitsSourceLines: true, mutesOutput: true };
-  const runVariant = (variant: TestOptions) => runTrial(vary(run, { options: variant }), controls);
+  const runVariant = (variant: TestOptions) => runForVerdict(vary(run, { options: variant }), controls);
   const tryVariant: TryVariant = async (variant) => classify(await runVariant(variant), run);
   // A guest's thread makes the first repeat while this one computes the findings.
   const faultlessTrial = faults.length === 0 ? null : runVariant(withoutFaults(options, faults));

@@ -10,7 +10,7 @@ import {
   type CompletedRun,
   defersSourceLines,
   type RunControls,
-  runTrial,
+  runForVerdict,
   withSourceLines,
 } from "./run-test.ts";
 import { type Test, type TestCase, withSubjectDefaults } from "./test.ts";
@@ -76,7 +76,7 @@ export async function runIntoStore(
     store.write(event);
     controls.trace?.write(event);
   };
-  const run = await runTrial(test, { ...controls, trace: { write } }).catch((error: unknown) => {
+  const run = await runForVerdict(test, { ...controls, trace: { write } }).catch((error: unknown) => {
     if (error instanceof WorkloadError) store.finish(createCrashedOutcome([], error.message).results);
     store.close();
     throw error;
@@ -104,7 +104,7 @@ export async function runInMemory(
   controls: RunControls,
   storeConfig: StoreConfig,
 ): Promise<UnsavedRun> {
-  const run = await runTrial(test, controls);
+  const run = await runForVerdict(test, controls);
   return { run, save: (explained = run) => storeRun(explained, storeConfig), close() {} };
 }
 

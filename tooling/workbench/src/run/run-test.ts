@@ -35,7 +35,7 @@ import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
 /** The engine's `RunConfig` without the fields that depend on the kind of subject. */
 export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /** Whether messages go without the lines that sent them. In `runTrial`, the default is `hasCostlyLines`. */
+  /** Whether messages go without the lines that sent them. In `runForVerdict`, the default is `hasCostlyLines`. */
   readonly omitsSourceLines?: boolean;
   /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
   readonly mutesOutput?: boolean;
@@ -65,12 +65,12 @@ export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
 
 /** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
-  const run = await runTrial(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
+  const run = await runForVerdict(test, { ...controls, omitsSourceLines: defersSourceLines(test.subject) });
   return withSourceLines(run, controls);
 }
 
 /** Like `runTest`, for one of many runs, which nobody may read. It is spared the source lines if they are costly. */
-export async function runTrial(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
+export async function runForVerdict(given: Test, controls: RunControls = {}): Promise<CompletedRun> {
   const test = withSubjectDefaults(given);
   const again = controls.again ?? buildTestCommand(test.options, test.seed, getCliName());
   const omitsSourceLines = hasCostlyLines(test.subject) && controls.omitsSourceLines !== false;

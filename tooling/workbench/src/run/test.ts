@@ -57,7 +57,7 @@ export function withSubjectDefaults(test: Test): Test {
 
 /** Whether the subject has goroutines or threads, to which `--preempt` applies. */
 export function isPreemptible(subject: TestSubject): boolean {
-  return subject.kind === "guest" && ["go", "python", "rust"].includes(subject.pool.language);
+  return subject.kind === "guest" && subject.runtime.isPreemptible;
 }
 
 /** Returns a note if `--preempt` was given for JavaScript. The options have their own note for `--bin`. */

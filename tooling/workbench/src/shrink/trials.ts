@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import { setImmediate } from "node:timers/promises";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { TraceEvent } from "@gossip-glomers/history";
-import { type CompletedRun, type RunControls, runTrial } from "../run/run-test.ts";
+import { type CompletedRun, type RunControls, runForVerdict } from "../run/run-test.ts";
 import { type Test, type TestCase, vary } from "../run/test.ts";
 
 /** Runs in real time mostly wait, so many share a core. */
@@ -119,7 +119,7 @@ export class Trials {
     const test = vary(this.#original, candidate);
     const result = await (this.isDeterministic
       ? this.#runWithinBudget(test)
-      : runTrial(test, this.#controls));
+      : runForVerdict(test, this.#controls));
     return result !== null && this.#showsFailure(result.outcome) ? result : null;
   }
 
@@ -147,7 +147,7 @@ export class Trials {
     };
     const timer = setInterval(abortIfOverdue, BUDGET_CHECK_INTERVAL_MS);
     try {
-      const run = await runTrial(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
+      const run = await runForVerdict(test, { ...this.#controls, signal, trace: { write }, beforeJudging });
       // A node that hangs has few events, but takes longer than all other trials together.
       if (run.outcome.kind === "crashed" && run.outcome.hasExceededLimit)
         this.#eventCount += this.#budget.events ?? 0;

@@ -19,7 +19,7 @@ import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/t
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
 import { failureCause } from "../run/cause.ts";
 import { createEventLogger } from "../run/event-logger.ts";
-import { type CompletedRun, runTrial, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
 import { SWEEP_FAULTS, Swarm, type SweepRange } from "../sweep/swarm.ts";
 import { assertInvariants, loadInvariants } from "../workload/load-invariants.ts";
 import type * as api from "./api.ts";
@@ -62,7 +62,7 @@ export const simulate: typeof api.simulate = async (server, options, also) => {
     const run = swarm.draw(seed);
     const invariants = options.invariants ?? (await loadInvariants(run.invariantsFile, process.cwd()));
     const test = { subject, workload, invariants, options: run, seed };
-    const result = await runTrial(test, { trace: createEventLogger(run, writeToStderr) });
+    const result = await runForVerdict(test, { trace: createEventLogger(run, writeToStderr) });
     const { outcome } = result;
     if (outcome.kind === "crashed" || failureCause(outcome) !== null)
       throw await explainRun(result, uncaughtErrors[0]);

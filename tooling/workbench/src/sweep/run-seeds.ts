@@ -8,7 +8,7 @@ import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
 import { screenGuests } from "../run/run-guests.ts";
-import { type CompletedRun, hasCostlyLines, runTrial, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, hasCostlyLines, runForVerdict, withSourceLines } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 
 /** Processes in real time are mostly idle. */
@@ -40,7 +40,7 @@ export async function runSeeds(
   if (subject.kind === "bin") {
     const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
     await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
-      onResult(await runTrial({ ...code, ...drawCase(seed) }, { signal }));
+      onResult(await runForVerdict({ ...code, ...drawCase(seed) }, { signal }));
     });
     return;
   }

@@ -2,7 +2,7 @@ import type { Finding } from "@gossip-glomers/diagnostics";
 import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import type { Verification } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { listFaultNames, withoutFaults } from "../../src/run/fault-options.ts";
-import { type CompletedRun, runTrial } from "../../src/run/run-test.ts";
+import { type CompletedRun, runForVerdict } from "../../src/run/run-test.ts";
 import { vary } from "../../src/run/test.ts";
 
 /** Repeats the experiment, and looks for each finding that speaks of its result. */
@@ -23,7 +23,7 @@ export async function verifyExperiments(
   const { events } = run.outcome;
   const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
   const options = withoutFaults(run.options, listFaultNames(run.options));
-  const { outcome } = await runTrial(vary(run, { options }), { baseline });
+  const { outcome } = await runForVerdict(vary(run, { options }), { baseline });
   const repeated = outcome.kind === "crashed" ? [] : outcome.judged.findings;
   const recurs = ({ kind }: Finding) =>
     repeated.some((other) => other.kind === kind && other.severity === "error");

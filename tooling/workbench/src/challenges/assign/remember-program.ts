@@ -5,12 +5,12 @@ import { isWithin } from "../../program/files/project-files.ts";
 import { guessProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
 import { rememberPrograms } from "../../program/find/remembered.ts";
-import type { Program } from "../../program/program.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { getGoal, getWorkload } from "../challenge-options.ts";
 import type { Assignment } from "./assign-programs.ts";
 
 /** Remembers a program that has been built, if the command line names it or its build. */
-export function rememberIfNamed(program: Program, rows: readonly Challenge[], context: Context): void {
+export function rememberIfNamed(program: BuiltProgram, rows: readonly Challenge[], context: Context): void {
   const hasNewBuild = context.argv.some((word) => /^--build(=|$)/.test(word));
   if (program.origin !== "named" && !hasNewBuild) return;
   rememberProgram({ program, rows: selectRowsToRemember(program, rows, context) }, context);
@@ -21,7 +21,7 @@ export function rememberIfNamed(program: Program, rows: readonly Challenge[], co
  * would get its passes afterwards. A program with a build is made from this folder, wherever the build puts it.
  */
 function selectRowsToRemember(
-  { subject, path }: Program,
+  { subject, path }: BuiltProgram,
   rows: readonly Challenge[],
   context: Context,
 ): readonly Challenge[] {

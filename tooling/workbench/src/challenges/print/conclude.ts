@@ -14,8 +14,8 @@ import { formatSubject } from "../../program/describe-program.ts";
 import { formatCommand } from "../../program/find/ask-for-program.ts";
 import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
-import type { Program } from "../../program/program.ts";
 import { formatPythonProcess } from "../../program/python-process.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
@@ -102,7 +102,7 @@ function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
 /** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
 function listRealTimeCommand(
   { id }: Challenge,
-  { subject, path }: Program,
+  { subject, path }: BuiltProgram,
   { directory }: Context,
 ): readonly string[] {
   const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
@@ -135,7 +135,7 @@ interface Failure {
 
 /** Returns the last lines after a row that has not passed: its verdict, and the command that repeats it. */
 export async function concludeFailure(
-  program: Program,
+  program: BuiltProgram,
   { result, test: { verdict, findings }, decided, isBrief, isExplained, seed, sharedWords }: Failure,
   context: Context,
 ): Promise<readonly string[]> {

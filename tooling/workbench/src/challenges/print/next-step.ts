@@ -13,7 +13,7 @@ import type { Context } from "../../cli/context.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
-import type { Program } from "../../program/program.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
 import { getGoal, getWorkload } from "../challenge-options.ts";
@@ -65,7 +65,7 @@ export interface SharedWords {
 /** Returns null after the last challenge. */
 export function planNextStep(
   passed: Challenge,
-  program: Pick<Program, "entry" | "origin" | "path">,
+  program: Pick<BuiltProgram, "entry" | "origin" | "path">,
   shared: SharedWords,
   context: Surroundings,
 ): NextStep | null {
@@ -78,7 +78,7 @@ export function planNextStep(
 export function buildStepCommand(
   passed: Challenge,
   next: Challenge,
-  program: Pick<Program, "entry" | "origin" | "path">,
+  program: Pick<BuiltProgram, "entry" | "origin" | "path">,
   shared: SharedWords,
   context: Surroundings,
 ): string {
@@ -111,7 +111,7 @@ export function listLaterRows(row: Challenge): readonly Challenge[] {
 function listNextWords(
   passed: Challenge,
   next: Challenge,
-  { entry, origin }: Pick<Program, "entry" | "origin">,
+  { entry, origin }: Pick<BuiltProgram, "entry" | "origin">,
   { store, args }: SharedWords,
   context: Surroundings,
 ): readonly string[] | null {

@@ -4,7 +4,7 @@ import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
 import { describeRun } from "../../result/describe-run.ts";
 import { hasTimedOut, watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
-import { type CompletedRun, type RunControls, runTrial } from "../../run/run-test.ts";
+import { type CompletedRun, type RunControls, runForVerdict } from "../../run/run-test.ts";
 import { type Test, vary } from "../../run/test.ts";
 
 interface ExaminedRun {
@@ -19,10 +19,10 @@ export async function findLimitOfVirtualTime(
 ): Promise<RealTimeNeed | undefined> {
   const { subject, outcome } = run;
   if (outcome.kind === "crashed") return outcome.realTimeNeed;
-  const isServer = subject.kind === "guest" && subject.pool.language === "server";
+  const mayHideRealIo = subject.kind === "guest" && subject.runtime.mayHideRealIo;
   const hasEndedEarly = outcome.judged.interrupted !== null;
-  if (!isServer || !mayBeDueToSilence({ run, evidence }) || hasEndedEarly) return undefined;
-  const repeat = await runTrial(vary(run, {}), { signal, stopsAtRealIo: true, mutesOutput: true });
+  if (!mayHideRealIo || !mayBeDueToSilence({ run, evidence }) || hasEndedEarly) return undefined;
+  const repeat = await runForVerdict(vary(run, {}), { signal, stopsAtRealIo: true, mutesOutput: true });
   return repeat.outcome.kind === "crashed" ? repeat.outcome.realTimeNeed : undefined;
 }
 
@@ -66,7 +66,12 @@ async function endsInCrash(
 ): Promise<boolean> {
   const crashWatch = watchForCrash();
   const signal = AbortSignal.any([controls.signal, crashWatch.signal]);
-  const { outcome } = await runTrial(test, { ...controls, signal, trace: crashWatch, mutesOutput: true });
+  const { outcome } = await runForVerdict(test, {
+    ...controls,
+    signal,
+    trace: crashWatch,
+    mutesOutput: true,
+  });
   return getStatus(outcome) === "crashed";
 }
 

@@ -13,6 +13,7 @@ import { killMarked, markNodes } from "@gossip-glomers/simulator/node";
 import type { Context } from "../../cli/context.ts";
 import { interruptOnDisconnect, receiveTask, serveOnlyTask } from "../../process/child-side.ts";
 import { requestOnlyTask, sendTask } from "../../process/parent-side.ts";
+import { createProgram } from "../../program/program.ts";
 import { TailBuffer } from "../../tail-buffer.ts";
 import { type ChallengeResult, createErrorResult } from "../challenge-result.ts";
 import type { ProgressListener, RowProgress } from "./row-progress.ts";
@@ -71,6 +72,8 @@ export async function runChallengeForParent(context: Context): Promise<void> {
       const answer = await receiveTask<boolean>(context.interruption.signal);
       return answer?.task === true;
     }
-    return runChallenge(task, { ...context, isWorthShrinking }, notify).finally(stopListening);
+    // The parent has run the build command.
+    const program = createProgram(task.subject, context);
+    return runChallenge(task, program, { ...context, isWorthShrinking }, notify).finally(stopListening);
   });
 }

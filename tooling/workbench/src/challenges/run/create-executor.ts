@@ -8,7 +8,6 @@ import {
   toSubjectArguments,
   toTestArguments,
 } from "@gossip-glomers/engine";
-import { BUDGETS } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { getCliName } from "../../cli/cli-name.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
@@ -76,7 +75,7 @@ export function createExecutor(
       signal: AbortSignal.any(signals),
       endsAtFatalMistake: planned.endsAtFatalMistake === true && !runsToEnd,
       maxMessages: planned.budget?.maxMessages,
-      budget: hasBudget && subject.kind === "guest" ? BUDGETS[subject.pool.language] : undefined,
+      budget: hasBudget && subject.kind === "guest" ? subject.runtime.budget : undefined,
       beforeJudging,
       observer,
       trace: { write },

@@ -3,8 +3,7 @@ import { needsRealTime } from "@gossip-glomers/engine";
 import { isGoProgram, isPythonProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../../cli/context.ts";
 import { showBuild } from "../../program/build-program.ts";
-import { type Program, resolveProgram } from "../../program/program.ts";
-import { buildForRealTime } from "../../program/real-time-form.ts";
+import { type BuiltProgram, resolveProgram } from "../../program/resolve-program.ts";
 import type { Assignment } from "../assign/assign-programs.ts";
 import { rememberIfNamed } from "../assign/remember-program.ts";
 import { addOlderDigests, listPasses } from "../passed-rows.ts";
@@ -18,7 +17,7 @@ export async function prepareProgram(
   { program: chosen, rows }: Assignment,
   { store, isVirtualOnly }: { readonly store: string; readonly isVirtualOnly: boolean },
   context: Context,
-): Promise<Program> {
+): Promise<BuiltProgram> {
   const program = await resolveProgram(chosen, store, context);
   const { origin, subject, path, inputs } = program;
   const passes =
@@ -26,7 +25,7 @@ export async function prepareProgram(
   const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
 
   // Loaded now, a guest that does not compile is a bad argument. Loaded by its rows, it fails each of them.
-  const compile = () => compileGuest(program, isVirtualOnly, context);
+  const compile = () => compileGuest(program, isVirtualOnly);
   const isFromFolder = origin === "guessed" || origin === "configured";
   // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
   if (subject.kind === "module" && isGoProgram(path)) await showBuild(compile, origin !== "named", context);
@@ -36,7 +35,7 @@ export async function prepareProgram(
   return { ...program, inputs: comparableInputs };
 }
 
-async function compileGuest(program: Program, isVirtualOnly: boolean, { directory }: Context): Promise<void> {
+async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Promise<void> {
   try {
     await program.load();
   } catch (error) {
@@ -44,6 +43,6 @@ async function compileGuest(program: Program, isVirtualOnly: boolean, { director
     if (!needsRealTime(error) && program.guess?.isTemplate && isPythonProgram(program.path)) return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
     // Each row will move to real time, so it is that build which must succeed.
-    await buildForRealTime(program.subject, directory);
+    await program.loadProcess();
   }
 }

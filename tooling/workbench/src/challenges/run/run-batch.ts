@@ -5,7 +5,7 @@ import { relative } from "node:path";
 import { type Challenge, OptionError } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { isCommandLine } from "../../program/command-line.ts";
-import type { Program } from "../../program/program.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "../challenge-result.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { runChallengeInChild } from "./child-process.ts";
@@ -22,7 +22,7 @@ const JOBS_PER_CORE = 1.5;
 
 interface RowJob {
   readonly row: Challenge;
-  readonly program: Program;
+  readonly program: BuiltProgram;
 }
 
 interface RunOptions
@@ -82,7 +82,7 @@ export async function runBatch(
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await isWorthShrinking(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
-      return await runHere(task, rowContext, listener, { load: program.load, postpone });
+      return await runHere(task, program, rowContext, listener, { postpone });
     } finally {
       recordOutcome(false);
     }
@@ -113,12 +113,13 @@ async function addReports(
 
 async function runHere(
   task: ChallengeTask,
+  program: BuiltProgram,
   context: RowContext,
   onProgress: ProgressListener,
   local: LocalOptions,
 ): Promise<ChallengeResult> {
   try {
-    return await runChallenge(task, context, onProgress, local);
+    return await runChallenge(task, program, context, onProgress, local);
   } catch (error) {
     if (error instanceof OptionError) return createErrorResult(error.message);
     throw error;
@@ -127,7 +128,7 @@ async function runHere(
 
 function describeTask(
   row: Challenge,
-  { subject, path, origin, guess }: Program,
+  { subject, path, origin, guess }: BuiltProgram,
   { seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {

@@ -2,8 +2,7 @@
 import { decide, findRealTimeNeed, planRuns, type Subject } from "@gossip-glomers/engine";
 import { displayPath } from "../../files.ts";
 import { detectFalseStart } from "../../program/find/wrong-guess.ts";
-import { buildForRealTime } from "../../program/real-time-form.ts";
-import { resolveSubject } from "../../program/resolve-subject.ts";
+import type { Program } from "../../program/program.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
 import { type ChallengeResult, EMPTY_REPORT, type Report } from "../challenge-result.ts";
 import { createExecutor } from "./create-executor.ts";
@@ -17,8 +16,6 @@ import { addWarning, keepReplacedRuns } from "./warnings.ts";
 export type Explain = (onProgress: ProgressListener) => Promise<Report>;
 
 export interface LocalOptions {
-  /** Loads the task's program once for all rows in this process. */
-  readonly load?: () => Promise<TestSubject>;
   /** Takes the explanation of a failure, to be made later. The result's report is then empty. */
   readonly postpone?: ((explain: Explain) => void) | undefined;
 }
@@ -26,14 +23,14 @@ export interface LocalOptions {
 /** @throws {OptionError} if the program or module cannot be started */
 export async function runChallenge(
   task: ChallengeTask,
+  program: Program,
   context: RowContext,
   onProgress: ProgressListener,
-  { load, postpone }: LocalOptions = {},
+  { postpone }: LocalOptions = {},
 ): Promise<ChallengeResult> {
   const { row, isOfficialOnly } = task;
   const { signal } = context.interruption;
-  const loadHere = () => resolveSubject(task.subject, context.directory, context.watch);
-  const runner = await openRunner(task, load ?? loadHere, context, onProgress);
+  const runner = await openRunner(task, program, context, onProgress);
   const runs = await executePlan(planRuns(row, { isOfficialOnly }), runner, signal);
   if (signal.aborted) {
     for (const run of runs) run.close();
@@ -67,7 +64,7 @@ export async function runChallenge(
 /** @throws {OptionError} if the program or module cannot be started */
 async function openRunner(
   task: ChallengeTask,
-  load: () => Promise<TestSubject>,
+  program: Program,
   context: RowContext,
   onProgress: ProgressListener,
 ): Promise<Runner> {
@@ -81,13 +78,13 @@ async function openRunner(
   }
 
   async function openRealTime(): Promise<Runner> {
-    const subject = await buildForRealTime(task.subject, directory);
-    return createRunnerFor(subject, await resolveSubject(subject, directory));
+    const { subject, resolved } = await program.loadProcess();
+    return createRunnerFor(subject, resolved);
   }
 
   const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
   try {
-    const runner = createRunnerFor(task.subject, await load());
+    const runner = createRunnerFor(task.subject, await program.load());
     if (!mayMove) return runner;
     return createTwoClockRunner({
       virtual: runner,

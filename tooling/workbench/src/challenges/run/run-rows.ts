@@ -7,7 +7,7 @@ import { prepareStore } from "../../files.ts";
 import { formatSubject, printChoice } from "../../program/describe-program.ts";
 import { type FalseStart, findFallback, isKnownNode } from "../../program/find/wrong-guess.ts";
 import { isUnedited } from "../../program/inputs/snapshot.ts";
-import type { Program } from "../../program/program.ts";
+import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengeResults } from "../challenge-result.ts";
 import type { ChallengesOptions } from "../command-options.ts";
@@ -19,7 +19,7 @@ import { sortByRow, tabulateRows } from "./tabulate.ts";
 import { moveUnsupportedRust } from "./unsupported-rust.ts";
 
 export interface TestedProgram extends Assignment {
-  readonly program: Program;
+  readonly program: BuiltProgram;
   readonly results: readonly RowResult[];
   readonly attempts: ChallengeResults;
   /** Set if the program was our guess, and its results say nothing about a solution. */
@@ -142,7 +142,7 @@ function tabulateProgram(
 
 /** Returns null if the program is known to be a node: from the folder, or because it has started in some row. */
 function findFalseStart(
-  program: Program,
+  program: BuiltProgram,
   results: readonly RowResult[],
   attempts: ChallengeResults,
 ): FalseStart | null {

@@ -1,0 +1,57 @@
+/** Runs the build command of a chosen program, and records which version of its inputs was built. */
+import { resolve } from "node:path";
+import { needsRealTime } from "@gossip-glomers/engine";
+import type { Context } from "../cli/context.ts";
+import { buildProgram, showBuild } from "./build-program.ts";
+import { isRustProgram } from "./cargo/find-binary.ts";
+import type { ChosenProgram } from "./find/choose-program.ts";
+import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
+import { createProgram, type Program } from "./program.ts";
+import { resolveSubjectPath } from "./resolve-subject.ts";
+
+/** A program whose build has succeeded. */
+export interface BuiltProgram extends ChosenProgram, Program {
+  /** The absolute path of its entry file, Go package or executable. */
+  readonly path: string;
+  /** The version that was built. Null if its passes are not stored. */
+  readonly inputs: InputSnapshot | null;
+}
+
+/**
+ * @param store - the absolute path of the store that keeps its passes, or null if there are none to keep
+ * @throws {OptionError} if the build fails, or the program does not exist
+ */
+export async function resolveProgram(
+  chosen: ChosenProgram,
+  store: string | null,
+  context: Context,
+): Promise<BuiltProgram> {
+  const { directory } = context;
+  const isSolution = chosen.origin === "solutions";
+  const takeSnapshot = async () =>
+    store === null || isSolution ? null : snapshotInputs(chosen.subject, store, context);
+
+  const beforeBuild = await takeSnapshot();
+  const subject = await buildProgram(chosen, context);
+
+  // A solution that cannot be started fails its own rows, when it is loaded.
+  const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
+  const program = createProgram(subject, context);
+  // Cargo may take minutes, and writes a lockfile, so it counts as a build.
+  const isCargo = subject.kind === "module" && isRustProgram(path);
+  if (isCargo) await showBuild(program.load, true, context).catch(ignoreRealTimeNeed);
+
+  let inputs = beforeBuild;
+  if (beforeBuild !== null && (subject.build !== undefined || isCargo)) {
+    // A build may add inputs, such as a lockfile. After an edit during it, nobody knows which version was built.
+    const wasEdited = !isUnedited(beforeBuild);
+    inputs = await takeSnapshot();
+    if (inputs !== null && wasEdited) inputs = { ...inputs, digest: null };
+  }
+  return { ...chosen, ...program, path, inputs };
+}
+
+/** `load` fails in the same way for its next caller, who may move to real time. */
+function ignoreRealTimeNeed(error: unknown): void {
+  if (!needsRealTime(error)) throw error;
+}
