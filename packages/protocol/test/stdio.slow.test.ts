@@ -217,10 +217,13 @@ describe("options", () => {
   });
 });
 
-describe("a program without a name, version or description", () => {
+describe.each([
+  ["runServer", "test/nodes/echo-node.ts"],
+  ["runNode in JavaScript", "test/nodes/untyped-node.ts"],
+])("a program that gives %s no name, version or description", (_caller, entry) => {
   let echoBin: Bundle;
   beforeAll(async () => {
-    echoBin = await bundle("test/nodes/echo-node.ts");
+    echoBin = await bundle(entry);
   });
   afterAll(() => echoBin.remove());
 

@@ -54,7 +54,7 @@ import { Deadline, linKv, linTso, lwwKv, seqKv } from "@gossip-glomers/kv-client
 import { attachServices } from "@gossip-glomers/kv-client/testing";
 import { broadcast, echo, gCounter, linKvWorkload, uniqueIds } from "@gossip-glomers/protocol";
 import { isRpcError, type Json, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
-import { runNode } from "@gossip-glomers/protocol/stdio";
+import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
 import { expect } from "vitest";
 import { z } from "zod";
@@ -83,7 +83,7 @@ test.each([
     library: "protocol",
     names:
       "Node onInit serve on send rpc quorum after every sleep message RpcError isRpcError runNode " +
-      "probe cluster request restart",
+      "runServer probe cluster request restart",
   },
   { library: "kv-client", names: "linKv cas update seqKv lwwKv linTso Deadline attachServices" },
 ])("the main names of $library have an @example, and each compiles", async ({ library, names }) => {

@@ -40,7 +40,7 @@ export interface NodeOptions {
 }
 
 /**
- * One member of the cluster. A program gets it from `runNode`, and registers its handlers on it.
+ * One member of the cluster. A program gets it from `runServer` or `runNode`, and registers its handlers.
  *
  * @example
  * ```ts

@@ -2,5 +2,5 @@ export type * from "./deprecated.ts";
 export type { ProgramInfo } from "./help.ts";
 export { type ParsedArguments, readArguments } from "./read-arguments.ts";
 export { type Flags, readOptions, UsageError } from "./read-options.ts";
-export { type Program, runNode } from "./run-node.ts";
+export { type Program, runNode, runServer } from "./run-node.ts";
 export { type RunningNode, type Streams, serveStreams } from "./serve-streams.ts";

@@ -1,4 +1,4 @@
-/** The entry point of a node's executable. */
+/** The entry points of a node's executable. */
 import { describeError } from "../log/describe-error.ts";
 import { LOG_LEVELS } from "../log/logger.ts";
 import type { Node } from "../node/node.ts";
@@ -28,9 +28,11 @@ const BUILT_IN_OPTIONS: { readonly logLevel: ChoiceOption<LogLevel> } = {
 const DEFAULT_HELP_COLUMNS = 100;
 
 /**
- * Runs a node on this process's stdin and stdout until stdin ends. Options come from the command line and the
- * environment. An invalid variable may be meant for another program, so it causes only a warning, and its
- * option gets the default.
+ * Runs a node on this process's stdin and stdout until stdin ends. If your program needs no name, version or
+ * options, call {@link runServer} instead: `runServer(server)`.
+ *
+ * Options come from the command line and the environment. An invalid variable may be meant for another
+ * program, so it causes only a warning, and its option gets the default.
  *
  * Exit codes:
  * - 0 after stdin has ended and running handlers have finished, and after `--help` or `--version`;
@@ -40,38 +42,51 @@ const DEFAULT_HELP_COLUMNS = 100;
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
- * @param program The options, and the texts for `--help` and `--version`. It may be left out. It is a rest
- * parameter, so that a function that requires both arguments can stand in for `runNode`.
+ * @param program The options, and the texts for `--help` and `--version`.
  *
  * @example
  * ```ts
- * runNode((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }));
+ * runNode((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }), {
+ *   name: "my-echo",
+ *   version: "1.0.0",
+ *   description: "Replies with the same value.",
+ * });
  * ```
  */
 export function runNode<const O extends Options = Record<never, never>>(
   setup: (node: Node, options: ValuesOf<O>) => void,
-  ...program: Program<O>[]
-): void;
-/** As the last signature, this is the one that `Parameters<typeof runNode>` sees. */
-export function runNode<const O extends Options = Record<never, never>>(
-  setup: (node: Node, options: ValuesOf<O>) => void,
   program: Program<O>,
-): void;
-export function runNode<O extends Options>(
-  setup: (node: Node, options: ValuesOf<O>) => void,
-  program: Program<O> = describeUnnamedProgram(),
 ): void {
-  main(setup, program).catch((error: unknown) => {
+  // A caller in JavaScript may leave `program` out. The type cannot allow that: an optional parameter or an
+  // overload would break code that wraps `runNode` or stands in for it.
+  const described: Program<O> = program ?? describeUnnamedProgram();
+  const { name } = described;
+  main(setup, described).catch((error: unknown) => {
     // If stderr is closed too, the exit code must still report the original error.
     process.stderr.on("error", () => {});
     if (error instanceof UsageError) {
-      process.stderr.write(`${program.name}: ${error.message}; see ${program.name} --help\n`);
+      process.stderr.write(`${name}: ${error.message}; see ${name} --help\n`);
       process.exitCode = 2;
     } else {
-      process.stderr.write(`${program.name}: the node could not be started: ${describeError(error)}\n`);
+      process.stderr.write(`${name}: the node could not be started: ${describeError(error)}\n`);
       process.exitCode = 1;
     }
   });
+}
+
+/**
+ * Runs a node on this process's stdin and stdout, like {@link runNode}, for a program that has no options of
+ * its own. `--help` names the program after its file.
+ *
+ * @param server Registers the handlers.
+ *
+ * @example
+ * ```ts
+ * runServer((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }));
+ * ```
+ */
+export function runServer(server: (node: Node) => void): void {
+  runNode((node) => server(node), describeUnnamedProgram());
 }
 
 function describeUnnamedProgram(): ProgramInfo {

@@ -1,5 +1,5 @@
-/** The smallest echo node that uses `runNode`, for tests and benchmarks. */
+/** The smallest echo node that uses `runServer`, for tests and benchmarks. */
 import { echo } from "@gossip-glomers/protocol";
-import { runNode } from "@gossip-glomers/protocol/stdio";
+import { runServer } from "@gossip-glomers/protocol/stdio";
 
-runNode((node) => node.serve(echo, { echo: ({ echo }) => ({ echo }) }));
+runServer((node) => node.serve(echo, { echo: ({ echo }) => ({ echo }) }));

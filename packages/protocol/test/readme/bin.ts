@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // bin.ts
-import { runNode } from "@gossip-glomers/protocol/stdio";
+import { runServer } from "@gossip-glomers/protocol/stdio";
 import { server } from "./server.ts";
 
-runNode(server);
+runServer(server);

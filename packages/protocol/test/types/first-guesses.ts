@@ -1,6 +1,6 @@
 /** The code that a TypeScript user writes first. All of it must compile. */
 import { broadcast, gSet, type Json, kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
-import { runNode } from "@gossip-glomers/protocol/stdio";
+import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
 
 const numbers = narrowValues(broadcast, (value) => typeof value === "number");
@@ -60,7 +60,7 @@ export function collect<Value extends Json>(node: Node, isValue: (value: Json) =
   return values;
 }
 
-runNode(server);
+runServer(server);
 runNode((node, { shape }) => node.log.info(shape satisfies "tree" | "grid"), {
   name: "my-broadcast",
   version: "1.0.0",

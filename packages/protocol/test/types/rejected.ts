@@ -8,7 +8,7 @@ import {
   type Node,
   narrowValues,
 } from "@gossip-glomers/protocol";
-import { runNode } from "@gossip-glomers/protocol/stdio";
+import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import type { TestNode } from "@gossip-glomers/protocol/testing";
 import { z } from "zod";
 
@@ -115,6 +115,8 @@ narrowValues(gCounter, (value) => typeof value === "number");
 narrowValues(broadcast, Number.isInteger);
 
 // error: Property 'rounds' does not exist
-runNode((_node, { rounds }) => rounds);
+runNode((_node, { rounds }) => rounds, { name: "echo", version: "1.0.0", description: "No options." });
+// error: Target signature provides too few arguments
+runServer((_node: unknown, options: { rounds: number }) => options.rounds);
 // error: 'nmae' does not exist
 runNode(() => {}, { nmae: "echo" });

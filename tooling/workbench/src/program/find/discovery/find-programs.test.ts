@@ -175,13 +175,16 @@ describe("a script", () => {
     expect(listNames(files)).toEqual(["txn.ts"]);
   });
 
-  it("that only starts a server is the same program as that server", () => {
-    const files = {
-      "server.ts": 'import { echo } from "@gossip-glomers/protocol";\nexport function server(node) {}',
-      "bin.ts": 'import { server } from "./server.ts";\nrunNode(server, {});',
-    };
-    expect(listNames(files)).toEqual(["server.ts"]);
-  });
+  it.each(["runNode(server, {})", "runServer(server)"])(
+    "that calls %s is the same program as its server",
+    (call) => {
+      const files = {
+        "server.ts": 'import { echo } from "@gossip-glomers/protocol";\nexport function server(node) {}',
+        "bin.ts": `import { server } from "./server.ts";\n${call};`,
+      };
+      expect(listNames(files)).toEqual(["server.ts"]);
+    },
+  );
 
   it("is no node if it tests one, is a demo of Maelstrom, or knows nothing of the protocol", () => {
     const files = {

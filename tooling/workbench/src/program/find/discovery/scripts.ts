@@ -24,7 +24,7 @@ const TESTS_A_NODE = /(glomers|workbench)\/(workload|simulate)["']|^#!.*sh\b[\s\
 const MAIN_GUARD =
   /__name__\s*==\s*["']__main__|__FILE__\s*==|==\s*__FILE__|require\.main\s*===?|import\.meta\.main|process\.argv\[1\]/;
 
-const SERVER_START = /\brunNode\(\s*server\b/;
+const SERVER_START = /\b(runNode|runServer)\(\s*server\b/;
 
 /** A template's node starts itself, whichever script imports it. */
 const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
