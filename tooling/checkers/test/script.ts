@@ -1,10 +1,14 @@
 /** Builders of traces and histories for tests. */
-import type { Datum, Operation, OperationException, TraceEvent } from "@gossip-glomers/history";
+import {
+  type Datum,
+  NS_PER_MS,
+  type Operation,
+  type OperationException,
+  type TraceEvent,
+} from "@gossip-glomers/history";
 
 type Json = Extract<TraceEvent, { kind: "send" }>["body"];
 type Fault = Extract<TraceEvent, { kind: "fault" }>["fault"];
-
-const NS_PER_MS = 1_000_000;
 
 /** Builds a trace event by event. Times are in milliseconds and must not decrease. */
 export class Script {

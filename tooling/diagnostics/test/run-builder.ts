@@ -4,6 +4,7 @@ import {
   type Datum,
   type ExactRecord,
   keyword,
+  NS_PER_MS,
   type Operation,
   runOfEvents,
   type TraceEvent,
@@ -14,7 +15,6 @@ import { judgeAndDiagnose } from "./checkers-with-findings.ts";
 import { verifyFactsOf } from "./proofs/verify-findings.ts";
 import { findOverlongStories } from "./story-limits.ts";
 
-const NS_PER_MS = 1e6;
 const CLIENT_TIMEOUT_MS = 5_000;
 
 type Fault = Extract<TraceEvent, { kind: "fault" }>["fault"];

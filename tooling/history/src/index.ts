@@ -95,7 +95,7 @@ export {
 } from "./model/outcomes.ts";
 export { findPartitions, type Partition, summarizePartition } from "./model/partitions.ts";
 export { perRun } from "./model/per-run.ts";
-export { type ClientRequest, clientRequests } from "./model/requests.ts";
+export { type ClientRequest, clientRequests, hasTimedOut } from "./model/requests.ts";
 export {
   bodyField,
   type ExpectedReply,
@@ -123,19 +123,20 @@ export { isRun, operationError, readStoredRun, type StoredRun } from "./run-stor
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export { decodeText, excerpt } from "./text.ts";
+export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
 export type {
   BlockedHandler,
   ConcurrencyFault,
   ConcurrencyUnit,
   DataRace,
   Deadlock,
-  GoroutineWait,
   LockCall,
   LockGap,
   LockWait,
   MemoryAccess,
   Preemption,
   SourceLine,
+  ThreadWait,
 } from "./trace/concurrency.ts";
 export { CONCURRENCY_UNITS, WAIT_KINDS } from "./trace/concurrency.ts";
 export { datumFromJson, datumToJson } from "./trace/datum-json.ts";

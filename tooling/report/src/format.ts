@@ -1,10 +1,8 @@
 /** Formats numbers, durations and lists. Shared by the terminal and the page. */
-import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_SECOND, type SourceLocation } from "@gossip-glomers/history";
 
 export { capitalize, joinWithAnd, pluralize } from "@gossip-glomers/diagnostics";
 
-export const NS_PER_MS = 1e6;
-export const NS_PER_SECOND = 1e9;
 export const MS_PER_SECOND = 1e3;
 
 const THIN_SPACE = "\u2009";

@@ -3,7 +3,7 @@
  *
  * The target for the first one is 0.2 s for 20 simulated seconds of five nodes.
  */
-import { roundedJson } from "@gossip-glomers/history";
+import { NS_PER_MS, roundedJson } from "@gossip-glomers/history";
 import { echo, type Json, message, type Node } from "@gossip-glomers/protocol";
 import {
   InProcessHost,
@@ -16,7 +16,6 @@ import {
 import { nodeGuard } from "../src/node.ts";
 import { createEchoWorkload } from "../src/run/scenario.fixture.ts";
 
-const NS_PER_MS = 1_000_000;
 const ROUNDS = 5;
 
 /**

@@ -4,7 +4,7 @@
  */
 
 import { isClient, type Run } from "@gossip-glomers/history";
-import { addBlockedGoroutines } from "../concurrency/blocked-goroutines.ts";
+import { addBlockedThreads } from "../concurrency/blocked-threads.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { type Advice, phrase } from "../wording/phrase.ts";
 
@@ -23,5 +23,5 @@ export function areNodesIsolated(run: Run): boolean {
  */
 export function explainIsolatedNodes(run: Run, node: string, advice?: Advice): Cause | undefined {
   if (!areNodesIsolated(run)) return undefined;
-  return addBlockedGoroutines(run, node, cause(phrase("no-messages-between-nodes", { node }), advice));
+  return addBlockedThreads(run, node, cause(phrase("no-messages-between-nodes", { node }), advice));
 }

@@ -8,7 +8,7 @@ import {
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { addBlockedGoroutines } from "../concurrency/blocked-goroutines.ts";
+import { addBlockedThreads } from "../concurrency/blocked-threads.ts";
 import type { Handling } from "../evidence/handling.ts";
 import {
   type Carriers,
@@ -67,7 +67,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
     const reachedPeer = (message: SendEvent): boolean =>
       message.dest !== ends.origin && Journal.of(run).arrivalPosition(message) < reading.handlerReplyPosition;
     const isPassedOn = carriers.isCertain && carriers.messages.some(reachedPeer);
-    return addBlockedGoroutines(run, ends.origin, {
+    return addBlockedThreads(run, ends.origin, {
       facts: [phrase("write-never-sent", { ...ends, isPassedOn })],
       cited: requests,
     });
@@ -97,7 +97,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
             })
           : phrase("write-possibly-lost", { ...ends, ...loss, ...message });
       // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
-      return addBlockedGoroutines(run, carrier.src, { facts: [fact], cited, signature: "write-lost" });
+      return addBlockedThreads(run, carrier.src, { facts: [fact], cited, signature: "write-lost" });
     }
   }
 }

@@ -9,13 +9,13 @@ import {
   type BlockedHandler,
   delaysMessages,
   findOutcome,
-  type GoroutineWait,
   isUnanswered,
   Journal,
   listFaults,
   type Nanoseconds,
   type Run,
   type SendEvent,
+  type ThreadWait,
   typeOf,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -24,7 +24,7 @@ import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { WaitParams } from "../wording/phrases/concurrency.ts";
-import { createGoroutineStep, describeLockCall, pickUnit } from "./handler-steps.ts";
+import { createThreadStep, describeLockCall, pickUnit } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
@@ -84,7 +84,7 @@ export function explainBlockedHandler(
   if (holder !== null) {
     facts.push(describeHolder(node, holder));
     events.push(
-      createGoroutineStep(
+      createThreadStep(
         node,
         end - holder.lock.age,
         holder.lock,
@@ -104,7 +104,7 @@ export function explainBlockedHandler(
     messages.push(rpc.request);
     if (rpc.lost !== undefined) messages.push(rpc.lost);
   }
-  const symptom = createGoroutineStep(node, end - age, wait, phrase("step-handler-waits", waitParams));
+  const symptom = createThreadStep(node, end - age, wait, phrase("step-handler-waits", waitParams));
   return buildCase({
     headline: phrase("handler-blocked", { node, type: typeOf(request), ...waitParams }),
     facts,
@@ -145,7 +145,7 @@ export function describeWaiters(node: string, { handlers, wait }: BlockedHandler
 }
 
 /** Finds the request that was sent from the waiting line as the wait began, if no reply to it has arrived. */
-function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: GoroutineWait): OpenRpc | null {
+function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): OpenRpc | null {
   const journal = Journal.of(run);
   const start = end - wait.age;
   const waitLine = formatLine(wait.source);
@@ -177,7 +177,7 @@ function hadDropSince(run: Run, node: string, since: Nanoseconds): boolean {
     .some((message) => message?.src === node || message?.dest === node);
 }
 
-function describeWait(wait: GoroutineWait): WaitParams {
+function describeWait(wait: ThreadWait): WaitParams {
   const { on, callee, source } = wait;
   return { on, callee, line: formatLine(source), ...pickUnit(wait) };
 }

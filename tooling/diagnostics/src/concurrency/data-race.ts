@@ -11,7 +11,7 @@ import type { FindingCase } from "../cases/build-findings.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { AccessParams } from "../wording/phrases/concurrency.ts";
-import { createGoroutineStep, listHandledMessages } from "./handler-steps.ts";
+import { createThreadStep, listHandledMessages } from "./handler-steps.ts";
 import { listPreemptions, type NodePreemption } from "./interleaving.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
@@ -40,8 +40,8 @@ export function explainDataRace(run: Run, node: string, at: Nanoseconds, race: D
     advice: adviseOnRace(race),
     steps: listWitnessSteps(run, {
       messages: listHandledMessages(run, [first, second]),
-      events: [createGoroutineStep(node, pause.start, preempted, preemption)],
-      symptom: createGoroutineStep(node, at, second, secondAccess),
+      events: [createThreadStep(node, pause.start, preempted, preemption)],
+      symptom: createThreadStep(node, at, second, secondAccess),
     }),
     ...citeLines([write.source, other.source]),
     label: phrase("label-racing-lines", lines),

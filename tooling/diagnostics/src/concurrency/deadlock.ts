@@ -16,7 +16,7 @@ import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import type { LockWaitParams, UnitParams } from "../wording/phrases/concurrency.ts";
-import { createGoroutineStep, describeLockCall, listHandledMessages, pickUnit } from "./handler-steps.ts";
+import { createThreadStep, describeLockCall, listHandledMessages, pickUnit } from "./handler-steps.ts";
 import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
 
 const MAX_LISTED_REQUESTS = 5;
@@ -109,7 +109,7 @@ function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
   const holders = waits.filter(({ isQueued }) => !isQueued).map(({ blocker }) => blocker);
   return holders.map((holder) => {
     const id = cause === "leak" ? "step-locks-and-ends" : "step-locks";
-    const step = createGoroutineStep(node, at - holder.age, holder, phrase(id, describeLockCall(holder)));
+    const step = createThreadStep(node, at - holder.age, holder, phrase(id, describeLockCall(holder)));
     return cause === "leak" ? { ...step, isWrong: true } : step;
   });
 }
@@ -117,7 +117,7 @@ function listLockSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock
 /** Shows the calls that wait. In a cycle, the cause is the one that closed it, which the hooks list first. */
 function listWaitSteps(node: string, at: Nanoseconds, { cause, waits }: Deadlock): readonly Step[] {
   const steps = waits.map(({ waiter }, index) => {
-    const step = createGoroutineStep(
+    const step = createThreadStep(
       node,
       at - waiter.age,
       waiter,

@@ -2,11 +2,12 @@ import { checkUniqueIds } from "@gossip-glomers/checkers";
 import {
   type BlockedHandler,
   type DataRace,
-  type GoroutineWait,
   type LockCall,
+  NS_PER_MS,
   type Preemption,
   runOfEvents,
   type SourceLine,
+  type ThreadWait,
 } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
@@ -14,8 +15,6 @@ import { type Call, RunBuilder, summarize } from "../../test/run-builder.ts";
 import { findOverlongStories } from "../../test/story-limits.ts";
 import { applyExperiments, type Trial } from "../experiments/experiments.ts";
 import type { Finding } from "../finding/finding.ts";
-
-const NS_PER_MS = 1e6;
 
 const line = (number: number): SourceLine => ({ file: "main.go", line: number, text: `code of ${number}` });
 
@@ -181,7 +180,7 @@ describe("a deadlock", () => {
     const blocker = lock(1, "s.mu", 10);
     run.fault("n0", { fault: "deadlock", cause: "leak", waits: [{ waiter, blocker, isQueued: false }] });
     run.timeOut(call, generate(run));
-    const wait: GoroutineWait = { on: "mutex", callee: "", age: 5_001 * NS_PER_MS, source: line(20) };
+    const wait: ThreadWait = { on: "mutex", callee: "", age: 5_001 * NS_PER_MS, source: line(20) };
     const holder = { lock: blocker, hasEnded: true, wait: null };
     run.fault("n0", { fault: "blocked-handler", handlers: waitingSince(call), wait, holder });
     expect(explain(run)).toEqual([
@@ -222,7 +221,7 @@ describe("a deadlock", () => {
 });
 
 describe("a blocked handler", () => {
-  const waitFor = (on: GoroutineWait["on"], callee = ""): GoroutineWait => ({
+  const waitFor = (on: ThreadWait["on"], callee = ""): ThreadWait => ({
     on,
     callee,
     age: 5_000 * NS_PER_MS,

@@ -6,7 +6,7 @@ import type { Phrase } from "../wording/phrase.ts";
 import type { LockParams, UnitParams } from "../wording/phrases/concurrency.ts";
 import { formatExpression, formatLine } from "./source-lines.ts";
 
-/** Where a goroutine stands. A `LockCall`, a `MemoryAccess` and a `GoroutineWait` all have this shape. */
+/** Where a thread stands. A `LockCall`, a `MemoryAccess` and a `ThreadWait` all have this shape. */
 interface Position {
   readonly source: SourceLocation;
   readonly goroutine?: number;
@@ -15,8 +15,8 @@ interface Position {
   readonly resumesAt?: Nanoseconds;
 }
 
-/** No message shows what a goroutine does, so the step is drawn like a silence. */
-export function createGoroutineStep(
+/** No message shows what a thread does, so the step is drawn like a silence. */
+export function createThreadStep(
   node: string,
   time: Nanoseconds,
   { source: { file, line }, goroutine, message, resumesAt }: Position,
@@ -35,7 +35,7 @@ export function createGoroutineStep(
   return { role: "silence", phrase, at, node, visit };
 }
 
-/** Returns the messages that goroutines were handling, of those that handle one. */
+/** Returns the messages that threads were handling, of those that handle one. */
 export function listHandledMessages(run: Run, positions: readonly Position[]): readonly SendEvent[] {
   return positions.flatMap(({ message }) =>
     typeof message === "number" ? (run.messages.get(message) ?? []) : [],

@@ -15,7 +15,7 @@ import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { UnitParams } from "../wording/phrases/concurrency.ts";
 import { render } from "../wording/render.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
-import { createGoroutineStep, pickUnit } from "./handler-steps.ts";
+import { createThreadStep, pickUnit } from "./handler-steps.ts";
 import {
   findInterleaving,
   type Interleaving,
@@ -114,7 +114,7 @@ function insertPreemptionStep(steps: readonly StoryStep[], preemption: NodePreem
   if (steps.length >= MAX_STEPS) return steps;
   const { node, start, end, source, duration, message } = preemption;
   const id = message === null ? "step-goroutine-preempted" : "step-handler-preempted";
-  const step = createGoroutineStep(
+  const step = createThreadStep(
     node,
     start,
     { source, message, resumesAt: end },

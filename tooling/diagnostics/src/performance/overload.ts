@@ -6,7 +6,7 @@
  */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import type { MachineLoad, Run, TraceHeader } from "@gossip-glomers/history";
+import { type MachineLoad, NS_PER_SECOND, type Run, type TraceHeader } from "@gossip-glomers/history";
 import type { Finding } from "../finding/finding.ts";
 import { getTraits } from "../finding/traits.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -25,7 +25,6 @@ export interface LoadFacts {
 }
 
 const MS_PER_SECOND = 1e3;
-const NS_PER_SECOND = 1e9;
 
 /** A node may consult others before it replies, but hardly over more network hops than this. */
 const MAX_HOPS_PER_REQUEST = 10;

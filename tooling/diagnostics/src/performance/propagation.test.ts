@@ -1,10 +1,9 @@
-import { runOfEvents } from "@gossip-glomers/history";
+import { NS_PER_MS, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Arrival, ValueRoutes } from "../evidence/value-routes.ts";
 import { pickSampleValues, tracePropagation } from "./propagation.ts";
 import { renderPropagation } from "./render-propagation.ts";
 
-const NS_PER_MS = 1e6;
 const LATENCY_MS = 100;
 
 /** A client sends 7 to the first node. Each node waits, and then forwards it to the next. */

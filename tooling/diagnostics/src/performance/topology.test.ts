@@ -1,10 +1,9 @@
-import { runOfEvents } from "@gossip-glomers/history";
+import { NS_PER_MS, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { render } from "../wording/render.ts";
 import { explainTopology } from "./topology.ts";
 
-const NS_PER_MS = 1e6;
 const FOLLOWED =
   "Messages went only along the links of the suggested topology, which nodes are free to ignore.";
 

@@ -4,7 +4,6 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainSkip } from "../triage/no-reply.ts";
-import { hasTimedOut } from "../triage/unanswered-requests.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** The challenge words its own demands, and names the messages that show one case. */
@@ -34,7 +33,7 @@ function showCase(run: Run, objection: Objection): Omit<FindingCase, "headline">
   const asked = clientRequests(run).find(({ request }) => request.id === objection.request);
   const messages = objection.messages.flatMap((id) => run.messages.get(id) ?? []);
   if (asked === undefined) return { steps: listWitnessSteps(run, { messages }) };
-  if (hasTimedOut(asked)) return explainSkip(run, asked);
+  if (asked.hasTimedOut) return explainSkip(run, asked);
   const cause = { facts: [], cited: messages };
   return { steps: listWitnessSteps(run, { messages: [asked.request], symptom: asked.reply, cause }) };
 }

@@ -1,10 +1,8 @@
 import { checkEcho } from "@gossip-glomers/checkers";
 import { Script } from "@gossip-glomers/checkers/testing";
-import { keyword, runOfEvents } from "@gossip-glomers/history";
+import { keyword, NS_PER_MS, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
-
-const NS_PER_MS = 1e6;
 
 /** A client sends n0 an echo at 10 ms, and times out five seconds later. */
 function scriptTimeout(): Script {

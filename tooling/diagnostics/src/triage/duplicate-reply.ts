@@ -32,7 +32,6 @@ import type { OwnTraits } from "../finding/traits.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
-import { hasTimedOut } from "./unanswered-requests.ts";
 
 export interface DuplicateReply {
   readonly request: SendEvent;
@@ -99,7 +98,9 @@ function mayBeMisaddressed(run: Run, { request, second }: DuplicateReply): boole
     .some((other) => other.request !== request && bodyField(other.request, "msg_id") === msgId);
 }
 
-const findTimedOutRequests = perRun((run: Run) => clientRequests(run).filter(hasTimedOut));
+const findTimedOutRequests = perRun((run: Run) =>
+  clientRequests(run).filter((request) => request.hasTimedOut),
+);
 
 function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boolean): FindingCase {
   const { request, first, second } = duplicate;

@@ -10,7 +10,6 @@ import { clientRequests, type Nanoseconds, type NodeFault, type Run, typeOf } fr
 import type { CaseDraft } from "../cases/build-case.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import { hasTimedOut } from "./unanswered-requests.ts";
 
 type Flood = Extract<NodeFault, { fault: "flood" }>;
 
@@ -27,7 +26,7 @@ export function explainExcessiveOutput(run: Run, node: string, flood: Flood, at:
   const open = clientRequests(run).filter(
     (request) => request.node === node && request.at <= at && at <= request.until,
   );
-  const unanswered = open.filter(hasTimedOut);
+  const unanswered = open.filter((request) => request.hasTimedOut);
   const request = unanswered[0]?.request;
   if (request === undefined || stream !== "stdout") return explanation;
   const sentence = phrase("step-prints-too-much", { node });

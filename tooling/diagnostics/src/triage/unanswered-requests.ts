@@ -59,7 +59,7 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     });
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
-    if (first === undefined || !requests.some(hasTimedOut)) continue;
+    if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
     silences.push({ node, lastReply, first, requests });
@@ -114,7 +114,7 @@ const listLosses: (run: Run) => readonly Loss[] = perRun((run) => {
 
 /** Returns the requests that a node skipped while it replied to later ones. */
 export const findSkippedRequests: (run: Run) => readonly ClientRequest[] = perRun((run) => {
-  const timedOut = clientRequests(run).filter(hasTimedOut);
+  const timedOut = clientRequests(run).filter((request) => request.hasTimedOut);
   return timedOut.filter((request) => wasOvertaken(run, request) && !hasOtherExplanation(run, request));
 });
 
@@ -134,7 +134,7 @@ function hasOtherExplanation(run: Run, request: ClientRequest): boolean {
 
 /** Counts the requests that timed out without any reply, whatever the reason. A valid run may have some. */
 export function describeUnansweredRequests(run: Run): readonly Phrase[] {
-  const requests = clientRequests(run).filter((each) => hasTimedOut(each) && !hasUnusableReply(run, each));
+  const requests = clientRequests(run).filter((each) => each.hasTimedOut && !hasUnusableReply(run, each));
   const [first] = requests;
   if (first === undefined) return [];
   const byType = [...groupBy(requests, ({ request }) => typeOf(request))];
@@ -146,11 +146,6 @@ export function describeUnansweredRequests(run: Run): readonly Phrase[] {
         at <= lostAt && lostAt <= until && [message.src, message.dest].includes(node),
     );
   return requests.every(hasLoss) ? [total, phrase("each-waited-during-loss")] : [total];
-}
-
-/** False for a request that was still open when the run ended. */
-export function hasTimedOut({ reply, until }: ClientRequest): boolean {
-  return reply === undefined && until < Number.POSITIVE_INFINITY;
 }
 
 /** Whether there was a reply after all, but a late or misaddressed one. Those have findings of their own. */

@@ -20,7 +20,7 @@ import {
 } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { hasTimedOut, hasUnusableReply } from "./unanswered-requests.ts";
+import { hasUnusableReply } from "./unanswered-requests.ts";
 
 /** One unanswered request does not show that its type is the reason. */
 const MIN_REQUESTS_OF_TYPE = 2;
@@ -83,7 +83,7 @@ const tallyRequests = perRun((run: Run): ReadonlyMap<string, Tally> => {
     const type = typeOf(request.request);
     const tally = tallies.get(type) ?? { answered: 0, timedOut: 0 };
     if (request.reply !== undefined || hasUnusableReply(run, request)) tally.answered++;
-    else if (hasTimedOut(request)) tally.timedOut++;
+    else if (request.hasTimedOut) tally.timedOut++;
     tallies.set(type, tally);
   }
   return tallies;

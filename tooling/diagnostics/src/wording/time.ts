@@ -1,8 +1,6 @@
 /** Formats times and durations. */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/history";
 
-const NS_PER_MS = 1e6;
-const NS_PER_SECOND = 1e9;
 const UNITS = [
   ["s", NS_PER_SECOND],
   ["ms", NS_PER_MS],

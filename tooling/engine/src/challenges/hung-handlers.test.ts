@@ -1,11 +1,11 @@
-import type { GoroutineWait } from "@gossip-glomers/history";
+import type { ThreadWait } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
 import { hasHungHandler } from "./hung-handlers.ts";
 import { TraceBuilder } from "./trace-builder.fixture.ts";
 
 interface Scenario {
   readonly sender?: string;
-  readonly on?: GoroutineWait["on"];
+  readonly on?: ThreadWait["on"];
   readonly isAtRest?: boolean;
   readonly waitSeconds?: number;
   readonly seqKv?: "oldest";

@@ -1,11 +1,15 @@
 import type { FindingKind } from "@gossip-glomers/diagnostics";
-import { type LoadSample, type MachineLoad, type Operation, runOfEvents } from "@gossip-glomers/history";
+import {
+  type LoadSample,
+  type MachineLoad,
+  NS_PER_SECOND,
+  type Operation,
+  runOfEvents,
+} from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import type { Requirement } from "./challenges.ts";
 import { ANY_NODE, examineLoad, excuseMisses, excuseStart, wasStartCrowded } from "./machine-load.ts";
 import type { MetricName } from "./metrics.ts";
-
-const NS_PER_SECOND = 1e9;
 
 /** Builds a measurement with a sample for each second. A second without facts had no waits. */
 function measure(

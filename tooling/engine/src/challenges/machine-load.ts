@@ -4,7 +4,15 @@
  * the wait fell into the time in question: a node that slept has no excuse, however busy the machine was.
  */
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
-import type { LoadSample, MachineLoad, Nanoseconds, OperationEvent, Run } from "@gossip-glomers/history";
+import {
+  hasTimedOut,
+  type LoadSample,
+  type MachineLoad,
+  type Nanoseconds,
+  NS_PER_MS,
+  type OperationEvent,
+  type Run,
+} from "@gossip-glomers/history";
 import type { RunResult } from "../run/outcome.ts";
 import type { Requirement } from "./challenges.ts";
 import { type Metrics, toMilliseconds } from "./metrics.ts";
@@ -45,8 +53,6 @@ const NEGLIGIBLE_MS = 25;
  * cannot replace this bound: it is a time, and only the nodes' timeouts turn it into a number of messages.
  */
 const MAX_TRAFFIC_FACTOR = 3;
-
-const NS_PER_MS = 1e6;
 
 /** Examines a run that is not valid, or in which a request timed out. */
 export function examineLoad(load: MachineLoad, { valid, run, findings }: ExaminedRun): LoadEvidence {
@@ -151,10 +157,6 @@ function sendsAfter({ messages }: Run, node: string | undefined, time: Nanosecon
 
 function isMainRequest({ op }: OperationEvent): boolean {
   return op.type === "invoke" && op.process !== "nemesis" && op.final !== true;
-}
-
-function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
-  return op.type !== "invoke" && request !== undefined && reply === undefined;
 }
 
 /** Returns when the first request was made that did not succeed. */

@@ -130,9 +130,9 @@ export class Recorder {
     for (const draft of drafts) {
       if (draft.node !== visit.node) continue;
       for (const line of draft.lines) {
-        const isSameGoroutine = visit.goroutine === undefined || visit.goroutine === line.thread;
+        const isSameThread = visit.goroutine === undefined || visit.goroutine === line.thread;
         const hasBegun = this.#toTraceTime(line.at) <= visit.by + ROUNDING_NS;
-        if (isSameGoroutine && hasBegun && covers(line.statement, visit) && line.at >= (latest?.at ?? 0))
+        if (isSameThread && hasBegun && covers(line.statement, visit) && line.at >= (latest?.at ?? 0))
           latest = line;
       }
     }

@@ -1,5 +1,6 @@
 /** The fate of a message, and the faults that had a part in it. */
 import type { Nanoseconds } from "../operation.ts";
+import { NS_PER_MS } from "../time.ts";
 import type { DropReason, SendEvent } from "../trace/events.ts";
 import { involvesClient } from "./address.ts";
 import { type Fault, listFaults } from "./faults.ts";
@@ -56,7 +57,7 @@ export function findDisturbance(run: Run, message: SendEvent): Disturbance | und
 function hasDelayed(fault: Fault, message: SendEvent, fate: Fate): boolean {
   if (!("links" in fault)) return false;
   const ageMs =
-    fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : Math.ceil((fate.at - message.at) / 1e6);
+    fate.kind === "in-flight" ? Number.POSITIVE_INFINITY : Math.ceil((fate.at - message.at) / NS_PER_MS);
   return fault.links.some(
     ([src, dest, delayMs, copies]) =>
       src === message.src && dest === message.dest && copies === 1 && ageMs >= delayMs,

@@ -15,6 +15,13 @@ export interface ClientRequest {
   readonly reply: SendEvent | undefined;
   /** When the client received the reply or timed out. Infinity if the run ended first. */
   readonly until: Nanoseconds;
+  /** False for a request that was still open when the run ended. */
+  readonly hasTimedOut: boolean;
+}
+
+/** Whether the event completes an operation whose client sent a request, and got no reply in time. */
+export function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
+  return op.type !== "invoke" && request !== undefined && reply === undefined;
 }
 
 /** Returns the requests in the order of their delivery. */
@@ -30,7 +37,8 @@ export const clientRequests: (run: Run) => readonly ClientRequest[] = perRun((ru
     const completion = completionByRequest.get(request.id);
     const reply = completion?.reply === undefined ? undefined : run.messages.get(completion.reply);
     const until = completion?.op.time ?? Number.POSITIVE_INFINITY;
-    requests.push({ node: request.dest, request, at, reply, until });
+    const isTimeout = completion !== undefined && hasTimedOut(completion);
+    requests.push({ node: request.dest, request, at, reply, until, hasTimedOut: isTimeout });
   }
   return requests.sort((a, b) => a.at - b.at);
 });

@@ -1,8 +1,8 @@
 /**
- * What the hooks in a program observe about its goroutines: data races, deadlocks and long waits. In Python or Rust,
- * a "goroutine" is a thread or a task of asyncio, and has a `unit` that says which.
+ * What the hooks in a program observe about its threads: data races, deadlocks and long waits. Here a "thread" is a
+ * goroutine, unless its `unit` says that it is a thread of Python or Rust, or a task of asyncio.
  *
- * A `message` is the id of the message for which a goroutine was started, or null for any other goroutine. An
+ * A `message` is the id of the message for which a thread was started, or null for any other thread. An
  * `age` is the time from the start of a wait, a hold or a preemption to the event that reports it.
  *
  * These are declared with `type`, because they are printed as JSON, and TypeScript rejects an `interface` there.
@@ -22,7 +22,7 @@ export type MemoryAccess = {
   readonly expression: string;
   readonly source: SourceLine;
   readonly message: number | null;
-  /** Set for a write whose goroutine held an `RWMutex` for reading. */
+  /** Set for a write whose thread held an `RWMutex` for reading. */
   readonly holdsReadLock?: boolean;
   /**
    * Set for a read by a package of the standard library, such as `encoding/json`. The `source` is then the line
@@ -31,7 +31,7 @@ export type MemoryAccess = {
   readonly reader?: string;
 };
 
-/** One goroutine was preempted at the `first` access, and another one made the `second` meanwhile. */
+/** One thread was preempted at the `first` access, and another one made the `second` meanwhile. */
 export type DataRace = {
   readonly fault: "data-race";
   /** Whether they accessed the contents of a map, possibly with different keys. */
@@ -42,6 +42,7 @@ export type DataRace = {
 
 /** A call of `Lock` or `RLock`, which waits or has succeeded. */
 export type LockCall = {
+  /** The id of the thread. Stored traces have it under this name, in every language. */
   readonly goroutine: number;
   readonly unit?: ConcurrencyUnit;
   readonly message: number | null;
@@ -88,7 +89,7 @@ export const WAIT_KINDS = [
   "join",
 ] as const;
 
-export type GoroutineWait = {
+export type ThreadWait = {
   readonly unit?: ConcurrencyUnit;
   readonly on: (typeof WAIT_KINDS)[number];
   /** The name of the function for a `call`, and otherwise empty. */
@@ -98,19 +99,19 @@ export type GoroutineWait = {
 };
 
 /**
- * At the end of the run, goroutines had been waiting at one line for at least 5 s. A handler may have replied. Any
- * other goroutine is listed only if it cannot be waiting for work: it sends, locks, or is in a call.
+ * At the end of the run, threads had been waiting at one line for at least 5 s. A handler may have replied. Any
+ * other thread is listed only if it cannot be waiting for work: it sends, locks, or is in a call.
  */
 export type BlockedHandler = {
   readonly fault: "blocked-handler";
   /** Oldest first. `wait` and `holder` describe the first. */
   readonly handlers: readonly { readonly message: number | null; readonly age: Nanoseconds }[];
-  readonly wait: GoroutineWait;
-  /** The goroutine that holds the mutex, if they wait for one. */
+  readonly wait: ThreadWait;
+  /** The thread that holds the mutex, if they wait for one. */
   readonly holder: {
     readonly lock: LockCall;
     readonly hasEnded: boolean;
-    readonly wait: GoroutineWait | null;
+    readonly wait: ThreadWait | null;
   } | null;
   /** The first few messages that came later, if one of the waiting threads is the node's main loop. */
   readonly queued?: readonly number[];
@@ -120,7 +121,7 @@ export type BlockedHandler = {
 
 export type ConcurrencyFault = DataRace | Deadlock | BlockedHandler;
 
-/** Two critical sections of one goroutine, between which another goroutine locked the mutex for writing. */
+/** Two critical sections of one thread, between which another thread locked the mutex for writing. */
 export type LockGap = {
   readonly mutex: string;
   readonly unlock: SourceLine;
@@ -133,7 +134,7 @@ export type LockGap = {
   readonly lockCaller?: SourceLine;
 };
 
-/** A goroutine was put to sleep before a statement (`--preempt`). */
+/** A thread was put to sleep before a statement (`--preempt`). */
 export type Preemption = {
   readonly unit?: ConcurrencyUnit;
   readonly age: Nanoseconds;

@@ -6,11 +6,12 @@ import {
   isExactList,
   isExactRecord,
   type Nanoseconds,
+  NS_PER_SECOND,
   printExactJson,
   type Run,
 } from "@gossip-glomers/history";
 import { tickStep, ticks } from "d3-array";
-import { groupDigits, NS_PER_SECOND, truncate } from "../format.ts";
+import { groupDigits, truncate } from "../format.ts";
 import { clamp } from "./geometry.ts";
 import type { Span } from "./timeline/span.ts";
 

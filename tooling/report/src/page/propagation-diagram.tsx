@@ -1,9 +1,8 @@
 /** Shows how one value reached all nodes: one lane per node, with time running right, to scale. */
 import { type Arrival, formatDuration, type Propagation } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds, SendEvent } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_MS, type SendEvent } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
-import { NS_PER_MS } from "../format.ts";
 import type { PageData, Partition } from "../page-data.ts";
 import { computeTimeTicks } from "./format.ts";
 import { clamp, crossPath, LOST_MESSAGE_REACH } from "./geometry.ts";

@@ -1,9 +1,8 @@
 /** The part of the page below the first screen: the timeline, messages, logs, metrics, commands and findings. */
 import type { Propagation, ValueRoutes } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds, Run } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_MS, type Run } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { NS_PER_MS } from "../format.ts";
 import type { PageData } from "../page-data.ts";
 import { ConversationSection } from "./conversation-section.tsx";
 import { LogSection } from "./events/log-section.tsx";

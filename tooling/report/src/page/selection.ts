@@ -2,8 +2,9 @@
  * The reader's selection. It is kept in the URL's fragment, so that a link shows others the same view:
  * `#finding=1&other=2&value=4&window=3.5-3.6&follow=9:6`. Saved links depend on these names.
  */
+
+import { NS_PER_SECOND } from "@gossip-glomers/history";
 import { useEffect, useState } from "preact/hooks";
-import { NS_PER_SECOND } from "../format.ts";
 import type { Span } from "./timeline/span.ts";
 
 /** A field is null until the reader selects something. */

@@ -16,6 +16,7 @@ import type { StoredRow } from "@gossip-glomers/engine/stored";
 import {
   findPartitions,
   listCrashes,
+  NS_PER_MS,
   type Run,
   type RunCode,
   summarizePartition,
@@ -24,7 +25,7 @@ import {
   traceLine,
 } from "@gossip-glomers/history";
 import { withExecutedLines } from "../code/cite-lines.ts";
-import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, NS_PER_MS } from "../format.ts";
+import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND } from "../format.ts";
 import type { Metric, Metrics, NodeLog, PageData, ShrunkPage } from "../page-data.ts";
 import {
   countOperations,

@@ -7,8 +7,8 @@ import {
   type Metrics,
   type Requirement,
 } from "@gossip-glomers/engine/data";
-import type { ExactRecord } from "@gossip-glomers/history";
-import { formatSeconds, NS_PER_MS } from "../format.ts";
+import { type ExactRecord, NS_PER_MS } from "@gossip-glomers/history";
+import { formatSeconds } from "../format.ts";
 import { describeMeasures, requiresAvailability, selectMeasures } from "./describe-measures.ts";
 import { escapeControls } from "./escape.ts";
 import { renderMarkdownTable } from "./markdown.ts";

@@ -21,8 +21,8 @@ import {
   readReportedMetrics,
   withoutTargets,
 } from "@gossip-glomers/engine/data";
-import type { Run } from "@gossip-glomers/history";
-import { capitalize, NS_PER_MS } from "../format.ts";
+import { NS_PER_MS, type Run } from "@gossip-glomers/history";
+import { capitalize } from "../format.ts";
 import { describeMessage } from "../result/build-findings.ts";
 import type { ResultFinding } from "../result/result.ts";
 import type { MeasuredRun } from "../summary/overload.ts";

@@ -7,8 +7,8 @@
  */
 
 import { compareNodeNames, type StepRole, type StoryStep } from "@gossip-glomers/diagnostics";
-import { isService } from "@gossip-glomers/history";
-import { formatSource, NS_PER_SECOND } from "../format.ts";
+import { isService, NS_PER_SECOND } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
 import { escapeControls, quoteSentence } from "./escape.ts";
 import type { Palette, Style } from "./style.ts";
 import { wrapText } from "./text.ts";

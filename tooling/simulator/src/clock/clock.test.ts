@@ -1,10 +1,9 @@
+import { NS_PER_MS } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Clock } from "./clock.ts";
 import { VirtualClock } from "./virtual-clock.ts";
 import { WallClock } from "./wall-clock.ts";
-
-const NS_PER_MS = 1_000_000;
 
 const clocks: readonly (readonly [string, () => Clock])[] = [
   ["VirtualClock", () => new VirtualClock()],

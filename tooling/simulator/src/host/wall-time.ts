@@ -1,11 +1,10 @@
 /** The nodes' wall clocks in virtual time. Every host reads them here, so a fault of a clock has one place. */
-import type { ClockSkew, Nanoseconds } from "@gossip-glomers/history";
+import { type ClockSkew, type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
 
 /** Every simulated run starts on 1 January 2026 (UTC). */
 const START_OF_DAY_MS = 1_767_225_600_000;
 const DAY_MS = 86_400_000;
-const NS_PER_MS = 1_000_000;
 
 /** A Unix time in two parts, because nanoseconds since 1970 would exceed the precision of a number. */
 export type WallTime = readonly [wholeMs: number, remainder: Nanoseconds];

@@ -1,3 +1,4 @@
+import { NS_PER_MS } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
@@ -172,8 +173,6 @@ describe("impairments", () => {
 });
 
 describe("a scheduler", () => {
-  const NS_PER_MS = 1_000_000;
-
   test("can reorder and drop messages before time advances, and never sees client traffic", async () => {
     const held: ((delays: Delays) => void)[] = [];
     const scheduler: MessageScheduler = {

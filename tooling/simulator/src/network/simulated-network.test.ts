@@ -1,12 +1,10 @@
-import type { TraceEvent } from "@gossip-glomers/history";
+import { NS_PER_MS, type TraceEvent } from "@gossip-glomers/history";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { VirtualClock } from "../clock/virtual-clock.ts";
 import { Random } from "../random/random.ts";
 import type { Latency } from "./message.ts";
 import { SimulatedNetwork } from "./simulated-network.ts";
-
-const NS_PER_MS = 1_000_000;
 
 /** Creates a network with the given addresses, and records each delivery with its time in milliseconds. */
 function setUp(

@@ -13,6 +13,7 @@ import {
   involvesClient,
   type LinkFault,
   type Nanoseconds,
+  NS_PER_MS,
   type SourceLocation,
   type TraceSink,
 } from "@gossip-glomers/history";
@@ -35,8 +36,6 @@ import {
   type Route,
 } from "./message.ts";
 import { RoundTrips } from "./round-trips.ts";
-
-const NS_PER_MS = 1_000_000;
 
 /** The highest latency of a calm network. It is far below any timeout for an election. */
 const CALM_LATENCY_MS = 10;

@@ -1,6 +1,6 @@
 /** The wording of findings about goroutines, threads and tasks. A line reads `main.go:41`. */
 
-import type { ConcurrencyUnit, GoroutineWait, MemoryAccess, Nanoseconds } from "@gossip-glomers/history";
+import type { ConcurrencyUnit, MemoryAccess, Nanoseconds, ThreadWait } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
 import { formatRoughDuration } from "../time.ts";
 
@@ -37,7 +37,7 @@ function formatLock(lock: LockParams): string {
   return `${nameUnit(lock)} ${goroutine} ${isRead ? "read-locks" : "locks"} ${mutex} at ${line}`;
 }
 
-export interface WaitParams extends Pick<GoroutineWait, "on" | "callee">, UnitParams {
+export interface WaitParams extends Pick<ThreadWait, "on" | "callee">, UnitParams {
   readonly line: string;
 }
 
@@ -70,7 +70,7 @@ interface GapCallerParams {
   readonly lockCallerLine: string | null;
 }
 
-const WAIT_OBJECTS: { readonly [on in Exclude<GoroutineWait["on"], "call">]: string } = {
+const WAIT_OBJECTS: { readonly [on in Exclude<ThreadWait["on"], "call">]: string } = {
   mutex: "for a mutex",
   send: "to send on a channel",
   receive: "to receive from a channel",

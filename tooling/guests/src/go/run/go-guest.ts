@@ -6,7 +6,7 @@
  * Its runtime seeds the order of maps and of `select` from the host's random bytes. So a run is a function of
  * the seed and the binary.
  */
-import type { SourceFile } from "@gossip-glomers/history";
+import { NS_PER_MS, NS_PER_SECOND, type SourceFile } from "@gossip-glomers/history";
 import type { Random, Scheduled } from "@gossip-glomers/simulator/host";
 import type { Chunk, CreateGuest, Guest, GuestSystem } from "../../host/guest.ts";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
@@ -27,9 +27,6 @@ import {
 import { StdinQueue } from "./stdin-queue.ts";
 import { type StackFrame, SymbolTable } from "./symbol-table.ts";
 import { type GoExports, type GoImports, instantiateGo, isTrap, type WasmModule } from "./webassembly.ts";
-
-const NS_PER_MS = 1e6;
-const NS_PER_SECOND = 1e9;
 
 /** The monotonic clock's reading when the run begins. Go takes 0 for a broken clock. */
 const UPTIME_AT_START_NS = NS_PER_SECOND;

@@ -1,8 +1,8 @@
+import { NS_PER_MS } from "@gossip-glomers/history";
 import { Random } from "@gossip-glomers/simulator/host";
 import { expect, test } from "vitest";
 import { PreemptionSchedule } from "./preemption-schedule.ts";
 
-const NS_PER_MS = 1e6;
 const SITE_COUNT = 30;
 
 const createSchedule = (maxPauseMs: number) => new PreemptionSchedule(maxPauseMs, Random.fromSeed(1));

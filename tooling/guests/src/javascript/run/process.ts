@@ -1,5 +1,6 @@
 /** The `process`, `performance`, `console` and `node:os` of a JavaScript guest. They are the same on every machine. */
 import { Console } from "node:console";
+import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/history";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
@@ -22,8 +23,6 @@ export interface ProcessParts {
   readonly startedAt: number;
 }
 
-const NS_PER_MS = 1e6;
-const NS_PER_SECOND = 1e9;
 const EXECUTABLE = "/usr/bin/node";
 const MIN_PID = 1_000;
 const MAX_PID = 4_194_304;

@@ -6,11 +6,11 @@
 import {
   type BlockedHandler,
   type Deadlock,
-  type GoroutineWait,
   groupBy,
   type LockCall,
   type LockWait,
   type Nanoseconds,
+  type ThreadWait,
 } from "@gossip-glomers/history";
 import { toLineKey } from "../../record/drafts.ts";
 
@@ -33,7 +33,7 @@ export interface Waiter {
   readonly strand: number;
   /** Null unless it is at work for a message. */
   readonly message: number | null;
-  readonly wait: GoroutineWait;
+  readonly wait: ThreadWait;
   /** The hold on the lock for which it waits. */
   hold?: Hold;
 }
@@ -71,7 +71,7 @@ export function findDeadlocks(waiters: readonly Waiter[]): Deadlock[] {
  * Nothing ends a thread's wait for a `with` block. But a task can be cancelled, and the last of several readers may call
  * `release` for the first. So those waits must also have outlasted a client's patience.
  */
-function isCertain({ unit, age }: GoroutineWait, { release, hasEnded }: Hold): boolean {
+function isCertain({ unit, age }: ThreadWait, { release, hasEnded }: Hold): boolean {
   // Only a generator that was passed on can leave its block after its holder has ended.
   if (release === "anyone" || (release === "block" && hasEnded)) return false;
   return (release === "block" && unit === "thread") || age >= MIN_WAIT_NS;

@@ -4,7 +4,7 @@
  * A futex has no owner, so no wait-for graph can be built, and none of this is a proven deadlock. It only explains a
  * request that has no reply, and leaves the run valid.
  */
-import { type BlockedHandler, type GoroutineWait, groupBy, type Nanoseconds } from "@gossip-glomers/history";
+import { type BlockedHandler, groupBy, type Nanoseconds, type ThreadWait } from "@gossip-glomers/history";
 import { MIN_WAIT_NS } from "../../python/record/waits.ts";
 import { toLineKey } from "../../record/drafts.ts";
 import type { Call } from "./frames.ts";
@@ -22,7 +22,7 @@ export interface Waiter extends ThreadSummary {
  * The functions of std, parking_lot and crossbeam in which a thread waits. The first that is on the stack counts, so
  * the lock inside a channel is not taken for one of the author's.
  */
-const WAITING_FUNCTIONS: readonly (readonly [GoroutineWait["on"], RegExp])[] = [
+const WAITING_FUNCTIONS: readonly (readonly [ThreadWait["on"], RegExp])[] = [
   ["receive", /\b(mpmc|mpsc|crossbeam_channel)\b.*::recv\b/],
   ["send", /\b(mpmc|mpsc|crossbeam_channel)\b.*::send\b/],
   ["mutex", /\b(lock|read|write)_contended\b|\bparking_lot::raw_(mutex|rwlock)\b/],
@@ -64,7 +64,7 @@ function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
   return Number(hasHolder(b)) - Number(hasHolder(a)) || a.length - b.length;
 }
 
-function classify({ call }: Waiter): GoroutineWait["on"] | undefined {
+function classify({ call }: Waiter): ThreadWait["on"] | undefined {
   return WAITING_FUNCTIONS.find(([, name]) => call.callees.some((callee) => name.test(callee)))?.[0];
 }
 

@@ -1,6 +1,6 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
+import { NS_PER_SECOND } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
-import { NS_PER_SECOND } from "../../format.ts";
 import type { Partition } from "../../page-data.ts";
 import { ANY_PHRASE } from "../../phrase.fixture.ts";
 import { type DiagramLayout, findHoldingRanges, layOutDiagram } from "./layout.ts";

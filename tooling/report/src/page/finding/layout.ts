@@ -5,8 +5,8 @@
  * to scale: a long pause between two steps breaks the lifelines, and is labelled with its duration.
  */
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds } from "@gossip-glomers/history";
-import { formatSource, NS_PER_MS } from "../../format.ts";
+import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
+import { formatSource } from "../../format.ts";
 import type { Kill, PageData, Partition } from "../../page-data.ts";
 import { type Columns, findRelevantPartition, groupBySide, layOutColumns } from "./columns.ts";
 

@@ -1,9 +1,8 @@
 /** The sequence diagram of a case: an SVG of the lifelines, overlaid with one interactive row per step. */
 import type { StoryStep } from "@gossip-glomers/diagnostics";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
-import { NS_PER_MS } from "../../format.ts";
 import type { PageData } from "../../page-data.ts";
 import { cssFont, FONT_WEIGHTS } from "../font.ts";
 import type { Span } from "../timeline/span.ts";

@@ -4,6 +4,7 @@
  */
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { NS_PER_MS } from "@gossip-glomers/history";
 
 export interface ThreadTimes {
   readonly ranMs: number;
@@ -42,7 +43,6 @@ interface ProcessStatus {
 
 /** `USER_HZ` is 100 on every architecture that Node supports. */
 const MS_PER_TICK = 10;
-const NS_PER_MS = 1e6;
 
 const PROXY_NAMES: ReadonlySet<string> = new Set(["docker", "podman", "nerdctl", "ssh"]);
 
