@@ -10,6 +10,7 @@ import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readHead } from "./files.ts";
 import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
+import type { GuestLanguage } from "./host/guest.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
 import { isPythonProgram } from "./python/build/start.ts";
@@ -32,7 +33,7 @@ interface BuildOptions {
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
   /** Is called once the kind of program is known, before the slow part of its build. */
-  readonly onStart?: (language: GuestProgram["language"]) => void;
+  readonly onStart?: (language: GuestLanguage) => void;
 }
 
 /** Enough of a file for its shebang, or to see that it is an executable. */

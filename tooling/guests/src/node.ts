@@ -1,7 +1,8 @@
 /** For the main thread: builds programs, and runs them in worker threads. The builders load on first use. */
+
+export { findCacheFolder } from "./build-cache.ts";
 export { isBeingDebugged } from "./debugger.ts";
 export { readSource, toUserPath } from "./files.ts";
-export { findCacheFolder } from "./go/build/build-cache.ts";
 export { buildNativeProgram } from "./go/build/native-build.ts";
 export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
@@ -22,6 +23,7 @@ export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
+export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";
 export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";
 export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";

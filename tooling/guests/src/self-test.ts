@@ -6,8 +6,7 @@
 import { createHash } from "node:crypto";
 import { release } from "node:os";
 import type { TraceEvent } from "@gossip-glomers/history";
-import type { BuildCache } from "./go/build/build-cache.ts";
-import type { GuestProgram } from "./guest-program.ts";
+import type { BuildCache } from "./build-cache.ts";
 
 /** The options of `glomers test` for a self-test. */
 export const SELF_TEST_ARGUMENTS: readonly string[] =
@@ -17,7 +16,7 @@ export const SELF_TEST_ARGUMENTS: readonly string[] =
 const MIN_REPLY_NS = 390_000_000;
 
 /** Runs a program with `SELF_TEST_ARGUMENTS`, and returns its events. */
-export type RunSelfTest = (program: GuestProgram) => Promise<readonly TraceEvent[]>;
+export type RunSelfTest<Program> = (program: Program) => Promise<readonly TraceEvent[]>;
 
 /** @param setup - all that the result depends on, apart from the system */
 export async function passesSelfTest(

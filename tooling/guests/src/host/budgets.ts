@@ -1,5 +1,5 @@
 import type { SimulationBudget } from "@gossip-glomers/engine";
-import type { GuestProgram } from "../guest-program.ts";
+import type { GuestLanguage } from "./guest.ts";
 
 /**
  * For each kind of guest, the traffic that costs about 30 s of CPU time in virtual time. That is how long an official
@@ -7,7 +7,7 @@ import type { GuestProgram } from "../guest-program.ts";
  * also stay below the 256 that a run may print, because its trace is kept in memory. A step of Python or Rust is a
  * switch between processes, so a node that sleeps for a millisecond at a time is costly without any traffic.
  */
-export const BUDGETS: { readonly [language in GuestProgram["language"]]: SimulationBudget } = {
+export const BUDGETS: { readonly [language in GuestLanguage]: SimulationBudget } = {
   go: { messages: 400_000, megabytes: 40 },
   javascript: { messages: 800_000, megabytes: 160 },
   python: { messages: 120_000, megabytes: 100, timersPerSecond: 13_000 },

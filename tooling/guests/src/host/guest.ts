@@ -8,6 +8,9 @@ import type { Nanoseconds, NodeFault, Preemption, SourceLocation } from "@gossip
 import type { Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
 import type { ProcessFiles } from "./process-files.ts";
 
+/** The runtimes. A `server` is a JavaScript module that exports one, and has no stdin or stdout. */
+export type GuestLanguage = "go" | "javascript" | "python" | "rust" | "server";
+
 /** The simulator's stand-in for the operating system. Each start of a node gets its own. */
 export interface GuestSystem {
   /** The node's name, such as `n0`. A program learns it from `init`, so this is for the host's own messages. */

@@ -1,6 +1,6 @@
 /** The simulator's connection to one process. The pipes of `spawn` cannot be read synchronously, so it uses FIFOs. */
 import { closeSync, writeSync } from "node:fs";
-import { readCpuMs } from "../worker/thread-timer.ts";
+import { readCpuMs } from "../thread-timer.ts";
 import { type Keeper, TICKS_PER_SECOND } from "./keeper.ts";
 import { untrackMemory } from "./memory.ts";
 import { readProcessState } from "./process-state.ts";

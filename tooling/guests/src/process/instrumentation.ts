@@ -1,6 +1,9 @@
-import type { SourceLocation } from "@gossip-glomers/history";
+import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 import type { Chunk } from "../host/guest.ts";
 import type { Effect } from "./protocol.ts";
+
+/** A handler counts as blocked once it has waited this long, because its client has then given up. */
+export const MIN_WAIT_NS: Nanoseconds = 5e9;
 
 /** The process pauses a thread for `pauseMs`, once it has passed `steps` sites in this turn. */
 export interface PlannedPause {

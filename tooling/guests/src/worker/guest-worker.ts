@@ -7,9 +7,9 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
+import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
-import { SAMPLE_INTERVAL_MS, ThreadTimer } from "./thread-timer.ts";
 import {
   decodeBatch,
   decodeTestCase,

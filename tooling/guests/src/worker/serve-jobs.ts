@@ -22,9 +22,9 @@ import type { GuestProgram } from "../guest-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
+import { getThreadId } from "../thread-timer.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
-import { getThreadId } from "./thread-timer.ts";
 import {
   decodeBatch,
   decodeTestCase,

@@ -4,9 +4,10 @@ import { dirname, join } from "node:path";
 import { listPythons } from "@gossip-glomers/config/python";
 import { needsRealTime } from "@gossip-glomers/engine";
 import { describe, expect, it, vi } from "vitest";
-import { BuildCache } from "../../src/go/build/build-cache.ts";
+import { BuildCache } from "../../src/build-cache.ts";
 import { buildPythonProgram } from "../../src/python/build/build.ts";
 import { assertRunnerWorks } from "../../src/python/build/self-test.ts";
+import type { PythonProgram } from "../../src/python/program.ts";
 import type { RunSelfTest } from "../../src/self-test.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 
@@ -131,7 +132,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
   });
 
   describe("the self-test", () => {
-    function replyAfter(seconds: number): RunSelfTest {
+    function replyAfter(seconds: number): RunSelfTest<PythonProgram> {
       const send = (type: string, at: number) =>
         ({ kind: "send", at, id: 0, src: "", dest: "", body: { type } }) as const;
       return vi.fn(async () => [send("echo", 0), send("echo_ok", seconds * 1e9)]);
@@ -140,7 +141,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
     it("is repeated after a failure, and not after a pass", async () => {
       const program = build(createProject({ "node.py": "" }));
       const cache = new BuildCache(createDirectory().path);
-      const crash: RunSelfTest = () => Promise.reject(new Error("cannot fork"));
+      const crash: RunSelfTest<PythonProgram> = () => Promise.reject(new Error("cannot fork"));
       await expect(assertRunnerWorks(program, crash, cache)).rejects.toSatisfy(needsRealTime);
       await expect(assertRunnerWorks(program, replyAfter(0), cache)).rejects.toSatisfy(needsRealTime);
 

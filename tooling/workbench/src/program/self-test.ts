@@ -2,13 +2,14 @@
 import { parseTestArguments } from "@gossip-glomers/engine";
 import {
   GuestPool,
+  type GuestProgram,
   type RunSelfTest,
   SELF_TEST_ARGUMENTS,
   type WorkerOptions,
 } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
 
-export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest {
+export function createSelfTestRunner(workerOptions: WorkerOptions): RunSelfTest<GuestProgram> {
   return async (program) => {
     const pool = await GuestPool.create({ ...workerOptions, program });
     const job = { kind: "run", options: parseTestArguments(SELF_TEST_ARGUMENTS, []), seed: 1 };

@@ -7,10 +7,10 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
+import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { readSource } from "../../files.ts";
 import type { GoProgram } from "../run/go-guest.ts";
 import { compileWasm, type WasmModule } from "../run/webassembly.ts";
-import { BuildCache, findCacheFolder } from "./build-cache.ts";
 import {
   describeGoFailure,
   explainBuildFailure,

@@ -3,11 +3,11 @@
  * `../instrumenter/hooks`. The hooks observe; this side decides when they preempt.
  */
 import { parseConcurrencyFault, parsePreemption } from "@gossip-glomers/history";
+import { PreemptionSchedule } from "../../host/preemption-schedule.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import { ProcessRecorder } from "../record/process-recorder.ts";
 import type { CreateInstrumentation, GoProcess, Instrumentation } from "./go-guest.ts";
 import { FIRST_INSTRUMENTATION_CALL } from "./host-calls.ts";
-import { PreemptionSchedule } from "./preemption-schedule.ts";
 import { findAuthorFrame } from "./source-lines.ts";
 
 const CALLS = {

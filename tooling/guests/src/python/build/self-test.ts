@@ -1,8 +1,8 @@
 /** Tests the runner with a program's interpreter. */
 import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { hashFolder, readSource } from "../../files.ts";
-import { BuildCache, findCacheFolder } from "../../go/build/build-cache.ts";
 import { createLackError } from "../../lack.ts";
 import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
 import type { PythonProgram } from "../program.ts";
@@ -20,7 +20,7 @@ export function buildSelfTest(directory: string): PythonProgram {
 /** @throws {NeedsRealTime} if the runner does not work with the program's interpreter */
 export async function assertRunnerWorks(
   program: PythonProgram,
-  run: RunSelfTest,
+  run: RunSelfTest<PythonProgram>,
   cache: BuildCache = new BuildCache(findCacheFolder("python")),
 ): Promise<void> {
   const { version, interpreter } = program;

@@ -8,11 +8,12 @@ import {
 } from "@gossip-glomers/history";
 import type { GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
+import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import type { PythonProgram } from "../program.ts";
 import type { Compiler } from "./compiler.ts";
-import { describeGap, Pauses } from "./pauses.ts";
+import { describeGap } from "./lock-gaps.ts";
 import { PythonRecorder } from "./python-recorder.ts";
 import { readChoice, readMessage, SourceFiles } from "./source-files.ts";
 import { findBlockedHandlers, findDeadlocks, type Hold, RELEASES, type Waiter } from "./waits.ts";

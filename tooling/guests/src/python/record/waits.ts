@@ -9,13 +9,10 @@ import {
   groupBy,
   type LockCall,
   type LockWait,
-  type Nanoseconds,
   type ThreadWait,
 } from "@gossip-glomers/history";
+import { MIN_WAIT_NS } from "../../process/instrumentation.ts";
 import { toLineKey } from "../../record/drafts.ts";
-
-/** A client gives up after this long. A handler that has run since is still in progress. */
-export const MIN_WAIT_NS: Nanoseconds = 5e9;
 
 /** Who will release a lock: its holder, at the end of a `with` block or by a call, or perhaps anyone else. */
 export const RELEASES = ["block", "call", "anyone"] as const;

@@ -8,7 +8,7 @@ import { findToolchain } from "./toolchain.ts";
 export { findToolchain, prepareShim };
 
 interface RustBuildOptions extends ProgramPlace {
-  readonly runSelfTest: RunSelfTest;
+  readonly runSelfTest: RunSelfTest<RustProgram>;
   readonly notify: (text: string) => void;
 }
 

@@ -6,10 +6,11 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { TraceEvent } from "@gossip-glomers/history";
+import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { hashFolder } from "../../files.ts";
-import { BuildCache, findCacheFolder } from "../../go/build/build-cache.ts";
 import { createLackError } from "../../lack.ts";
 import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
+import type { RustProgram } from "../program.ts";
 import { listShimArguments, SHIM_FOLDER } from "../shim.ts";
 import { describeProgram } from "./describe-program.ts";
 import { runRustc, type Toolchain } from "./toolchain.ts";
@@ -21,7 +22,7 @@ const SELF_TEST_PATH = join(SHIM_FOLDER, "self_test.rs");
  *
  * @throws {NeedsRealTime} if it does not compile, or does not work
  */
-export async function prepareShim(toolchain: Toolchain, run: RunSelfTest): Promise<string> {
+export async function prepareShim(toolchain: Toolchain, run: RunSelfTest<RustProgram>): Promise<string> {
   const { version } = toolchain;
   const shim = await compileShim(toolchain).catch((error: unknown) => {
     throw createLackError(
@@ -47,7 +48,11 @@ async function compileShim({ folder, description }: Toolchain): Promise<string> 
   return path;
 }
 
-function runSelfTest({ folder }: Toolchain, shim: string, run: RunSelfTest): Promise<readonly TraceEvent[]> {
+function runSelfTest(
+  { folder }: Toolchain,
+  shim: string,
+  run: RunSelfTest<RustProgram>,
+): Promise<readonly TraceEvent[]> {
   return withScratchFolder(async (scratch) => {
     const executable = join(scratch, "self_test");
     await runRustc([SELF_TEST_PATH, "--edition=2021", "--cap-lints=allow", "-o", executable], folder);

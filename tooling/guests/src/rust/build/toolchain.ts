@@ -3,7 +3,7 @@ import { execFile } from "node:child_process";
 import { accessSync, constants, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { findCacheFolder } from "../../go/build/build-cache.ts";
+import { findCacheFolder } from "../../build-cache.ts";
 import { createLackError } from "../../lack.ts";
 import { OLDEST_RUST } from "../shim.ts";
 

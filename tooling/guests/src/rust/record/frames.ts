@@ -1,6 +1,7 @@
 /** Turns the addresses of a stack into frames, and finds the author's line among them. */
 import { resolve } from "node:path";
 import { getOrAdd, type SourceFile, type SourceLine } from "@gossip-glomers/history";
+import { TEMPLATE_LIBRARY_OPENING } from "../../template-library.ts";
 import type { RustProgram } from "../program.ts";
 
 /** A place in one of the project's files. */
@@ -24,9 +25,6 @@ export type Stack = readonly Frame[];
 
 /** One function in the full format of std's `Backtrace`, with its location if it has one. */
 const SYMBOL = /^ *(?:\d+:)? *(?:0x[\da-f]+ - )?(\S.*)(?:\n +at (.+?):(\d+)(?::(\d+))?$)?/gm;
-
-/** The library that `glomers new` copies beside a node. Any crate may have a `lib.rs`, so its first line identifies it. */
-const TEMPLATE_LIBRARY = /^\/\/! Reads and writes messages: one JSON object per line, on stdin and stdout\./;
 
 export class FrameTable {
   readonly #program: Pick<RustProgram, "root" | "sources">;
@@ -63,7 +61,8 @@ function findPlace(file: SourceFile, line: number, column: number): Place | unde
   const beforeColumn = Buffer.from(text).toString("utf8", 0, column - 1);
   const offset = [...lines.slice(0, line - 1), beforeColumn].join("\n").length;
   const source = { file: file.file, line, text: text.trim() };
-  return { source, file, offset, isInLibrary: TEMPLATE_LIBRARY.test(file.text) };
+  const isInLibrary = file.text.startsWith(`//! ${TEMPLATE_LIBRARY_OPENING}`);
+  return { source, file, offset, isInLibrary };
 }
 
 /** Where a thread stands in the author's code. */

@@ -13,8 +13,8 @@
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { Chunk, GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
+import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
-import { Pauses } from "../../python/record/pauses.ts";
 import { type FrameTable, findCall, type Stack } from "./frames.ts";
 import { Senders, type SourceReader } from "./senders.ts";
 import { Threads } from "./threads.ts";

@@ -5,7 +5,7 @@
  * request that has no reply, and leaves the run valid.
  */
 import { type BlockedHandler, groupBy, type Nanoseconds, type ThreadWait } from "@gossip-glomers/history";
-import { MIN_WAIT_NS } from "../../python/record/waits.ts";
+import { MIN_WAIT_NS } from "../../process/instrumentation.ts";
 import { toLineKey } from "../../record/drafts.ts";
 import type { Call } from "./frames.ts";
 import type { ThreadSummary } from "./threads.ts";

@@ -4,6 +4,7 @@
  */
 import { existsSync } from "node:fs";
 import { join, normalize } from "node:path";
+import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/guests/node";
 import { TEMPLATES } from "../../../new/project.ts";
 import { readSource } from "../../files/source-tree.ts";
 
@@ -12,7 +13,7 @@ const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
 
 /** The support files open with one of these, and remain when the user has rewritten the node and the README. */
 const SUPPORT_FILE_OPENINGS = [
-  "Reads and writes messages: one JSON object per line",
+  TEMPLATE_LIBRARY_OPENING,
   "Package maelstrom runs a node: it reads and writes",
   "Runs the server on stdin and stdout: for real time",
 ];

@@ -1,5 +1,5 @@
 /**
- * Keeps built programs by the hash of their inputs. Go caches compiled packages itself, but links every time.
+ * Keeps built programs, and the passes of self-tests, by the hash of their inputs.
  *
  * An entry appears atomically and never changes, so concurrent commands need no lock. The cache only saves
  * time: if it cannot be read or written, the program is built again.

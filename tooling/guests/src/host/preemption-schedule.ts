@@ -1,16 +1,16 @@
 /**
- * Decides where a Go program is preempted, and for how long.
+ * Decides where a program with threads or goroutines is preempted, and for how long.
  *
  * As in PCT (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A Randomized Scheduler with Probabilistic
  * Guarantees of Finding Bugs", ASPLOS 2010), the choice is a random number of steps, whatever those steps do.
  * It is drawn from the seed and the time alone. So when the shrinker removes other operations or nodes, the
  * remaining ones are still preempted at the same lines.
  */
-import type { Nanoseconds } from "@gossip-glomers/history";
+import { type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
 
 /**
- * After each pause, the node runs undisturbed for this many times as long. A goroutine may be preempted while
+ * After each pause, the node runs undisturbed for this many times as long. A thread may be preempted while
  * it holds a lock, and without this bound, requests would queue up behind it until a correct node timed out.
  */
 const REST_PER_PAUSE = 3;
@@ -32,7 +32,7 @@ const SPIN_GAP_NS = 1e6;
 export interface PlannedPause {
   /** The number of sites that the program passes first. */
   readonly steps: number;
-  /** The number of calls of `Lock` that it passes first, not counting each goroutine's first. */
+  /** The number of calls of `Lock` that it passes first, not counting each thread's first. */
   readonly locks: number;
   readonly pauseMs: number;
 }
@@ -74,6 +74,6 @@ export class PreemptionSchedule {
   }
 
   notePause(start: Nanoseconds, pauseMs: number): void {
-    this.#restsUntil = start + (1 + REST_PER_PAUSE) * pauseMs * 1e6;
+    this.#restsUntil = start + (1 + REST_PER_PAUSE) * pauseMs * NS_PER_MS;
   }
 }

@@ -1,7 +1,7 @@
 import { readdirSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { useTempDirectories } from "../../../test/temp-directories.ts";
+import { useTempDirectories } from "../test/temp-directories.ts";
 import { BuildCache } from "./build-cache.ts";
 
 const createDirectory = useTempDirectories();

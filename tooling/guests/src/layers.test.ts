@@ -1,0 +1,36 @@
+import { listLayerViolations } from "@gossip-glomers/config/layers";
+import { expect, it } from "vitest";
+
+/** The entries of this folder that any runtime may use, from the lowest layer to the highest. */
+const SHARED = [
+  "debugger.ts",
+  "files.ts",
+  "lack.ts",
+  "template-library.ts",
+  "thread-timer.ts",
+  "build-cache.ts",
+  "self-test.ts",
+  "host",
+  "record",
+  "process",
+];
+
+/** A module that exports `server` is JavaScript, so it is built and loaded by that runtime's code. */
+const RUNTIMES = [["go"], ["javascript", "server"], ["python"], ["rust"]];
+
+/** The entries that choose among the runtimes. */
+const ABOVE_RUNTIMES = ["guest-program.ts", "worker", "index.ts", "node.ts", "server.ts", "worker.ts"];
+
+function listLayers(runtimes: readonly (readonly string[])[]): readonly string[] {
+  return [...SHARED, ...runtimes.flat(), ...ABOVE_RUNTIMES];
+}
+
+it("no file imports from a higher layer", () => {
+  const layers = listLayers(RUNTIMES);
+  expect(listLayerViolations(import.meta.dirname, layers)).toEqual([]);
+  expect(listLayerViolations(import.meta.dirname, layers.toReversed())).not.toEqual([]);
+});
+
+it("no runtime imports from another, so their order does not matter", () => {
+  expect(listLayerViolations(import.meta.dirname, listLayers(RUNTIMES.toReversed()))).toEqual([]);
+});

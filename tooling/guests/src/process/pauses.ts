@@ -1,0 +1,49 @@
+/** Plans the pauses of one process, and reports them. Python's `preemption.py` and Rust's `pauses.rs` make them. */
+import type { LockGap, Nanoseconds, Preemption } from "@gossip-glomers/history";
+import type { GuestSystem } from "../host/guest.ts";
+import { PreemptionSchedule } from "../host/preemption-schedule.ts";
+import type { PlannedPause } from "./instrumentation.ts";
+
+export class Pauses {
+  readonly #system: GuestSystem;
+  readonly #schedule: PreemptionSchedule;
+  #isPausing = false;
+  /** When the latest pause began. */
+  #start: Nanoseconds = 0;
+  /** A pause that has ended, and may yet turn out to lie between two critical sections. */
+  #unreported: Omit<Preemption, "age" | "gap"> | null = null;
+
+  constructor(system: GuestSystem, maxPauseMs: number) {
+    this.#system = system;
+    this.#schedule = new PreemptionSchedule(maxPauseMs, system.sharedRandom.split("preemption"));
+  }
+
+  /** @param siteCount - about the most that a turn passes; the schedule prefers the early ones */
+  plan(siteCount: number): PlannedPause | null {
+    return this.#isPausing ? null : this.#schedule.plan(Math.floor(this.#system.now()), siteCount);
+  }
+
+  begin(pauseMs: number): void {
+    this.report(null);
+    this.#isPausing = true;
+    this.#start = this.#system.now();
+    this.#schedule.notePause(this.#start, pauseMs);
+  }
+
+  /** @param pause - null if it is not to be reported */
+  end(pause: Pick<Preemption, "source" | "message" | "overtakenBy" | "mayBeInGap"> | null): void {
+    this.#isPausing = false;
+    this.#unreported = pause && { ...pause, duration: this.#measure() };
+  }
+
+  /** Reports the latest pause, unless that has been done. */
+  report(gap: LockGap | null): void {
+    if (this.#unreported === null) return;
+    this.#system.reportPreemption({ ...this.#unreported, age: this.#measure(), gap, unit: "thread" });
+    this.#unreported = null;
+  }
+
+  #measure(): Nanoseconds {
+    return Math.floor(this.#system.now()) - Math.floor(this.#start);
+  }
+}
