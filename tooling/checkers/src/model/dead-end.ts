@@ -9,6 +9,7 @@ import { ModelError } from "./model-error.ts";
 import type { AnyModel, ModelEntry } from "./partitions.ts";
 import { type Configuration, countLinearized, type ModelSearch, type Path } from "./search.ts";
 import { type InternedState, StateMachine } from "./state-machine.ts";
+import { listLeaves } from "./values.ts";
 
 /** Only the end of a linearization is described, because printing states is expensive. */
 const MAX_DESCRIBED_STEPS = 1000;
@@ -27,6 +28,8 @@ export interface PossibleState {
 export interface DeadEnd {
   /** The operation that could not be linearized. */
   readonly blocked: DescribedCall;
+  /** The keys and primitive values in its result that no allowed result has, each as a string. */
+  readonly unexpectedValues: readonly string[];
   /** The states after all operations that completed earlier. The first is that of `linearization`. */
   readonly states: readonly PossibleState[];
   /** Whether other states are possible too. */
@@ -84,6 +87,7 @@ export function describeDeadEnd(
   );
   return {
     blocked: describeEntry(blocked),
+    unexpectedValues: listUnexpectedValues(machine, blocked, configurations),
     states: configurations.map(({ state }) => ({
       state: machine.describe(state),
       allowed: machine.transitions(state, blocked).map(describeTransition),
@@ -95,6 +99,22 @@ export function describeDeadEnd(
     unplaced: unplaced.map(describeEntry),
     refused: refused.map(describeEntry),
   };
+}
+
+function listUnexpectedValues(
+  machine: StateMachine,
+  blocked: ModelEntry,
+  configurations: readonly Configuration[],
+): readonly string[] {
+  if (blocked.call.recorded.type !== "ok") return [];
+  const unexpected = new Set(listLeaves(blocked.op.output));
+  for (const { state } of configurations) {
+    for (const transition of machine.transitions(state, blocked)) {
+      if (!("output" in transition)) continue;
+      for (const value of listLeaves(transition.output)) unexpected.delete(value);
+    }
+  }
+  return [...unexpected];
 }
 
 /** An operation that fails in every state, such as a cas from a value that never occurs, is not refused. */

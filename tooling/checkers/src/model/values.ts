@@ -75,6 +75,15 @@ function print(value: unknown, isSorted: boolean): string {
   return `${prefix}{${members.join(", ")}}`;
 }
 
+/** Lists the keys and the primitive values at any depth of a value, each as a string. */
+export function listLeaves(value: unknown): readonly string[] {
+  if (value === null || value === undefined) return [];
+  if (typeof value !== "object") return [String(value)];
+  const isCollection = Array.isArray(value) || value instanceof Set || value instanceof Map;
+  const members = isCollection ? [...value] : Object.entries(value);
+  return members.flatMap(listLeaves);
+}
+
 /**
  * Compares a model's value with recorded JSON, much faster than by printing both. An undefined value counts
  * as null, and an undefined field as absent.

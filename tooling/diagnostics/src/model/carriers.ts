@@ -1,6 +1,6 @@
 /** Finds the update whose message the network duplicated, among the calls of a model's history. */
 
-import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
+import type { DeadEnd, DescribedCall } from "@gossip-glomers/checkers";
 import {
   exchangeOf,
   involvesClient,
@@ -22,9 +22,6 @@ export interface DuplicatedCarrier {
 
 /** A node that passes a request on, or replicates after it has replied, does so within this time. */
 const REACTION_NS: Nanoseconds = 1e6;
-
-/** The strings and numbers in a printed value. A choice for each character would overflow the stack on a long string. */
-const PRINTED_SCALAR = /".*?(?<!\\)(?:\\\\)*"|-?\b\d+(?:\.\d+)?/g;
 
 /** The index of the call's completion, or of its invocation if the history ends first. */
 export function endIndex({ invocation, completion }: DescribedCall): number {
@@ -51,7 +48,7 @@ export function findDuplicatedUpdate(
 
   const unexpected = findUnexpectedValues(deadEnd);
   const withUnexpectedValue = updates.filter((update) =>
-    listArguments(update).some((argument) => unexpected.has(JSON.stringify(argument))),
+    listArguments(update).some((argument) => unexpected.has(String(argument))),
   );
   const involved = new Set(calls.map(fingerprintArguments));
   const withInvolvedData = updates.filter((update) => involved.has(fingerprintArguments(update)));
@@ -66,12 +63,11 @@ export function findDuplicatedUpdate(
   return findLatest(withUnexpectedValue) ?? findLatest(withInvolvedData) ?? null;
 }
 
-/** Returns the printed strings and numbers that the wrong reply has, and no allowed reply has. */
-function findUnexpectedValues({ blocked, states }: DeadEnd): ReadonlySet<string> {
-  const allowed = new Set(states.flatMap((state) => state.allowed).flatMap(listPrintedScalars));
-  const unexpected = new Set(listPrintedScalars(blocked.outcome).filter((value) => !allowed.has(value)));
+/** Returns the values that the wrong reply has, and no allowed reply has. */
+function findUnexpectedValues({ blocked, unexpectedValues }: DeadEnd): ReadonlySet<string> {
+  const unexpected = new Set(unexpectedValues);
   // The wrong call's own arguments, such as its key, do not distinguish one update from another.
-  for (const argument of listArguments(blocked)) unexpected.delete(JSON.stringify(argument));
+  for (const argument of listArguments(blocked)) unexpected.delete(String(argument));
   return unexpected;
 }
 
@@ -130,9 +126,4 @@ function listArguments({ invocation }: DescribedCall): readonly (string | number
 
 function fingerprintArguments(call: DescribedCall): string {
   return JSON.stringify(listArguments(call).toSorted());
-}
-
-/** The checker keeps a model's results only as printed values, so their scalars are found by a pattern. */
-function listPrintedScalars(outcome: DescribedOutcome): readonly string[] {
-  return outcome.type === "ok" ? (outcome.output?.match(PRINTED_SCALAR) ?? []) : [];
 }
