@@ -226,7 +226,7 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
     );
   }
   if (options.preemptMs !== null && options.subject.kind === "bin") {
-    notes.push("--preempt has no effect with --bin; pass the folder of the Go package to --module");
+    notes.push("--preempt has no effect with --bin; pass the source in Go, Python or Rust to --module");
   }
   if (options.finalPhase && options.concurrency < nodes.length) {
     notes.push("--final-phase asks only the nodes that have a client; use at least --concurrency 1n");

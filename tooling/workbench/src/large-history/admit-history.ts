@@ -12,13 +12,13 @@ import { formatBytes, measureDirectory } from "../store/size.ts";
 import { chooseTighter, countFreeBytes, type MemoryLimit, type MemoryLimits } from "./limits.ts";
 import { isPipe, measureHistory } from "./measure-history.ts";
 
-/** The cheapest history, a valid one of a single register, takes 350 to 400 bytes for each operation. */
+/** A valid history of a single register needs the least memory: 350 to 400 bytes for each operation. */
 const MIN_BYTES_PER_OPERATION = 330;
-/** The dearest text, an invalid history.txt, takes half of this for each of its bytes. */
+/** An invalid history.txt needs the most memory for its size: half of this for each byte of its text. */
 const MAX_BYTES_PER_TEXT_BYTE = 100;
 /** A search that uses up its budget takes most of this, however short the history is. */
 const MAX_SEARCH_BYTES = 1e9;
-/** Node reads no longer file. */
+/** The size of the largest file that Node's `readFile` accepts. */
 const MAX_FILE_BYTES = 2 ** 31 - 1;
 
 interface Refusal {

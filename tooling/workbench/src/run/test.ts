@@ -64,6 +64,6 @@ export function isPreemptible(subject: TestSubject): boolean {
 export function noteIgnoredPreemption(isGiven: boolean, subject: TestSubject): readonly string[] {
   const isIgnored = isGiven && subject.kind !== "bin" && !isPreemptible(subject);
   return isIgnored
-    ? ["--preempt has no effect on JavaScript or TypeScript; it preempts Go's goroutines"]
+    ? ["--preempt has no effect on JavaScript or TypeScript; it is for Go, Python and Rust"]
     : [];
 }
