@@ -2,18 +2,15 @@
  * The kinds of program that run as guests, in virtual time: Go, JavaScript, Python, Rust, and a module that
  * exports `server`. Each has two steps:
  *
- * 1. `buildGuestProgram` runs once per command, in the main thread, and may use files and child processes.
+ * 1. Its builder runs once per command, in the main thread, and may use files and child processes.
  * 2. `worker/load-program.ts` runs in each worker thread, and gets a structured clone of the build's result.
  */
 import { extname } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readHead } from "./files.ts";
-import { isGoProgram } from "./go/build/target.ts";
 import type { GoProgram } from "./go/run/go-guest.ts";
-import type { GuestLanguage } from "./host/guest.ts";
 import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
-import { isPythonProgram } from "./python/build/start.ts";
 import type { PythonProgram } from "./python/program.ts";
 import type { RustProgram } from "./rust/program.ts";
 import type { ServerProgram } from "./server/program.ts";
@@ -25,65 +22,63 @@ import type { ServerProgram } from "./server/program.ts";
 export type GuestProgram =
   ({ readonly language: "go" } & GoProgram) | JavaScriptProgram | PythonProgram | RustProgram | ServerProgram;
 
-interface BuildOptions {
+export interface GuestBuildOptions {
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
   /** The variables of `--env`. */
   readonly env?: Readonly<Record<string, string>>;
   /** Shows the user a notice, which may quote their code. */
   readonly notify: (text: string) => void;
-  /** Is called once the kind of program is known, before the slow part of its build. */
-  readonly onStart?: (language: GuestLanguage) => void;
 }
 
 /** Enough of a file for its shebang, or to see that it is an executable. */
 const HEAD_BYTES = 200;
 
 /**
- * Builds the program at `path`.
+ * Like the other builders, it loads its code on first use.
  *
  * @param path - the absolute path of a file, or of the folder of a Go package
  * @param args - the arguments after `--`
  * @throws {InvalidValue} with the reason and a remedy, if the program cannot be built
  */
-export async function buildGuestProgram(
+export async function buildGoGuest(
   path: string,
   args: readonly string[],
-  options: BuildOptions,
+  options: GuestBuildOptions,
 ): Promise<GuestProgram> {
-  const language = await detectLanguage(path);
-  options.onStart?.(language);
-  switch (language) {
-    case "go":
-      return buildGo(path, args, options);
-    case "javascript": {
-      const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
-      return buildJavaScriptProgram(path, args, options.directory);
-    }
-    case "python": {
-      const { buildPythonProgram } = await import("./python/build/build.ts");
-      return buildPythonProgram(path, args, options);
-    }
-    case "server": {
-      const { buildServerProgram } = await import("./server/build-server.ts");
-      return buildServerProgram(path, args, options.directory);
-    }
-  }
-}
-
-async function detectLanguage(path: string): Promise<Exclude<GuestProgram["language"], "rust">> {
-  if (isGoProgram(path)) return "go";
-  if (isPythonProgram(path)) return "python";
-  return (await isJavaScriptProgram(path)) ? "javascript" : "server";
-}
-
-async function buildGo(path: string, args: readonly string[], options: BuildOptions): Promise<GuestProgram> {
   const { buildGoProgram } = await import("./go/build/build.ts");
   const { createInstrumenter } = await import("./go/instrumenter.ts");
   const instrumenter = createInstrumenter(options.notify);
   const { notices, ...program } = await buildGoProgram(path, args, instrumenter, options.directory);
   for (const notice of notices) options.notify(notice);
   return { language: "go", ...program };
+}
+
+export async function buildJavaScriptGuest(
+  path: string,
+  args: readonly string[],
+  options: GuestBuildOptions,
+): Promise<JavaScriptProgram> {
+  const { buildJavaScriptProgram } = await import("./javascript/build/build.ts");
+  return buildJavaScriptProgram(path, args, options.directory);
+}
+
+export async function buildPythonGuest(
+  path: string,
+  args: readonly string[],
+  options: GuestBuildOptions,
+): Promise<PythonProgram> {
+  const { buildPythonProgram } = await import("./python/build/build.ts");
+  return buildPythonProgram(path, args, options);
+}
+
+export async function buildServerGuest(
+  path: string,
+  args: readonly string[],
+  options: GuestBuildOptions,
+): Promise<ServerProgram> {
+  const { buildServerProgram } = await import("./server/build-server.ts");
+  return buildServerProgram(path, args, options.directory);
 }
 
 /** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */

@@ -7,8 +7,12 @@ export { buildNativeProgram } from "./go/build/native-build.ts";
 export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
 export {
-  buildGuestProgram,
+  buildGoGuest,
+  buildJavaScriptGuest,
+  buildPythonGuest,
+  buildServerGuest,
   findMainModule,
+  type GuestBuildOptions,
   type GuestProgram,
   isJavaScriptProgram,
   listGoWatchPaths,
@@ -18,10 +22,12 @@ export {
 } from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
+export type { JavaScriptProgram } from "./javascript/run/program.ts";
 export { createLackError } from "./lack.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
+export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";
 export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";

@@ -9,7 +9,7 @@ import { addPreemption } from "../../diagnostics/src/concurrency/preemption.ts";
 import { verifyFindings } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { buildGoProgram } from "../src/go/build/build.ts";
 import { createInstrumenter } from "../src/go/instrumenter.ts";
-import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
+import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
 import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 import { useTempDirectories } from "./temp-directories.ts";
@@ -35,7 +35,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   let program: GuestProgram;
 
   beforeAll(async () => {
-    program = await buildGuestProgram(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
+    program = await buildGoGuest(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
   async function run(variant: string, flags: string, recorder?: Recorder) {

@@ -8,7 +8,7 @@ import { withProject } from "../src/go/build/build.ts";
 import { writeOverlay } from "../src/go/build/overlay.ts";
 import { patchStandardLibrary } from "../src/go/build/standard-library.ts";
 import { findToolchain } from "../src/go/build/toolchain.ts";
-import { buildGuestProgram, type GuestProgram } from "../src/guest-program.ts";
+import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
@@ -45,7 +45,7 @@ describe.skipIf(!hasJsonV2)("with JSON v2", () => {
 
   beforeAll(async () => {
     vi.stubEnv("GOEXPERIMENT", "jsonv2");
-    const build = buildGuestProgram(directory, [], { directory, notify: expect.unreachable });
+    const build = buildGoGuest(directory, [], { directory, notify: expect.unreachable });
     program = await build.finally(() => vi.unstubAllEnvs());
   }, GO_BUILD_TIMEOUT_MS);
 

@@ -10,7 +10,7 @@ import {
 } from "@gossip-glomers/guests/worker";
 import type { Progress } from "@gossip-glomers/simulator";
 import { explore, type ScheduleHooks } from "./explore/explore.ts";
-import type { ExploreJob, Job, JobNote, JobSummary, RecordJob, RunJob } from "./run/guest-jobs.ts";
+import type { ExploreJob, Job, JobNote, JobSummary, JudgedJob, RecordJob, RunJob } from "./run/guest-jobs.ts";
 import type { TestCase } from "./run/test.ts";
 import { summarizePassedRun } from "./sweep/results.ts";
 import { loadInvariants } from "./workload/load-invariants.ts";
@@ -41,8 +41,12 @@ async function loadWorkload(
   return workload;
 }
 
-function judge(run: SimulatedRun, { workload, program }: Context, invariants: Invariants | null = null) {
-  const mayShareState = program.language === "server";
+function judge(
+  run: SimulatedRun,
+  { mayShareState }: JudgedJob,
+  { workload }: Context,
+  invariants: Invariants | null = null,
+) {
   return judgeRecording({ options: run.options, seed: run.seed, workload, invariants, mayShareState }, run);
 }
 
@@ -83,7 +87,7 @@ async function performRun(job: RunJob, context: Context): Promise<Result> {
   if (signal.aborted) return { run };
   // Only a sweep screens, so this path is from the command line.
   const invariants = await loadInvariants(job.options.invariantsFile, directory);
-  const outcome = await judge(run, context, invariants);
+  const outcome = await judge(run, job, context, invariants);
   const passed = summarizePassedRun(outcome, workload);
   return passed === null ? { run } : { run: null, summary: { passed } };
 }
@@ -94,7 +98,7 @@ async function performExploration(job: ExploreJob, context: Context): Promise<Re
   let latestRun: SimulatedRun | null = null;
   const runSchedule = async (hooks: ScheduleHooks) => {
     latestRun = await simulate({ ...hooks, options, seed, workload, omitsSourceLines });
-    return { outcome: await judge(latestRun, context) };
+    return { outcome: await judge(latestRun, job, context) };
   };
   const { failure, ...exploration } = await explore(
     { options, runSchedule },

@@ -81,10 +81,6 @@ export class GuestPool {
     return [...this.program.sources.values()];
   }
 
-  get language(): GuestProgram["language"] {
-    return this.program.language;
-  }
-
   async perform<Note, Summary>(
     job: TestCase,
     listener: JobListener<Note>,

@@ -15,7 +15,7 @@ import { writeOutputFile } from "../files.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
 import type { InputSnapshot } from "../program/inputs/snapshot.ts";
-import { toProcess } from "../program/process-form.ts";
+import { toProcess } from "../program/runtimes/detect.ts";
 
 const FILE_NAME = "passed.json";
 

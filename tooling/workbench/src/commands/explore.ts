@@ -13,6 +13,7 @@ import { defineCommand } from "../cli/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
+import { createProgram } from "../program/program.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
@@ -91,6 +92,6 @@ Exit codes:
   },
   run(options, context) {
     noteIgnoredArguments(options.workload.name, options.testArguments, context);
-    return exploreAndReport(options, context);
+    return exploreAndReport(createProgram(options.subject, context), options, context);
   },
 });

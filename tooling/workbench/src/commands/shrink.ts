@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { OptionError, option, positiveNumber, selectWorkload, textOption } from "@gossip-glomers/engine";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
-import { resolveSubject } from "../program/resolve-subject.ts";
+import { createProgram } from "../program/program.ts";
 import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -49,7 +49,7 @@ Exit codes:
         `The run had invariants, and a path in a stored run is never loaded: add --invariants ${recorded.options.invariantsFile}`,
       );
     }
-    const subject = await resolveSubject(recorded.options.subject, directory);
+    const subject = await createProgram(recorded.options.subject, context).load();
     const stored = {
       subject,
       workload: selectWorkload(recorded.options.workload, named?.workload),

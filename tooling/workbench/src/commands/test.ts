@@ -31,8 +31,8 @@ import { announceProgram, toResultProgram } from "../program/describe-program.ts
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/find/wrong-guess.ts";
-import { toProcess } from "../program/process-form.ts";
 import { resolveProgram } from "../program/resolve-program.ts";
+import { toProcess } from "../program/runtimes/detect.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../program/virtual-time-advice.ts";
 import { describeTest } from "../result/describe-run.ts";
 import { resultOptions, verboseOption } from "../result/options.ts";

@@ -16,12 +16,9 @@ import { isGoProgram } from "@gossip-glomers/guests/node";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
-import { isRustProgram } from "../program/cargo/find-binary.ts";
-import { findLatestVersion } from "../program/cargo/target-folder.ts";
 import type { Executable } from "../program/executable.ts";
-import { findRustGuest } from "../program/process-form.ts";
-import { formatPythonProcess, isPythonGuest } from "../program/python-process.ts";
-import { resolveExecutable } from "../program/resolve-subject.ts";
+import { resolveExecutable } from "../program/resolve-executable.ts";
+import { detectLanguage } from "../program/runtimes/detect.ts";
 import { shortenReplayCommand } from "../shrink/script-file.ts";
 import { findBlamedNode } from "../store/blame.ts";
 import { findReplayTarget, type ReplayTarget } from "./replay-target.ts";
@@ -84,15 +81,7 @@ export async function resolveReplayedProgram(
 function findProcess(testArguments: readonly string[], directory: string): string | null {
   const file = parseStoredFlag(testArguments, ["--module"], (text) => text);
   if (file === null) return parseStoredFlag(testArguments, ["--bin"], (text) => text);
-  const subject = { kind: "module", file } as const;
-  if (isPythonGuest(subject, directory)) return formatPythonProcess(file, directory);
-  if (!isRustProgram(resolve(directory, file))) return null;
-  const binary = findRustGuest(subject, directory);
-  const executable = binary && findLatestVersion(binary);
-  if (executable !== null) return executable;
-  throw new OptionError(
-    `No build of ${file} is at hand: run cargo build, and name its executable with --bin FILE`,
-  );
+  return detectLanguage(resolve(directory, file)).process?.findReplayed(file, directory) ?? null;
 }
 
 /** If the source has moved, the header tells: by default, only a Go program's has the option `preempt`. */

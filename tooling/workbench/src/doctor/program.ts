@@ -9,7 +9,7 @@ import { describeProgram } from "../program/describe-program.ts";
 import { NO_FLAGS } from "../program/find/choose-program.ts";
 import { findPathError } from "../program/find/config/entry-path.ts";
 import { Folder } from "../program/find/folder.ts";
-import { resolveExecutable } from "../program/resolve-subject.ts";
+import { resolveExecutable } from "../program/resolve-executable.ts";
 
 /** Returns a finding for each program that `glomers challenges` would run, and one for the rows that are unclear. */
 export function examineFolder(context: Context): readonly Finding[] {

@@ -4,14 +4,13 @@ import {
   buildRepeatCommand,
   OptionError,
   parseTestArguments,
-  type Subject,
   type TestOptions,
   type Workload,
 } from "@gossip-glomers/engine";
 import { getCliName } from "../cli/cli-name.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode, exitCodeForOutcome } from "../cli/exit-code.ts";
-import { resolveSubject } from "../program/resolve-subject.ts";
+import type { Program } from "../program/program.ts";
 import type { ExploreProgress, ExploreResult } from "../run/guest-jobs.ts";
 import { printRun } from "../run/print-run.ts";
 import { storeRun } from "../run/run-and-store.ts";
@@ -27,7 +26,6 @@ import { replayAsScript } from "./replay-as-script.ts";
 const SHRINK_BUDGET_MS = 30_000;
 
 interface ExploreOptions {
-  readonly subject: Subject;
   readonly workload: Workload;
   /** The scenario, as arguments of `glomers test`. */
   readonly testArguments: readonly string[];
@@ -39,14 +37,18 @@ interface ExploreOptions {
 }
 
 /** @throws {OptionError} if the module does not exist, or the scenario is invalid */
-export async function exploreAndReport(options: ExploreOptions, context: Context): Promise<ExitCode> {
+export async function exploreAndReport(
+  program: Program,
+  options: ExploreOptions,
+  context: Context,
+): Promise<ExitCode> {
   const { output, interruption, directory, version } = context;
   const { workload, seed, steps, losses, budgetSeconds } = options;
   const { signal } = interruption;
-  const subject = await resolveSubject(options.subject, directory);
+  const subject = await program.load();
   if (subject.kind === "bin") throw new OptionError("explore needs virtual time: use --module");
   const storage = { root: resolve(directory, options.store), version };
-  const parsed = parseTestArguments(options.testArguments, options.subject.args, undefined, workload);
+  const parsed = parseTestArguments(options.testArguments, program.subject.args, undefined, workload);
   for (const note of noteIgnoredPreemption(parsed.preemptMs !== null, subject))
     output.printError(`note: ${note}`);
   // A preemption depends on the time, so it would make states differ that the search takes for equal.
@@ -78,7 +80,7 @@ export async function exploreAndReport(options: ExploreOptions, context: Context
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
   const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(subject) };
-  const result = await exploreGuests(subject.pool, config, limits, showProgress);
+  const result = await exploreGuests(subject, config, limits, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   if (result.failure === null) return interruption.cause?.code ?? exitCode.valid;

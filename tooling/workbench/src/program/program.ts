@@ -10,10 +10,10 @@
  */
 import type { Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
-import { buildForRealTime } from "./real-time-form.ts";
-import { resolveSubject } from "./resolve-subject.ts";
+import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
+import { detectRuntime } from "./runtimes/detect.ts";
 
 /** A program that can be loaded for either clock. Only the first call of each method does any work. */
 export interface Program {
@@ -54,7 +54,9 @@ export function createProgram(
 
   async function buildProcess(): Promise<LoadedProcess> {
     if (subject.kind === "bin") return { subject, resolved: await load() };
-    const asProcess = await buildForRealTime(subject, directory);
+    const path = await resolveSubjectPath(subject, directory);
+    const runtime = await detectRuntime(path);
+    const asProcess = await runtime.buildProcess({ subject, path }, directory);
     return { subject: asProcess, resolved: await resolveSubject(asProcess, directory) };
   }
 

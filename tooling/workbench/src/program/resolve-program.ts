@@ -3,16 +3,19 @@ import { resolve } from "node:path";
 import { needsRealTime } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { buildProgram, showBuild } from "./build-program.ts";
-import { isRustProgram } from "./cargo/find-binary.ts";
 import type { ChosenProgram } from "./find/choose-program.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
 import { createProgram, type Program } from "./program.ts";
 import { resolveSubjectPath } from "./resolve-subject.ts";
+import { detectLanguage } from "./runtimes/detect.ts";
+import type { Language } from "./runtimes/runtime.ts";
 
 /** A program whose build has succeeded. */
 export interface BuiltProgram extends ChosenProgram, Program {
   /** The absolute path of its entry file, Go package or executable. */
   readonly path: string;
+  /** Null for `--bin`, whose language does not matter. */
+  readonly language: Language | null;
   /** The version that was built. Null if its passes are not stored. */
   readonly inputs: InputSnapshot | null;
 }
@@ -37,18 +40,18 @@ export async function resolveProgram(
   // A solution that cannot be started fails its own rows, when it is loaded.
   const path = isSolution ? resolve(directory, subject.file) : await resolveSubjectPath(subject, directory);
   const program = createProgram(subject, context);
-  // Cargo may take minutes, and writes a lockfile, so it counts as a build.
-  const isCargo = subject.kind === "module" && isRustProgram(path);
-  if (isCargo) await showBuild(program.load, true, context).catch(ignoreRealTimeNeed);
+  const language = subject.kind === "module" ? detectLanguage(path) : null;
+  const isBuiltByLoading = language?.compilation === "project";
+  if (isBuiltByLoading) await showBuild(program.load, true, context).catch(ignoreRealTimeNeed);
 
   let inputs = beforeBuild;
-  if (beforeBuild !== null && (subject.build !== undefined || isCargo)) {
+  if (beforeBuild !== null && (subject.build !== undefined || isBuiltByLoading)) {
     // A build may add inputs, such as a lockfile. After an edit during it, nobody knows which version was built.
     const wasEdited = !isUnedited(beforeBuild);
     inputs = await takeSnapshot();
     if (inputs !== null && wasEdited) inputs = { ...inputs, digest: null };
   }
-  return { ...chosen, ...program, path, inputs };
+  return { ...chosen, ...program, path, language, inputs };
 }
 
 /** `load` fails in the same way for its next caller, who may move to real time. */

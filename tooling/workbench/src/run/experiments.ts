@@ -97,8 +97,8 @@ function listErrorKinds({ outcome }: CompletedRun): readonly string[] {
 }
 
 function failsOnlyForRace({ subject, outcome }: CompletedRun): boolean {
-  const isGo = subject.kind === "guest" && subject.pool.language === "go";
-  if (!isGo || outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
+  const detectsRaces = subject.kind === "guest" && subject.runtime.detectsRaces;
+  if (!detectsRaces || outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
   const errors = outcome.judged.findings.filter(({ severity }) => severity === "error");
   return errors.length > 0 && errors.every(({ kind }) => kind === "data-race");
 }

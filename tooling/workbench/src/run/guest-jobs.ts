@@ -8,7 +8,12 @@ import type { TestCase } from "./test.ts";
 
 export type Job = RunJob | ExploreJob | RecordJob;
 
-export interface RunJob extends TestCase {
+/** The part of a job that the worker needs to judge a run. */
+export interface JudgedJob extends TestCase {
+  readonly mayShareState: boolean;
+}
+
+export interface RunJob extends JudgedJob {
   /** `screen` also judges the run, and sends its events only if it does not pass. */
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
@@ -20,7 +25,7 @@ export interface RunJob extends TestCase {
   readonly reportsProgress: boolean;
 }
 
-export interface ExploreJob extends TestCase {
+export interface ExploreJob extends JudgedJob {
   readonly kind: "explore";
   readonly limits: ExploreLimits;
   readonly omitsSourceLines: boolean;

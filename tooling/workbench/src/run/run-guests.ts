@@ -1,7 +1,8 @@
 /** Runs, screens and explores with guests: a worker simulates, and this thread judges the events that it sends. */
 import { judgeRecording } from "@gossip-glomers/engine";
-import type { GuestPool, JobListener } from "@gossip-glomers/guests/node";
+import type { JobListener } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
+import type { ResolvedGuest } from "../program/resolved-subject.ts";
 import type {
   ExploreLimits,
   ExploreProgress,
@@ -19,15 +20,18 @@ import type { BaseRunConfig, Execution } from "./run-test.ts";
  */
 export type GuestRunConfig = Omit<BaseRunConfig, "ready" | "scheduler">;
 
-export async function runGuests(pool: GuestPool, config: GuestRunConfig): Promise<Execution> {
-  const { run } = await perform(pool, createRunJob("run", config), config);
+export async function runGuests(guest: ResolvedGuest, config: GuestRunConfig): Promise<Execution> {
+  const { run } = await perform(guest, createRunJob("run", guest, config), config);
   if (run === null) throw new Error("runGuests: the worker has sent no run");
   return run;
 }
 
 /** Like `runGuests`, but the worker judges first. Most runs of a sweep pass, and then cost this thread nothing. */
-export async function screenGuests(pool: GuestPool, config: GuestRunConfig): Promise<Execution | PassedRun> {
-  const { run, passed } = await perform(pool, createRunJob("screen", config), config);
+export async function screenGuests(
+  guest: ResolvedGuest,
+  config: GuestRunConfig,
+): Promise<Execution | PassedRun> {
+  const { run, passed } = await perform(guest, createRunJob("screen", guest, config), config);
   const result = passed ?? run;
   if (result === null) throw new Error("screenGuests: the worker has sent no run");
   return result;
@@ -35,7 +39,7 @@ export async function screenGuests(pool: GuestPool, config: GuestRunConfig): Pro
 
 /** The whole search runs in one worker, because it steers each run from inside the simulator. */
 export async function exploreGuests(
-  pool: GuestPool,
+  guest: ResolvedGuest,
   config: GuestRunConfig,
   limits: ExploreLimits,
   onProgress: (progress: ExploreProgress) => void,
@@ -46,9 +50,10 @@ export async function exploreGuests(
     options: config.options,
     seed: config.seed,
     limits,
+    mayShareState: guest.runtime.mayShareState,
     omitsSourceLines: config.omitsSourceLines === true,
   };
-  const { run, exploration } = await perform(pool, job, config, (progress) => {
+  const { run, exploration } = await perform(guest, job, config, (progress) => {
     latest = progress;
     onProgress(progress);
   });
@@ -58,12 +63,13 @@ export async function exploreGuests(
   return { ...effort, failure: run };
 }
 
-function createRunJob(kind: "run" | "screen", config: GuestRunConfig): Job {
+function createRunJob(kind: "run" | "screen", { runtime }: ResolvedGuest, config: GuestRunConfig): Job {
   const { options, seed, endsEarly, omitsSourceLines, baseline, observer } = config;
   return {
     kind,
     options,
     seed,
+    mayShareState: runtime.mayShareState,
     endsEarly: endsEarly === true,
     omitsSourceLines: omitsSourceLines === true,
     ...(baseline && { baseline }),
@@ -75,7 +81,7 @@ function createRunJob(kind: "run" | "screen", config: GuestRunConfig): Job {
 }
 
 async function perform(
-  pool: GuestPool,
+  { pool, runtime }: ResolvedGuest,
   job: Job,
   config: GuestRunConfig,
   onExplored: (progress: ExploreProgress) => void = () => {},
@@ -96,7 +102,7 @@ async function perform(
   const result = await pool.perform<JobNote, JobSummary>(job, listener, config.signal);
   if (result.run === null) return { ...result.summary, run: null };
   const { options, seed, crash, files, stopReason } = result.run;
-  const mayShareState = pool.language === "server";
+  const { mayShareState } = runtime;
   const outcome = await judgeRecording(
     { ...config, options, seed, mayShareState },
     { events, crash, stopReason },

@@ -28,6 +28,7 @@ import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
 import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
+import type { SourceLines } from "../program/runtimes/runtime.ts";
 import { isStoppedByStorm } from "./cause.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
@@ -84,25 +85,19 @@ export async function runForVerdict(given: Test, controls: RunControls = {}): Pr
   return { ...test, again, longLogs, omitsSourceLines, ...execution };
 }
 
-/**
- * Whether the subject's runs can go without source lines, and are much faster then. In JavaScript, a stack for each
- * message is a sixth of a program's run, and more of a server's. Go's stacks cost far less than a repeat would.
- */
+/** Whether the subject's runs can go without source lines, and are much faster then. */
 export function hasCostlyLines(subject: TestSubject): boolean {
-  if (defersSourceLines(subject)) return true;
-  if (subject.kind !== "guest") return false;
-  const { program } = subject.pool;
-  // A process with a thread of its own always takes its stacks.
-  return program.language === "javascript" && !program.mayBlock;
+  return chooseSourceLines(subject) !== "always";
 }
 
-/**
- * Whether even a single run begins without source lines, as that of a server or of a Rust program does. Any other has them
- * from the start, so that they are on the page of a pass, and in the trace of a run that an interruption or a limit has ended.
- */
+/** Whether even a single run begins without source lines. */
 export function defersSourceLines(subject: TestSubject): boolean {
-  if (subject.kind !== "guest") return subject.kind === "function";
-  return subject.pool.language === "server" || subject.pool.language === "rust";
+  return chooseSourceLines(subject) === "on repeat";
+}
+
+function chooseSourceLines(subject: TestSubject): SourceLines {
+  if (subject.kind === "guest") return subject.runtime.chooseSourceLines(subject.pool.program);
+  return subject.kind === "function" ? "on repeat" : "always";
 }
 
 /** Adds the source lines if the run's report can cite any. */
@@ -160,12 +155,9 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
     case "function":
       return runFunction(subject, config);
     case "guest": {
-      const { program } = subject.pool;
-      if (program.language !== "server" || !isBeingDebugged()) return runGuests(subject.pool, config);
-      // Some debuggers, such as `node inspect`, stop at no breakpoint in a worker.
-      const { loadServer } = await import("@gossip-glomers/guests/server");
-      const { createEnvironment } = await loadServer(program);
-      const environment = createEnvironment(() => {}, config.omitsSourceLines === true);
+      const { pool, runtime } = subject;
+      if (runtime.loadInThisThread === undefined || !isBeingDebugged()) return runGuests(subject, config);
+      const environment = await runtime.loadInThisThread(pool.program, config.omitsSourceLines === true);
       return runInThisThread(environment, { ...config, limitsStorms: true });
     }
   }

@@ -25,6 +25,7 @@ import {
 } from "@gossip-glomers/history";
 import { listStepMessages } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
+import type { ResolvedGuest } from "../program/resolved-subject.ts";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
 import type { CompletedRun } from "./run-test.ts";
@@ -51,7 +52,7 @@ export async function saveCode(completed: CompletedRun, folder: string, signal: 
   const { pool } = subject;
   const failure = findFailure(outcome);
   if (failure === null) return;
-  const executions = failure.isWorthRepeating ? await recordStory(pool, completed, failure, signal) : [];
+  const executions = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
   const namedFiles = listNamedFiles(failure, executions);
   const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
   writeCodeFile(folder, { sources, executions });
@@ -91,7 +92,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
 }
 
 async function recordStory(
-  pool: GuestPool,
+  { pool, runtime }: ResolvedGuest,
   test: TestCase,
   { run, steps, value, isStorm }: Failure,
   signal: AbortSignal,
@@ -108,10 +109,11 @@ async function recordStory(
   const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
-  const isGo = pool.language === "go";
   return executions
     .map((execution) => markWitness(execution, steps, run))
-    .map((execution) => (isGo && !execution.hasEnded ? execution : markOutcome(execution, run)));
+    .map((execution) =>
+      execution.hasEnded || runtime.notesUnfinishedHandlers ? markOutcome(execution, run) : execution,
+    );
 }
 
 async function record(

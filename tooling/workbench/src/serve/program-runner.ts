@@ -15,7 +15,7 @@ import { buildPageData } from "@gossip-glomers/report";
 import { getCliName } from "../cli/cli-name.ts";
 import { InputWatcher } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
-import { resolveSubject } from "../program/resolve-subject.ts";
+import { createProgram, type Program } from "../program/program.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
 import { runTest } from "../run/run-test.ts";
 import { createBuiltInTest } from "../run/test.ts";
@@ -40,8 +40,8 @@ export class ProgramRunner {
   readonly #watcher: InputWatcher;
   readonly #shutdown: AbortSignal;
   #latestRun: ActiveRun | null = null;
-  /** The latest build, which serves all runs until the files change. */
-  #resolved: { readonly snapshot: string; readonly subject: ResolvedSubject } | null = null;
+  /** The latest program that has loaded, which serves all runs until the files change. */
+  #loaded: { readonly snapshot: string; readonly program: Program } | null = null;
 
   private constructor(subject: Subject, directory: string, watcher: InputWatcher, shutdown: AbortSignal) {
     this.subject = subject;
@@ -93,7 +93,7 @@ export class ProgramRunner {
     }
     let subject: ResolvedSubject;
     try {
-      subject = await this.#resolveSubject();
+      subject = await this.#loadProgram();
     } catch (error) {
       if (!(error instanceof OptionError)) throw error;
       return createStoppedRun("The program cannot be run.", error.message);
@@ -123,12 +123,13 @@ export class ProgramRunner {
     };
   }
 
-  async #resolveSubject(): Promise<ResolvedSubject> {
+  async #loadProgram(): Promise<ResolvedSubject> {
     const snapshot = JSON.stringify(this.#watcher.read());
-    if (this.#resolved?.snapshot !== snapshot) {
-      this.#resolved = { snapshot, subject: await resolveSubject(this.subject, this.#directory) };
-    }
-    return this.#resolved.subject;
+    if (this.#loaded?.snapshot === snapshot) return this.#loaded.program.load();
+    const program = createProgram(this.subject, { directory: this.#directory });
+    const subject = await program.load();
+    this.#loaded = { snapshot, program };
+    return subject;
   }
 
   /** Yields 1 immediately, and the next number after each change to the program's files. */

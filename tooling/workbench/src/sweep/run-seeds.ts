@@ -52,7 +52,7 @@ export async function runSeeds(
     const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
     const longLogs = new SpooledLogs();
     const writeLogFile = longLogs.append.bind(longLogs);
-    const result = await screenGuests(subject.pool, { ...test, ...controls, writeLogFile });
+    const result = await screenGuests(subject, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
       return { options, seed, ...result, again };

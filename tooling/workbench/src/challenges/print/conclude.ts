@@ -1,20 +1,14 @@
 /** The last lines of `challenges`: the verdict, and what to do next. */
-import { statSync } from "node:fs";
-import { join } from "node:path";
-import { buildRepeatCommand, type Challenge, type Subject, shellQuote } from "@gossip-glomers/engine";
-import { isGoProgram, isPythonProgram } from "@gossip-glomers/guests/node";
+import { buildRepeatCommand, type Challenge } from "@gossip-glomers/engine";
 import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
 import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
-import { displayPath, readHead } from "../../files.ts";
-import { isRustProgram } from "../../program/cargo/find-binary.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import { formatCommand } from "../../program/find/ask-for-program.ts";
 import { chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
-import { formatPythonProcess } from "../../program/python-process.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
@@ -59,7 +53,7 @@ export async function concludePass(
       ...command,
     );
   }
-  if (subject.kind === "module" && (isGoProgram(path) || isRustProgram(path))) {
+  if (program.language?.offersSweep === true) {
     const isSingleNode = listNodes(last).length === 1;
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
@@ -102,22 +96,12 @@ function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
 /** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
 function listRealTimeCommand(
   { id }: Challenge,
-  { subject, path }: BuiltProgram,
+  { subject, path, language }: BuiltProgram,
   { directory }: Context,
 ): readonly string[] {
-  const formatRun = (bin: Omit<Subject, "kind" | "args">): string =>
-    `  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
-  if (isPythonProgram(path)) return [formatRun({ ...subject, file: formatPythonProcess(path, directory) })];
-  if (isRustProgram(path)) return [formatRun({ ...subject, file: displayPath(path, directory) })];
-  if (statSync(path).isFile())
-    return readHead(path, 2) === "#!" ? [formatRun({ ...subject, file: displayPath(path, directory) })] : [];
-  if (!isGoProgram(path)) return [];
-  // The command is remembered. Without its build, later runs would test an old executable.
-  const build =
-    subject.file === "."
-      ? "go build -o node ."
-      : `cd ${shellQuote(displayPath(path, directory))} && go build -o node .`;
-  return [formatRun({ file: join(subject.file, "node"), build })];
+  const bin = language?.suggestProcess({ subject, path }, directory);
+  if (!bin) return [];
+  return [`  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`];
 }
 
 interface Failure {

@@ -1,6 +1,5 @@
 /** Makes a program ready for its rows, and remembers one that the user has named. */
 import { needsRealTime } from "@gossip-glomers/engine";
-import { isGoProgram, isPythonProgram } from "@gossip-glomers/guests/node";
 import type { Context } from "../../cli/context.ts";
 import { showBuild } from "../../program/build-program.ts";
 import { type BuiltProgram, resolveProgram } from "../../program/resolve-program.ts";
@@ -19,7 +18,7 @@ export async function prepareProgram(
   context: Context,
 ): Promise<BuiltProgram> {
   const program = await resolveProgram(chosen, store, context);
-  const { origin, subject, path, inputs } = program;
+  const { origin, language, inputs } = program;
   const passes =
     inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(rows, inputs.scope)];
   const comparableInputs = inputs && (await addOlderDigests(inputs, passes));
@@ -28,8 +27,8 @@ export async function prepareProgram(
   const compile = () => compileGuest(program, isVirtualOnly);
   const isFromFolder = origin === "guessed" || origin === "configured";
   // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
-  if (subject.kind === "module" && isGoProgram(path)) await showBuild(compile, origin !== "named", context);
-  else if (subject.kind === "module" && isFromFolder) await compile();
+  if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
+  else if (language !== null && isFromFolder) await compile();
 
   rememberIfNamed(program, rows, context);
   return { ...program, inputs: comparableInputs };
@@ -39,8 +38,9 @@ async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Prom
   try {
     await program.load();
   } catch (error) {
-    // A typo in Python's template has always failed its rows, with exit code 1. Each row loads the program again.
-    if (!needsRealTime(error) && program.guess?.isTemplate && isPythonProgram(program.path)) return;
+    // Each row gets the same error from `load`.
+    if (!needsRealTime(error) && program.guess?.isTemplate && program.language?.failsRowsOfBrokenTemplate)
+      return;
     if (isVirtualOnly || !needsRealTime(error)) throw error;
     // Each row will move to real time, so it is that build which must succeed.
     await program.loadProcess();

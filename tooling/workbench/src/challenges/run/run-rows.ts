@@ -7,6 +7,7 @@ import { prepareStore } from "../../files.ts";
 import { formatSubject, printChoice } from "../../program/describe-program.ts";
 import { type FalseStart, findFallback, isKnownNode } from "../../program/find/wrong-guess.ts";
 import { isUnedited } from "../../program/inputs/snapshot.ts";
+import { moveUnsupportedGuests } from "../../program/move-unsupported.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengeResults } from "../challenge-result.ts";
@@ -16,7 +17,6 @@ import { createStoredLookup } from "../stored-baseline.ts";
 import { prepareProgram } from "./prepare-program.ts";
 import { runBatch } from "./run-batch.ts";
 import { sortByRow, tabulateRows } from "./tabulate.ts";
-import { moveUnsupportedRust } from "./unsupported-rust.ts";
 
 export interface TestedProgram extends Assignment {
   readonly program: BuiltProgram;
@@ -42,7 +42,7 @@ export async function runRows(
   context: Context,
 ): Promise<readonly ProgramOutcome[]> {
   const chosen = listAssignments(table).map(omitTargets);
-  const assignments = options.virtual ? chosen : await moveUnsupportedRust(chosen, context);
+  const assignments = options.virtual ? chosen : await moveUnsupportedGuests(chosen, context);
   const outcomes: ProgramOutcome[] = [];
   for (const batch of planBatches(assignments)) {
     if (context.interruption.cause !== null) break;

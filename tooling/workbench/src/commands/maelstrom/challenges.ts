@@ -34,7 +34,7 @@ import { displayPath, prepareOutputFile, prepareStore, writeOutputFile } from ".
 import { getHostEnvironment, requireMaelstrom } from "../../maelstrom/requirements.ts";
 import { type MaelstromTask, runChallengeOnMaelstrom } from "../../maelstrom/run-challenge.ts";
 import { findPrograms } from "../../program/find/discovery/find-programs.ts";
-import { resolveBin } from "../../program/resolve-subject.ts";
+import { resolveBin } from "../../program/resolve-executable.ts";
 
 export const maelstromChallenges = defineCommand({
   description:

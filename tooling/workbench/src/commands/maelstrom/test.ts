@@ -28,7 +28,7 @@ import {
   readMaelstromVerdict,
   renderMaelstromVerdict,
 } from "../../maelstrom/verdict.ts";
-import { resolveBin } from "../../program/resolve-subject.ts";
+import { resolveBin } from "../../program/resolve-executable.ts";
 
 const OWN_OPTIONS_GROUP = "Options of our own:";
 

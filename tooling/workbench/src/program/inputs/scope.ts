@@ -1,19 +1,14 @@
 /** Finds the folders in which the search for a program's inputs begins. */
 import { statSync } from "node:fs";
-import { dirname, join, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import {
-  findFolderWith,
-  findProgramFolder,
-  isGoProgram,
-  isJavaScriptProgram,
-} from "@gossip-glomers/guests/node";
+import { findProgramFolder, isGoProgram } from "@gossip-glomers/guests/node";
 import { readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { identifyTemplate } from "../find/discovery/template.ts";
-import { findRustGuest, toProcess } from "../process-form.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
+import { detectRuntime, findLanguage, toProcess } from "../runtimes/detect.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
@@ -36,7 +31,8 @@ export async function findInputScope(given: Subject, store: string, directory: s
   const place = { subject, store, directory };
   if (subject.build !== undefined) {
     // `--module` may name a Cargo project elsewhere, or a member of a workspace that lies above the working directory.
-    const workspace = findRustGuest(given, directory)?.workspace ?? directory;
+    const guestProcess = findLanguage(given, directory)?.process;
+    const workspace = guestProcess?.findWorkspace?.(resolve(directory, given.file), directory) ?? directory;
     const root = isWithin(workspace, directory) ? directory : workspace;
     return { ...place, path: resolve(directory, subject.file), root, codeRoot: root };
   }
@@ -62,13 +58,9 @@ function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, dire
 export async function findCodeRoot(subject: Subject, path: string, directory: string): Promise<string> {
   if (runsCommand(subject, directory)) return directory;
   if (subject.kind === "bin") return readHead(path, 2) === "#!" ? dirname(path) : path;
-  if (isGoProgram(path)) {
-    const file = statSync(path).isDirectory() ? join(path, "main.go") : path;
-    return findFolderWith("go.mod", file) ?? dirname(file);
-  }
-  // A file with a syntax error counts as a program until it is fixed.
-  const isProgram = await isJavaScriptProgram(path).catch(() => true);
-  return isProgram ? findProgramFolder(path) : dirname(path);
+  // A file with a syntax error counts as a plain program until it is fixed.
+  const runtime = await detectRuntime(path).catch(() => null);
+  return runtime?.findCodeRoot?.(path) ?? findProgramFolder(path);
 }
 
 /** A build or a command line runs in the working directory, where it may read and write any file. */

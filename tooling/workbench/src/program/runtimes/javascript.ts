@@ -1,8 +1,89 @@
-import { BUDGETS } from "@gossip-glomers/guests/node";
-import type { Runtime } from "./runtime.ts";
+/** A plain program in JavaScript or TypeScript, which reads stdin and writes stdout. `server.ts` has the other kind. */
+import { existsSync, readFileSync, statSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { InvalidValue, type Subject } from "@gossip-glomers/engine";
+import {
+  BUDGETS,
+  buildJavaScriptGuest,
+  findMainModule,
+  isJavaScriptProgram,
+  type JavaScriptProgram,
+  mayBeJavaScript,
+} from "@gossip-glomers/guests/node";
+import { displayPath, readHead } from "../../files.ts";
+import { isCommandLine } from "../command-line.ts";
+import { hasExecuteBit } from "../files/source-tree.ts";
+import { toOperand } from "../find/discovery/candidate.ts";
+import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
+import type { Language, LocatedGuest, Runtime } from "./runtime.ts";
+import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
-export const JAVASCRIPT: Runtime = {
+/** Enough of a file for its first line. */
+const SHEBANG_BYTES = 256;
+
+export const JAVASCRIPT_LANGUAGE: Language = {
+  compilation: "quick",
+  keepsWorker: false,
+  failsRowsOfBrokenTemplate: false,
+  offersSweep: false,
+  findEntry,
+  findSource,
+  suggestProcess,
+};
+
+export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
+  ...JAVASCRIPT_LANGUAGE,
   budget: BUDGETS.javascript,
   isPreemptible: false,
+  detectsRaces: false,
+  notesUnfinishedHandlers: true,
   mayHideRealIo: false,
+  mayShareState: false,
+  build: ({ subject, path }, options) => buildJavaScriptGuest(path, subject.args, options),
+  buildProcess,
+  // A stack for each message is a sixth of a run. A process with a thread of its own always takes its stacks.
+  chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
+
+/** A folder stands for its package's main module, or else for its bin or the node that `glomers new` has written. */
+async function findEntry(path: string): Promise<string> {
+  if (!statSync(path).isDirectory()) return path;
+  const manifestPath = join(path, "package.json");
+  const manifest: unknown = existsSync(manifestPath) ? JSON.parse(readFileSync(manifestPath, "utf8")) : null;
+  // The resolver is slow to load, and without a manifest it could find only index.js.
+  const mayHaveMain = manifest !== null || existsSync(join(path, "index.js"));
+  const main = mayHaveMain ? await findMainModule(path) : null;
+  if (main?.exists === true) return main.path;
+  const candidates = [findBin(manifest), ...GENERATED_NODES].filter((name) => name !== null);
+  const found = candidates.map((name) => join(path, name)).find((candidate) => existsSync(candidate));
+  if (found !== undefined) return found;
+  if (manifest === null)
+    throw new InvalidValue("Must be a module, or a directory with a package.json, a Cargo.toml or Go files");
+  if (main === null) throw new InvalidValue('Must be a package whose "exports" offer "." to an import');
+  throw new InvalidValue(`Must be a built package: ${main.path} does not exist`);
+}
+
+async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+  const file = toOperand(displayPath(path, directory));
+  if (/\.m?ts$/.test(path)) return startWithNode(subject, [LAUNCHER, file], directory);
+  // A shebang may give Node flags that the program needs.
+  if (hasShebang(path) && hasExecuteBit(path)) return { ...subject, kind: "bin", file };
+  return startWithNode(subject, [file], directory);
+}
+
+function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
+  return statSync(path).isFile() && hasShebang(path)
+    ? { ...subject, file: displayPath(path, directory) }
+    : null;
+}
+
+async function findSource(bin: Subject, directory: string): Promise<string | null> {
+  if (isCommandLine(bin, directory)) return null;
+  const program = resolve(directory, bin.file);
+  if (!mayBeJavaScript(program) || /^#!.*\b(deno|bun)\b/.test(readHead(program, SHEBANG_BYTES))) return null;
+  return (await isJavaScriptProgram(program)) ? program : null;
+}
+
+function hasShebang(path: string): boolean {
+  return readHead(path, 2) === "#!";
+}

@@ -1,11 +1,120 @@
-import type { SimulationBudget } from "@gossip-glomers/engine";
+/**
+ * Everything in which the kinds of guest differ. Each kind has one record in this folder, and `detect.ts` picks it.
+ * All paths are absolute, and `directory` is the working directory.
+ */
+import type { CreateEnvironment, SimulationBudget, Subject } from "@gossip-glomers/engine";
+import type {
+  GuestBuildOptions,
+  GuestProgram,
+  GuestWorker,
+  RunSelfTest,
+  WorkerOptions,
+} from "@gossip-glomers/guests/node";
+import type { Launch, ProgramOptions } from "../find/discovery/candidate.ts";
+import type { BuildControls } from "../run-build.ts";
 
-/** Everything in which one kind of guest differs from the others. */
-export interface Runtime {
+/** The part of a runtime that follows from a program's path. JavaScript's two runtimes share it. */
+export interface Language {
+  /**
+   * Where the build of a guest takes place. A `quick` one needs no notice, and a `slow` one gets one. One in the
+   * `project` may also write inputs, such as a lockfile, and so counts as the program's build command.
+   */
+  readonly compilation: "quick" | "slow" | "project";
+  /** Whether a watch can keep its process and its worker. It cannot once the user's modules are loaded into them. */
+  readonly keepsWorker: boolean;
+  /** Whether a node from `glomers new` that does not load fails its rows (exit code 1), and is no bad argument. */
+  readonly failsRowsOfBrokenTemplate: boolean;
+  /** Whether a pass is followed by the offer of a sweep, which looks for races and deadlocks. */
+  readonly offersSweep: boolean;
+
+  /**
+   * Returns the file or package that a path stands for. Without this method, that is the path itself.
+   *
+   * @throws {InvalidValue} unless it stands for exactly one program
+   */
+  findEntry?(path: string, directory: string): Promise<string>;
+  /** Returns the source of the program that a value of `--bin` starts, if virtual time can run it in this language. */
+  findSource(bin: Subject, directory: string): Promise<string | null>;
+  /** Returns the options with which the user can test a guest in real time. Null if it is unclear how to build it. */
+  suggestProcess(guest: LocatedGuest, directory: string): Omit<ProgramOptions, "kind"> | null;
+  /** Returns null unless it is known before a build that this machine cannot run the guest in virtual time. */
+  findUnsupported?(path: string, directory: string): Promise<Unsupported | null>;
+  /** Present if a guest is a real process, which reads the real disk. */
+  readonly process?: GuestProcess;
+}
+
+/** A guest that is a real process has the inputs and the stored passes of the same program under `--bin`. */
+export interface GuestProcess {
+  /** Returns the guest as `--bin` names it, or null if it is no single program. It builds nothing. */
+  plan(subject: Subject, directory: string): Subject | null;
+  /** Returns the folder in which the planned build may read any file, if that is not just the working directory. */
+  findWorkspace?(path: string, directory: string): string | null;
+  /**
+   * Returns the value of `--bin` with which `debug` replays a node of a stored run.
+   *
+   * @throws {OptionError} if the executable is gone
+   */
+  findReplayed(file: string, directory: string): string;
+}
+
+export interface Runtime<Built extends GuestProgram = GuestProgram> extends Language {
   /** The traffic above which a run is faster in real time. */
   readonly budget: SimulationBudget;
   /** Whether it has goroutines or threads, to which `--preempt` applies. */
   readonly isPreemptible: boolean;
+  /** Whether a run reports data races. */
+  readonly detectsRaces: boolean;
+  /** Whether a listing notes a missing or late reply also for a handler that has not ended. */
+  readonly notesUnfinishedHandlers: boolean;
   /** Whether a node can begin real I/O unnoticed, so that only a repeat with `stopsAtRealIo` finds it. */
   readonly mayHideRealIo: boolean;
+  /** Whether the nodes can reach each other's memory. */
+  readonly mayShareState: boolean;
+
+  /**
+   * Builds the program for virtual time.
+   *
+   * @throws {InvalidValue} with the reason and a remedy
+   */
+  build(guest: LocatedGuest, options: BuildOptions): Promise<Built>;
+  /**
+   * Builds the same program for real time. The result's `build` only serves the command that repeats a run.
+   *
+   * @throws {OptionError} if it does not compile for this machine
+   */
+  buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
+  /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
+  findCodeRoot?(path: string): string;
+  chooseSourceLines(program: Built): SourceLines;
+  /** Returns an idle worker of another program that can run this one too. */
+  takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
+  /** Present if the guest can also run in this thread. Some debuggers stop at no breakpoint in a worker. */
+  loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
+}
+
+/**
+ * Which runs record the line that sent each message.
+ *
+ * - `always`: that costs far less than a repeat would.
+ * - `in single runs`: a run among many goes without. A single one has them from the start, so that they are on the
+ *   page of a pass, and in the trace of a run that an interruption or a limit has ended.
+ * - `on repeat`: every run begins without, and is repeated if its report can cite them.
+ */
+export type SourceLines = "always" | "in single runs" | "on repeat";
+
+/** A value of `--module`, with the entry that it stands for. */
+export interface LocatedGuest {
+  readonly subject: Subject;
+  readonly path: string;
+}
+
+export interface BuildOptions extends GuestBuildOptions {
+  readonly controls: BuildControls;
+  readonly runSelfTest: RunSelfTest<GuestProgram>;
+}
+
+export interface Unsupported {
+  /** Tells the user that the program runs in real time, and why. */
+  readonly notice: string;
+  readonly launch: Launch;
 }

@@ -1,8 +1,93 @@
-import { BUDGETS } from "@gossip-glomers/guests/node";
-import type { Runtime } from "./runtime.ts";
+/** A Rust program is a binary of a Cargo project. It is a real process in both clocks, and `../cargo` plans its builds. */
+import { basename, dirname, resolve } from "node:path";
+import { OptionError, type Subject } from "@gossip-glomers/engine";
+import { BUDGETS, type GuestProgram, loadRustBuild } from "@gossip-glomers/guests/node";
+import { displayPath } from "../../files.ts";
+import { findCargoBinary, listBinariesBelow, tryCargoBinary } from "../cargo/find-binary.ts";
+import { planProcessLaunch } from "../cargo/plan-build.ts";
+import { buildCargoGuest, buildCargoProcess, findToolchainNeed } from "../cargo/run-cargo.ts";
+import { findLatestVersion } from "../cargo/target-folder.ts";
+import { isCommandLine } from "../command-line.ts";
+import { formatBuild } from "../find/discovery/candidate.ts";
+import type { BuildOptions, LocatedGuest, Runtime, Unsupported } from "./runtime.ts";
 
 export const RUST: Runtime = {
+  compilation: "project",
+  keepsWorker: true,
+  failsRowsOfBrokenTemplate: false,
+  offersSweep: true,
   budget: BUDGETS.rust,
   isPreemptible: true,
+  detectsRaces: false,
+  notesUnfinishedHandlers: true,
   mayHideRealIo: false,
+  mayShareState: false,
+  build,
+  buildProcess,
+  findEntry: async (path, directory) => findCargoBinary(path, directory).entry,
+  findSource,
+  findUnsupported,
+  // `--bin` takes the main file too, and plans its build.
+  suggestProcess: ({ subject, path }, directory) => ({ ...subject, file: displayPath(path, directory) }),
+  chooseSourceLines: () => "on repeat",
+  process: {
+    plan: planProcess,
+    findWorkspace: (path, directory) => tryCargoBinary(path, directory)?.workspace ?? null,
+    findReplayed,
+  },
 };
+
+async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+  const binary = findCargoBinary(path, options.directory);
+  const { buildRustProgram } = await loadRustBuild();
+  return buildRustProgram(
+    binary.folder,
+    () => buildCargoGuest(binary, options.controls),
+    subject.args,
+    options,
+  );
+}
+
+async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+  const built = await buildCargoProcess(findCargoBinary(path, directory), directory);
+  const steps = [subject.build, built.build].filter((step) => step !== undefined);
+  return { ...subject, kind: "bin", file: displayPath(built.file, directory), build: steps.join(" && ") };
+}
+
+function planProcess(subject: Subject, directory: string): Subject | null {
+  const binary = tryCargoBinary(resolve(directory, subject.file), directory);
+  if (binary === null) return null;
+  const launch = planProcessLaunch(binary, directory);
+  return { ...subject, ...launch.start, build: subject.build ?? formatBuild(launch.build) };
+}
+
+function findReplayed(file: string, directory: string): string {
+  const binary = tryCargoBinary(resolve(directory, file), directory);
+  const executable = binary && findLatestVersion(binary);
+  if (executable !== null) return executable;
+  throw new OptionError(
+    `No build of ${file} is at hand: run cargo build, and name its executable with --bin FILE`,
+  );
+}
+
+/** On some machines, such as a Mac, no Rust runs in virtual time. */
+async function findUnsupported(path: string, directory: string): Promise<Unsupported | null> {
+  const binary = tryCargoBinary(path, directory);
+  if (binary === null) return null;
+  const need = await findToolchainNeed(binary);
+  if (need === null) return null;
+  return {
+    notice: `Rust runs in real time here. ${need.reason}`,
+    launch: planProcessLaunch(binary, directory),
+  };
+}
+
+/** Recognises an executable in its usual place, such as `target/release/echo`. */
+async function findSource(bin: Subject, directory: string): Promise<string | null> {
+  const program = resolve(directory, bin.file);
+  const target = dirname(dirname(program));
+  if (isCommandLine(bin, directory) || basename(target) !== "target") return null;
+  const binary = listBinariesBelow(dirname(target)).find(({ name }) => name === basename(program));
+  if (binary === undefined) return null;
+  return (await findToolchainNeed(binary)) === null ? binary.entry : null;
+}

@@ -1,8 +1,41 @@
-import { BUDGETS } from "@gossip-glomers/guests/node";
-import type { Runtime } from "./runtime.ts";
+/** A module that exports a server. All its nodes run in one thread, with Node's real modules. */
+import { dirname } from "node:path";
+import type { CreateEnvironment, Subject } from "@gossip-glomers/engine";
+import { BUDGETS, buildServerGuest, type ServerProgram, takeServerWorker } from "@gossip-glomers/guests/node";
+import { displayPath } from "../../files.ts";
+import { toOperand } from "../find/discovery/candidate.ts";
+import { JAVASCRIPT_LANGUAGE } from "./javascript.ts";
+import type { LocatedGuest, Runtime } from "./runtime.ts";
+import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
-export const SERVER: Runtime = {
+export const SERVER: Runtime<ServerProgram> = {
+  ...JAVASCRIPT_LANGUAGE,
   budget: BUDGETS.server,
   isPreemptible: false,
+  detectsRaces: false,
+  notesUnfinishedHandlers: true,
   mayHideRealIo: true,
+  mayShareState: true,
+  build: ({ subject, path }, options) => buildServerGuest(path, subject.args, options),
+  buildProcess,
+  findCodeRoot: dirname,
+  // A stack for each message is more than a sixth of a run.
+  chooseSourceLines: () => "on repeat",
+  takeIdleWorker: takeServerWorker,
+  loadInThisThread,
 };
+
+async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
+  const variables = Object.keys(subject.env ?? {}).map((name) => `--env=${name}`);
+  const file = toOperand(displayPath(path, directory));
+  return startWithNode(subject, [LAUNCHER, "--server", ...variables, file], directory);
+}
+
+async function loadInThisThread(
+  program: ServerProgram,
+  omitsSourceLines: boolean,
+): Promise<CreateEnvironment> {
+  const { loadServer } = await import("@gossip-glomers/guests/server");
+  const { createEnvironment } = await loadServer(program);
+  return createEnvironment(() => {}, omitsSourceLines);
+}

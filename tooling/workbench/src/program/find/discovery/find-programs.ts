@@ -1,7 +1,8 @@
 /** Finds the programs in a folder and below it, and what their owner says about them. It only reads files. */
 import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, join } from "node:path";
+import { locateBuildCache } from "../../build-cache.ts";
 import { FOREIGN_FOLDERS, listCodeFiles, omitMaelstrom, selectLiveFiles } from "../../files/code-files.ts";
 import { isWithin, listProjectFiles } from "../../files/project-files.ts";
 import { createSourceTree, hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
@@ -157,10 +158,4 @@ function listWorkflows(root: string): readonly string[] {
   } catch {
     return [];
   }
-}
-
-export function locateBuildCache(env: NodeJS.ProcessEnv): string {
-  // The XDG Base Directory Specification says to ignore a relative path.
-  const configured = env.XDG_CACHE_HOME ?? "";
-  return join(isAbsolute(configured) ? configured : join(homedir(), ".cache"), "glomers", "programs");
 }

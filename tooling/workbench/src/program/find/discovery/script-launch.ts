@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { extname, join } from "node:path";
 import { isPythonProgram } from "@gossip-glomers/guests/node";
 import { hasExecuteBit, readSource, type SourceTree } from "../../files/source-tree.ts";
-import { formatPythonProcess } from "../../python-process.ts";
+import { formatPythonProcess } from "../../runtimes/python.ts";
 import {
   type Candidate,
   createLaunch,

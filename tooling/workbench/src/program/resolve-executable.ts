@@ -1,0 +1,54 @@
+/** Resolves a value of `--bin`, which is a file or a command line. */
+import { existsSync } from "node:fs";
+import { resolve } from "node:path";
+import type { Subject } from "@gossip-glomers/engine";
+import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
+import { findOnPath, isCommandLine, parseCommandLine } from "./command-line.ts";
+import type { Executable } from "./executable.ts";
+import { createInvalidOptionError } from "./invalid-option.ts";
+
+/** @throws {OptionError} with a remedy, if the file or the command line cannot be started */
+export async function resolveExecutable(
+  { file, args, env }: Pick<Subject, "file" | "args" | "env">,
+  directory: string,
+): Promise<Executable> {
+  if (!isCommandLine({ kind: "bin", file }, directory))
+    return { file: await resolveBin(file, directory), args, ...(env && { env }) };
+  try {
+    const command = parseCommandLine(file, directory);
+    await checkExecutable(command.file);
+    return { file: command.file, args: [...command.args, ...args], cwd: directory, ...(env && { env }) };
+  } catch (error) {
+    throw createInvalidOptionError("--bin", file, error instanceof Error ? error.message : String(error));
+  }
+}
+
+/**
+ * Returns the program's absolute path. A relative one would not work, because nodes run in the temporary
+ * directory (MAELSTROM.md section 3).
+ *
+ * @throws {OptionError} with a remedy, if the program cannot be started
+ */
+export async function resolveBin(file: string, directory: string): Promise<string> {
+  const localPath = resolve(directory, file);
+  try {
+    const installedPath = existsSync(localPath) ? null : findInstalledSolution(file, directory);
+    const program = await checkExecutable(installedPath ?? localPath);
+    return program.path;
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    const advice = existsSync(localPath) ? null : adviseOnCommandLine(file, directory);
+    throw createInvalidOptionError("--bin", file, advice === null ? reason : `${reason}; ${advice}`);
+  }
+}
+
+/** Only this project's own programs, such as `glomers-echo`, are looked up on the PATH. */
+function findInstalledSolution(name: string, directory: string): string | null {
+  return /^glomers-[a-z-]+$/.test(name) ? findOnPath(name, directory) : null;
+}
+
+/** `--bin python3 -- echo.py` would work in a shell, but a single word is a path. */
+function adviseOnCommandLine(file: string, directory: string): string | null {
+  if (file.includes("/") || findOnPath(file, directory) === null) return null;
+  return `to start the ${file} on your PATH, quote it together with its arguments: --bin "${file} FILE"`;
+}

@@ -1,0 +1,59 @@
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import { createProject } from "../files/project.fixture.ts";
+import { detectLanguage, detectRuntime, toProcess } from "./detect.ts";
+import { GO } from "./go.ts";
+import { JAVASCRIPT } from "./javascript.ts";
+import { PYTHON } from "./python.ts";
+import { RUST } from "./rust.ts";
+import { SERVER } from "./server.ts";
+
+const CRATE = { "Cargo.toml": '[package]\nname = "echo"\n', "src/main.rs": "fn main() {}" };
+
+describe("detectLanguage", () => {
+  it.each([
+    ["a crate", CRATE, RUST],
+    ["a crate beside Go files", { ...CRATE, "main.go": "" }, GO],
+    ["a crate beside a JavaScript node", { ...CRATE, "node.mjs": "" }, JAVASCRIPT],
+    ["a Go module whose packages are below it", { "go.mod": "" }, GO],
+    ["a package.json beside a go.mod", { "go.mod": "", "package.json": "{}" }, JAVASCRIPT],
+  ])("picks one language for a folder with %s", (_, files, language) => {
+    expect(detectLanguage(createProject(files))).toBe(language);
+  });
+
+  it("reads the shebang of a file without an extension", () => {
+    const root = createProject({ node: "#!/usr/bin/env python3\n" });
+    expect(detectLanguage(join(root, "node"))).toBe(PYTHON);
+  });
+});
+
+describe("detectRuntime", () => {
+  it("tells a server from a plain program by its exports", async () => {
+    const root = createProject({ "a.mjs": "export function server() {}", "b.mjs": "function server() {}" });
+    expect(await detectRuntime(join(root, "a.mjs"))).toBe(SERVER);
+    expect(await detectRuntime(join(root, "b.mjs"))).toBe(JAVASCRIPT);
+  });
+
+  it("refers a program in any other language to --bin", async () => {
+    const root = createProject({ "node.rb": "" });
+    await expect(detectRuntime(join(root, "node.rb"))).rejects.toThrow("--bin");
+  });
+});
+
+describe("toProcess", () => {
+  const createGuest = (file: string) => ({ kind: "module", file, args: [] }) as const;
+
+  it("names a guest in Python or Rust as --bin does, so that both clocks share its passes", () => {
+    const root = createProject({ ...CRATE, "echo.py": "" });
+    expect(toProcess(createGuest("echo.py"), root)).toMatchObject({ kind: "bin", file: "python3 echo.py" });
+    expect(toProcess(createGuest("src/main.rs"), root)).toMatchObject({
+      kind: "bin",
+      file: expect.stringContaining("target/release/echo"),
+    });
+  });
+
+  it("leaves a guest alone whose build has yet to write its file", () => {
+    const guest = createGuest("dist/node.js");
+    expect(toProcess(guest, createProject({}))).toBe(guest);
+  });
+});
