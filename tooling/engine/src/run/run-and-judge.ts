@@ -75,7 +75,7 @@ export async function streamRun(
   config: RunConfig,
   listEvents: () => readonly TraceEvent[],
 ): Promise<Omit<Recording, "events">> {
-  const { nodes, latencyMs, subject, timeLimitSeconds } = config.options;
+  const { nodes, latencyMs, subject, timeLimitSeconds, recoverySeconds } = config.options;
   const stormLimit = new StormLimit({
     nodeCount: nodes.length,
     latencyMs,
@@ -85,7 +85,8 @@ export async function streamRun(
   const signals = [stormLimit.signal, config.signal].filter((each) => each !== undefined);
   const { limitsStorms = false, maxMessages, budget, countSteps } = config;
   const counter = new MessageCounter();
-  const meter = budget && new BudgetMeter(budget, { timeLimitSeconds, maxMessages, countSteps });
+  const meter =
+    budget && new BudgetMeter(budget, { timeLimitSeconds, recoverySeconds, maxMessages, countSteps });
   let overBudget: Crash | null = null;
   const hasLimit = limitsStorms || maxMessages !== undefined || budget !== undefined;
   const limited = hasLimit ? { ...config, signal: AbortSignal.any(signals) } : config;

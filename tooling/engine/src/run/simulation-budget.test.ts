@@ -1,60 +1,103 @@
 import { createSendEvent } from "@gossip-glomers/history";
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { BudgetMeter } from "./simulation-budget.ts";
 
-const BUDGET = { messages: 10_000, megabytes: 1 };
+const BUDGET = { messages: 3_000, megabytes: 3 };
+
+const OFFICIAL_RUN = { timeLimitSeconds: 20, recoverySeconds: 10 };
+const HARD_RUN = { timeLimitSeconds: 1, recoverySeconds: 29 };
 
 interface Traffic {
   readonly perSecond: (second: number) => number;
   readonly bytes?: number;
+  readonly isDropped?: boolean;
   readonly maxMessages?: number;
 }
 
-/** Returns the second in which a run of 20 s is ended, and why. Null if it is not. */
-function findEnd({ perSecond, bytes = 0, maxMessages }: Traffic): readonly [number, string] | null {
-  const meter = new BudgetMeter(BUDGET, { timeLimitSeconds: 20, maxMessages });
+/** Returns the second in which a run is ended, and why. Null if it is not. */
+function findEnd(run: typeof OFFICIAL_RUN, { perSecond, bytes = 0, isDropped, maxMessages }: Traffic) {
+  const meter = new BudgetMeter(BUDGET, { ...run, maxMessages });
   const message = { id: 0, src: "n0", dest: "n1", body: "x".repeat(bytes) };
-  for (let second = 0; second < 20; second += 1) {
-    for (let count = 0; count < perSecond(second); count += 1) {
-      const excess = meter.record(createSendEvent(second * 1e9, message, undefined));
-      if (excess !== null) return [second, excess];
+  for (let second = 0; second < run.timeLimitSeconds + run.recoverySeconds; second += 1) {
+    const count = perSecond(second);
+    for (let index = 0; index < count; index += 1) {
+      const at = Math.round((second + index / count) * 1e9);
+      const reason = meter.record(createSendEvent(at, message, undefined));
+      if (reason !== null) return { second, reason };
+      if (isDropped) meter.record({ kind: "drop", at, id: 0, reason: "partition" });
     }
   }
   return null;
 }
 
-it("a run that stays within the budget goes on", () => {
-  expect(findEnd({ perSecond: () => 500 })).toBeNull();
+const duringLoad = (rate: number) => (second: number) => (second < 20 ? rate : 0);
+
+describe("an official run", () => {
+  it("stays if the rest of its load is within the budget", () => {
+    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(157) })).toBeNull();
+  });
+
+  it("ends after one second at a steady excess of messages or of bytes", () => {
+    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(158) })).toEqual({
+      second: 1,
+      reason:
+        "At this rate the run sends another 3,002 messages, and virtual time is faster only up to 3,000 messages.",
+    });
+    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(20), bytes: 10_000 })).toEqual({
+      second: 1,
+      reason: expect.stringContaining("another 4 MB"),
+    });
+  });
+
+  it("ends if its timers wake the nodes too often, however little they send", () => {
+    const project = (steps: number): string | null => {
+      const budget = { ...BUDGET, timersPerSecond: 100 };
+      const meter = new BudgetMeter(budget, { ...OFFICIAL_RUN, countSteps: () => steps });
+      return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
+    };
+    expect(project(100)).toBeNull();
+    expect(project(101)).toContain("wake the nodes 101 times a second");
+  });
+
+  it("ends early if its traffic keeps growing, although the average is within the budget", () => {
+    const perSecond = (second: number) => 30 * Math.min(second + 1, 20);
+    expect(findEnd(OFFICIAL_RUN, { perSecond })?.second).toBe(8);
+  });
+
+  it("stays if what grows is the retries during a partition", () => {
+    const perSecond = (second: number) => (second < 12 ? 30 * (second + 1) : 0);
+    expect(findEnd(OFFICIAL_RUN, { perSecond, isDropped: true })).toBeNull();
+  });
+
+  it("stays if its traffic rises only in the second half of the load", () => {
+    const perSecond = (second: number) => (second < 10 ? 1 : duringLoad(500)(second));
+    expect(findEnd(OFFICIAL_RUN, { perSecond })).toBeNull();
+  });
 });
 
-it("a steady excess of messages or of bytes ends a run after a twentieth of it", () => {
-  expect(findEnd({ perSecond: () => 501 })).toEqual([
-    1,
-    expect.stringMatching(/10,020 messages.* 10,000 messages/),
-  ]);
-  expect(findEnd({ perSecond: () => 100, bytes: 1_000 })).toEqual([1, expect.stringContaining("2 MB")]);
+describe("a run whose challenge limits its messages", () => {
+  it("stays however many it sends", () => {
+    expect(findEnd(OFFICIAL_RUN, { perSecond: duringLoad(200), maxMessages: 4_500 })).toBeNull();
+  });
+
+  it("ends for their size only if it would exceed the budget before the limit stops it", () => {
+    const traffic = { perSecond: (second: number) => (second < 2 ? 200 : 0), bytes: 2_000 };
+    expect(findEnd(OFFICIAL_RUN, { ...traffic, maxMessages: 1_000 })).toBeNull();
+    expect(findEnd(OFFICIAL_RUN, { ...traffic, maxMessages: 4_500 })?.reason).toContain("MB");
+  });
 });
 
-it("nodes that their timers wake too often end a run, however little they send", () => {
-  const project = (steps: number): string | null => {
-    const meter = new BudgetMeter(
-      { ...BUDGET, timersPerSecond: 100 },
-      { timeLimitSeconds: 20, countSteps: () => steps },
-    );
-    return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
-  };
-  expect(project(100)).toBeNull();
-  expect(project(101)).toContain("wake the nodes 101 times a second");
-});
+describe("a hard run", () => {
+  it("ends after three seconds of a recovery that would exceed its share of the budget", () => {
+    expect(findEnd(HARD_RUN, { perSecond: () => 42 })).toBeNull();
+    expect(findEnd(HARD_RUN, { perSecond: () => 43 })).toEqual({
+      second: 4,
+      reason: expect.stringMatching(/another 1,118 messages.* 1,100 messages/),
+    });
+  });
 
-it("growing traffic ends a run once its average is too high", () => {
-  expect(findEnd({ perSecond: (second) => 300 * (second + 1) })?.[0]).toBe(3);
-});
-
-it("a run that is half done is finished", () => {
-  expect(findEnd({ perSecond: (second) => (second < 10 ? 1 : 2_000) })).toBeNull();
-});
-
-it("a run that a limit on messages will end within the budget goes on", () => {
-  expect(findEnd({ perSecond: () => 1_000, maxMessages: 9_000 })).toBeNull();
+  it("stays if its nodes fall silent once they have worked off a backlog", () => {
+    const rates = [500, 2_000, 500, 10];
+    expect(findEnd(HARD_RUN, { perSecond: (second) => rates[second] ?? 1 })).toBeNull();
+  });
 });
