@@ -62,7 +62,9 @@ it("stays on our library for the next challenge", async () => {
 it("stays with a program that is named by a flag for the next part of its challenge", async () => {
   await create("my node", "-w", "broadcast");
   const { out } = await glomers(directory.path, "challenges", "3a", "--module", "my node", "--", "-v");
-  expect(getLastLine(out)).toBe("glomers challenges 3b --module 'my node' -- -v");
+  expect(getLastLine(out)).toBe("glomers challenges 3b -- -v");
+  const { out: list } = await glomers(directory.path, "challenges", "--list");
+  expect(list).toMatch(/^3b–3e .*--module 'my node' -- -v +remembered/m);
 });
 
 it.each(languageNames)("finds a node in %s, and tells its language from its program", async (language) => {

@@ -1,13 +1,17 @@
 /** Remembers a program that the user has named, so that the next command needs no flag. */
 import type { Challenge } from "@gossip-glomers/engine";
+import { getCliName } from "../../cli/cli-name.ts";
+import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
+import { printChoice } from "../../program/describe-program.ts";
 import { isWithin } from "../../program/files/project-files.ts";
 import { guessProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
 import { rememberPrograms } from "../../program/find/remembered.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
-import { getGoal, getWorkload } from "../challenge-options.ts";
+import { getGoal } from "../challenge-options.ts";
 import type { Assignment } from "./assign-programs.ts";
+import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
 
 /** Remembers a program that has been built, if the command line names it or its build. */
 export function rememberIfNamed(program: BuiltProgram, rows: readonly Challenge[], context: Context): void {
@@ -30,13 +34,18 @@ function selectRowsToRemember(
   return rows.filter((row) => !("subject" in guessProgram(NO_FLAGS, getGoal(row), folder)));
 }
 
-export function rememberProgram({ program, rows }: Assignment, context: Context): void {
+/** Also says so, if the folder ran another program until now. */
+export function rememberProgram(assignment: Assignment, context: Context): void {
+  const { program, rows } = assignment;
   if (rows.length === 0) return;
-  const entries = rows.map((row) => ({ row: row.id, workload: getWorkload(row), subject: program.entry }));
+  const replacement = findReplacement(assignment, context);
   try {
-    rememberPrograms(entries, context);
+    rememberPrograms(listRecordEntries(rows, program.entry), context);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     context.output.printError(`note: the program cannot be remembered for the next time: ${reason}`);
+    return;
   }
+  if (replacement === null) return;
+  printChoice(layOutCommand(describeReplacement(replacement, getCliName()), context.output), context);
 }

@@ -1,8 +1,8 @@
 /** The last lines of `challenges`: the verdict, and what to do next. */
-import { buildRepeatCommand, type Challenge } from "@gossip-glomers/engine";
-import { type RowResult, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
+import { buildRepeatCommand, type Challenge, shellQuote } from "@gossip-glomers/engine";
+import { type RowResult, renderCommand, type TestResult, wrapText } from "@gossip-glomers/report/terminal";
 import { getCliName } from "../../cli/cli-name.ts";
-import { labelCommand, layOutCommand } from "../../cli/command-layout.ts";
+import { getCommandColumns, labelCommand, layOutCommand } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { buildSweepCommand, SWEEP_OFFER } from "../../cli/sweep-offer.ts";
 import { formatSubject } from "../../program/describe-program.ts";
@@ -13,7 +13,7 @@ import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
-import { getGoal, getWorkload, listNodes } from "../challenge-options.ts";
+import { getGoal, getTestArguments, getWorkload, listNodes } from "../challenge-options.ts";
 import type { ChallengeResult, DecidedRow } from "../challenge-result.ts";
 import { listPassedIds } from "../progress.ts";
 import type { TestedProgram } from "../run/run-rows.ts";
@@ -26,6 +26,8 @@ import {
   type SharedWords,
 } from "./next-step.ts";
 import { buildHintCommand, nameChallenge, offerTask, renderGoal } from "./render-task.ts";
+
+const COMMAND_INDENT = 2;
 
 /**
  * Returns the last lines after rows that have all passed. The very last is the next command.
@@ -46,7 +48,7 @@ export async function concludePass(
   const lines: string[] = [];
   const limited = rows.findLast(hasLimits);
   if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
-    const command = listRealTimeCommand(limited, program, context);
+    const command = listRealTimeCommand(limited, program, sharedWords, context);
     const offer = command.length === 0 ? "" : " If you want to measure them there:";
     lines.push(
       ...wrapText(`This pass counts. ${REAL_TIME_NOTE}${offer}`, context.output.columns),
@@ -93,15 +95,22 @@ function hasRunInRealTime(attempt: ChallengeResult | undefined): boolean {
   return attempt?.kind === "decided" && (attempt.movedRuns ?? []).some(({ run }) => run === "official");
 }
 
-/** Returns the command that runs a row in real time, or nothing if it is unclear how to get an executable. */
-function listRealTimeCommand(
-  { id }: Challenge,
-  { subject, path, language }: BuiltProgram,
-  { directory }: Context,
+/**
+ * Returns the command that makes a row's official run in real time, or nothing if it is unclear how to get an
+ * executable. The command is `test`, because `challenges` would remember the `--bin` for all later runs.
+ */
+export function listRealTimeCommand(
+  row: Challenge,
+  { subject, path, language }: Pick<BuiltProgram, "subject" | "path" | "language">,
+  { store }: SharedWords,
+  { directory, output }: Pick<Context, "directory" | "output">,
 ): readonly string[] {
   const bin = language?.suggestProcess({ subject, path }, directory);
   if (!bin) return [];
-  return [`  ${getCliName()} challenges ${id} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`];
+  const options = [...getTestArguments(row), ...store].map(shellQuote).join(" ");
+  const command = `${getCliName()} test ${options} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
+  return [renderCommand("", command, getCommandColumns(output), COMMAND_INDENT)];
+}
 }
 
 interface Failure {

@@ -1,5 +1,6 @@
 /** The path through the challenges: which row follows which, and the command that leads there. */
 import { dirname, join, relative, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import {
   CHALLENGES,
   type Challenge,
@@ -119,7 +120,9 @@ function listNextWords(
   const isSameProgram = own !== null && own !== "unclear" && own.entry.file === entry.file;
   const isSameWorkload = getWorkload(next) === getWorkload(passed);
   if (!isSameWorkload || (own !== null && !isSameProgram)) return own === null ? null : store;
-  const needsOptions = origin === "named" || own === null;
+  // Named again, the program would be remembered for one more part, where the way back that was printed misses it.
+  const isRemembered = isSameProgram && own.origin === "remembered" && isDeepStrictEqual(own.entry, entry);
+  const needsOptions = own === null || (origin === "named" && !isRemembered);
   const finalArgs = needsOptions ? entry.args : args;
   return [
     ...(needsOptions ? toSubjectArguments(entry) : []),

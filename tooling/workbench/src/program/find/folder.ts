@@ -14,6 +14,7 @@ export class Folder {
   readonly #place: Pick<Context, "directory" | "env">;
   #contents: FolderContents | undefined;
   #config: Config | null | undefined;
+  #supposedRecord: readonly RememberedProgram[] | undefined;
 
   constructor(place: Pick<Context, "directory" | "env">) {
     this.#place = place;
@@ -52,7 +53,15 @@ export class Folder {
   }
 
   get remembered(): readonly RememberedProgram[] {
-    return listRememberedPrograms(this.#place);
+    return this.#supposedRecord ?? listRememberedPrograms(this.#place);
+  }
+
+  /** Returns this folder as it would be with other remembered programs. */
+  withRemembered(record: readonly RememberedProgram[]): Folder {
+    const folder = new Folder(this.#place);
+    folder.#contents = this.contents;
+    folder.#supposedRecord = record;
+    return folder;
   }
 
   toRelativePath(path: string): string {

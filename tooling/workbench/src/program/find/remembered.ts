@@ -29,18 +29,27 @@ export function listRememberedPrograms(place: Place): readonly RememberedProgram
   }
 }
 
+/** Returns the record after an addition. Each row has one program, and the latest comes first. */
+export function addToRecord(
+  added: readonly RememberedProgram[],
+  record: readonly RememberedProgram[],
+): readonly RememberedProgram[] {
+  const kept = record.filter(({ row }) => !added.some((entry) => entry.row === row));
+  return [...added, ...kept];
+}
+
 /** @throws {Error} if the state directory is not writable */
 export function rememberPrograms(added: readonly RememberedProgram[], place: Place): void {
-  const kept = listRememberedPrograms(place).filter(({ row }) => !added.some((entry) => entry.row === row));
+  const programs = addToRecord(added, listRememberedPrograms(place));
   const path = locateRecord(place);
   const temporary = `${path}.${process.pid}.new`;
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  const record = { folder: place.directory, programs: [...added, ...kept] };
+  const record = { folder: place.directory, programs };
   writeFileSync(temporary, `${JSON.stringify(record, null, 2)}\n`);
   renameSync(temporary, path);
 }
 
-function locateRecord({ directory, env }: Place): string {
+export function locateRecord({ directory, env }: Place): string {
   // A relative path would lead into the working directory. The specification says to ignore one.
   const configured = env.XDG_STATE_HOME ?? "";
   const state = isAbsolute(configured) ? configured : join(homedir(), ".local", "state");

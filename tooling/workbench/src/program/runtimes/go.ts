@@ -75,7 +75,7 @@ function findCodeRoot(path: string): string {
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
   if (statSync(path).isFile()) return null;
-  // The command is remembered. Without its build, later runs would test an old executable.
+  // Without its build, the command would test an old executable after the next edit.
   const command =
     subject.file === "."
       ? "go build -o node ."

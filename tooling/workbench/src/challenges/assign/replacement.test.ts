@@ -1,0 +1,74 @@
+import { join } from "node:path";
+import { CHALLENGES, type Subject } from "@gossip-glomers/engine";
+import { expect, it } from "vitest";
+import { createProject, type Files } from "../../program/files/project.fixture.ts";
+import { locateRecord, rememberPrograms } from "../../program/find/remembered.ts";
+import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
+
+const NODE = `import json, sys
+for line in sys.stdin:
+    body = json.loads(line)["body"]
+    reply = {"init": "init_ok", "topology": "topology_ok", "broadcast": "broadcast_ok", "read": "read_ok"}
+    print(json.dumps({"type": reply[body["type"]], "in_reply_to": body["msg_id"]}))
+`;
+
+const MODULE: Subject = { kind: "module", file: "node.py", args: [] };
+const PROCESS: Subject = { kind: "bin", file: "python3 node.py", args: [] };
+
+function createFolder(files: Files = { "node.py": NODE }) {
+  const directory = createProject(files);
+  const place = { directory, env: { XDG_STATE_HOME: join(directory, ".state") } };
+
+  /** Remembers a program as `challenges` does, and returns the line that it prints. */
+  function name(id: string, entry: Subject): string | null {
+    const rows = CHALLENGES.filter((row) => row.id === id);
+    const replacement = findReplacement({ program: { entry }, rows }, place);
+    rememberPrograms(listRecordEntries(rows, entry), place);
+    return replacement && describeReplacement(replacement, "glomers");
+  }
+  return { place, name };
+}
+
+it("a --bin that ends virtual time names the parts, and the command that brings them all back", () => {
+  const { name } = createFolder();
+  expect(name("3a", PROCESS)).toBe(
+    "Remembered: this folder now tests this program on 3a, 3b, 3c, 3d and 3e, in real time. " +
+      "To undo that: glomers challenges 3a --module node.py",
+  );
+  expect(name("3a", MODULE)).toContain("now tests this program on 3a, 3b, 3c, 3d and 3e, in virtual time.");
+});
+
+it("nothing is said if each part keeps its program", () => {
+  const { name } = createFolder();
+  expect(name("3a", { ...MODULE, file: "./node.py" })).toBeNull();
+  expect(name("3a", PROCESS)).not.toBeNull();
+  expect(name("3a", PROCESS)).toBeNull();
+  expect(name("3b", PROCESS)).toBeNull();
+});
+
+it("new arguments are announced too", () => {
+  const { name } = createFolder();
+  name("3d", { ...MODULE, args: ["--tree"] });
+  expect(name("3d", MODULE)).toMatch(/To undo that: glomers challenges 3d --module node\.py -- --tree$/);
+});
+
+it("nothing is said if no part had a program, or if glomers.json decides", () => {
+  expect(createFolder({ "node.c": "" }).name("3a", PROCESS)).toBeNull();
+  const config = JSON.stringify({ parts: { 3: { module: "node.py" } } });
+  expect(createFolder({ "node.py": NODE, "glomers.json": config }).name("3a", PROCESS)).toBeNull();
+});
+
+it("an invalid glomers.json does not stop a named program", () => {
+  expect(createFolder({ "node.py": NODE, "glomers.json": "{" }).name("3a", PROCESS)).toBeNull();
+});
+
+it("the record is offered for deletion if no one command restores every part", () => {
+  const { place, name } = createFolder();
+  name("3a", MODULE);
+  name("3b", { ...MODULE, args: ["--tree"] });
+  // Naming 3a's old program again would also give it to 3c, 3d and 3e, which have that of 3b.
+  expect(name("3a", PROCESS)).toBe(
+    "Remembered: this folder now tests this program on 3a, 3c, 3d and 3e, in real time. " +
+      `To forget every program named here: rm ${locateRecord(place)}`,
+  );
+});

@@ -1,0 +1,114 @@
+/**
+ * Works out what remembering a program changes in a folder, and how to undo that.
+ *
+ * A remembered program also serves the other parts of its challenge, by the rules of `choose-program.ts`. So those
+ * rules are asked before the change, after it, and after the command that is meant to undo it.
+ */
+import { resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { joinWithAnd } from "@gossip-glomers/diagnostics";
+import { CHALLENGES, type Challenge, OptionError, type Subject, shellQuote } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { formatSubject } from "../../program/describe-program.ts";
+import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
+import { Folder } from "../../program/find/folder.ts";
+import { addToRecord, locateRecord, type RememberedProgram } from "../../program/find/remembered.ts";
+import { getGoal, getWorkload } from "../challenge-options.ts";
+import { isInWorkspace } from "./solutions.ts";
+
+type Place = Pick<Context, "directory" | "env">;
+
+interface Naming {
+  readonly program: Pick<ChosenProgram, "entry">;
+  readonly rows: readonly Challenge[];
+}
+
+/** The record is deleted only where no single command brings back the program of every part. */
+type Undo =
+  | { readonly by: "naming"; readonly ids: readonly string[]; readonly subject: Subject }
+  | { readonly by: "deleting"; readonly path: string };
+
+export interface Replacement {
+  /** The parts that had another program. */
+  readonly ids: readonly string[];
+  /** The kind of the new program, which decides the clock. */
+  readonly kind: Subject["kind"];
+  readonly undo: Undo;
+}
+
+export function listRecordEntries(
+  rows: readonly Challenge[],
+  subject: Subject,
+): readonly RememberedProgram[] {
+  return rows.map((row) => ({ row: row.id, workload: getWorkload(row), subject }));
+}
+
+/** Call this before the program is remembered. Returns null if no part loses the program that it has. */
+export function findReplacement(naming: Naming, place: Place): Replacement | null {
+  try {
+    return compareChoices(naming, place);
+  } catch (error) {
+    // A named program runs even beside an invalid `glomers.json`. Nothing else does, so nothing is replaced.
+    if (error instanceof OptionError) return null;
+    throw error;
+  }
+}
+
+function compareChoices({ program, rows }: Naming, place: Place): Replacement | null {
+  const before = new Folder(place);
+  const record = addToRecord(listRecordEntries(rows, program.entry), before.remembered);
+  // A repeated command need not search the folder.
+  if (isDeepStrictEqual(record, before.remembered)) return null;
+
+  const { kind } = program.entry;
+  const ids = rows.map(({ id }) => id);
+  const deletion: Undo = { by: "deleting", path: locateRecord(place) };
+  // A workspace runs its solutions, which no remembered flag can name. Searching it would take seconds.
+  if (before.config === null && isInWorkspace(place.directory)) return { ids, kind, undo: deletion };
+
+  const parts = listAffectedRows(rows);
+  const after = before.withRemembered(record);
+  const previous = new Map(parts.map((row) => [row, findProgram(row, before)]));
+  function isReplaced(row: Challenge, folder: Folder): boolean {
+    const old = previous.get(row);
+    return old !== undefined && !isSameProgram(old, findProgram(row, folder), place);
+  }
+  const replaced = parts.filter((row) => isReplaced(row, after));
+  const [subject] = replaced.map((row) => previous.get(row));
+  if (subject === undefined) return null;
+
+  const undone = after.withRemembered(addToRecord(listRecordEntries(rows, subject), record));
+  const isRestored = !parts.some((row) => isReplaced(row, undone));
+  const undo: Undo = isRestored ? { by: "naming", ids, subject } : deletion;
+  return { ids: replaced.map(({ id }) => id), kind, undo };
+}
+
+/** Our unofficial rows, such as 3d+f, count only if they were named. */
+function listAffectedRows(named: readonly Challenge[]): readonly Challenge[] {
+  const ids = named.map(({ id }) => id);
+  const workloads = named.map(getWorkload);
+  return CHALLENGES.filter(
+    (row) => ids.includes(row.id) || (row.limit !== null && workloads.includes(getWorkload(row))),
+  );
+}
+
+/** Returns what `glomers challenges ROW` runs without any flag. */
+function findProgram(row: Challenge, folder: Folder): Subject | undefined {
+  const choice = chooseProgram(NO_FLAGS, getGoal(row), folder);
+  return "subject" in choice ? choice.entry : undefined;
+}
+
+function isSameProgram(a: Subject, b: Subject | undefined, { directory }: Place): boolean {
+  if (b === undefined) return false;
+  // `./node.py` and `node.py` are one program.
+  const normalize = (subject: Subject): Subject => ({ ...subject, file: resolve(directory, subject.file) });
+  return isDeepStrictEqual(normalize(a), normalize(b));
+}
+
+export function describeReplacement({ ids, kind, undo }: Replacement, cliName: string): string {
+  const clock = kind === "bin" ? "real time" : "virtual time";
+  const change = `Remembered: this folder now tests this program on ${joinWithAnd(ids)}, in ${clock}.`;
+  if (undo.by === "deleting")
+    return `${change} To forget every program named here: rm ${shellQuote(undo.path)}`;
+  return `${change} To undo that: ${cliName} challenges ${undo.ids.join(" ")} ${formatSubject(undo.subject)}`;
+}
