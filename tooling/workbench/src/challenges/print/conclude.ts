@@ -111,7 +111,6 @@ export function listRealTimeCommand(
   const command = `${getCliName()} test ${options} ${formatSubject({ ...subject, ...bin, kind: "bin" })}`;
   return [renderCommand("", command, getCommandColumns(output), COMMAND_INDENT)];
 }
-}
 
 interface Failure {
   readonly result: RowResult;
