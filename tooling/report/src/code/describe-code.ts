@@ -22,7 +22,10 @@ export function quoteSource(code: RunCode, { file, line }: SourceLocation): stri
 }
 
 /** `n0 handles message 14 from c3: read {"key":0}` */
-export function describeExecution({ node, message, at }: Execution, run: Run | null): string {
+export function describeExecution(
+  { node, message, at }: Pick<Execution, "node" | "message" | "at">,
+  run: Run | null,
+): string {
   if (message === null) return `${node} runs at ${formatSeconds(at)}`;
   const handled = run?.messages.get(message);
   const title = `${node} handles message ${message}`;

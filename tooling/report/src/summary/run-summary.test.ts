@@ -58,3 +58,9 @@ test("a log without times has no poll lag", () => {
   const { because } = describeSuccess({ workload: "kafka", nodeCount: 0, partitionCount: 0 }, results);
   expect(because).toBe("5 operations.");
 });
+
+test("the headline of a valid broadcast counts its nodes and partitions", () => {
+  const results = createResults({ valid: true, crashes: 0 });
+  const { headline } = describeSuccess({ workload: "broadcast", nodeCount: 5, partitionCount: 1 }, results);
+  expect(headline).toBe("Every value reached all 5 nodes, through a partition.");
+});

@@ -21,7 +21,7 @@ const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
 const SKIP_LEGEND = "  (⋮ marks skipped lines)";
-const OTHER_PASS_NOTE = "perhaps for another call";
+export const OTHER_PASS_NOTE = "perhaps for another call";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
 const MIN_NOTE_LENGTH = 32;

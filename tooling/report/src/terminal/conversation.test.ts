@@ -1,6 +1,7 @@
+import { countConversation } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixture.ts";
-import { renderConversation } from "./conversation.ts";
+import { describeMixedRow, renderConversation } from "./conversation.ts";
 import { createStyle } from "./style.ts";
 
 function render(valid: boolean, type = "gossip", maxLines?: number): string {
@@ -53,4 +54,15 @@ test.each([
   trace.message(1, "n0", "n1", { type: "gossip", msg_id: 1 });
   const judged = { run: trace.run(), valid: false, findings: [] };
   expect(renderConversation(judged, createStyle(false), maxLines, true)[0]).toMatch(title);
+});
+
+test("requests that fare differently are counted by their outcome", () => {
+  const trace = new TraceBuilder();
+  for (const id of [1, 2, 3]) trace.message(id, "n0", "n1", { type: "bump", msg_id: id });
+  trace.message(4, "n1", "n0", { type: "bump_ok", in_reply_to: 1 });
+  trace.message(5, "n1", "n0", { type: "error", code: 11, in_reply_to: 2 });
+  const rows = countConversation(trace.run()).filter(({ type }) => type === "bump");
+  expect(rows.map((row) => describeMixedRow(row, false))).toEqual([
+    'Of 3 "bump" between nodes in the whole run: 0 lost, 1 answered, 1 unanswered, 1 refused with code 11.',
+  ]);
 });

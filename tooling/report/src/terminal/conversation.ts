@@ -54,7 +54,7 @@ export function renderConversation(
 }
 
 /** `Of 172 "bump" between nodes in the whole run: 0 lost, 161 answered, 11 refused with code 11.` */
-function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
+export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
   const { type, sent, lost, answered, refused, ignored } = row;
   const counts = [`${groupDigits(lost)} lost`, `${groupDigits(answered)} answered`];
   // An overloaded node may not have read them yet, so the trace does not prove that it ignored them.

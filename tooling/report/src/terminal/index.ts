@@ -1,4 +1,5 @@
 /** Renders findings and results for a terminal, as Markdown, and for programs. Node only. */
+export { describeExecution, describeFact } from "../code/describe-code.ts";
 export {
   describeError,
   describeMessage,
@@ -15,6 +16,7 @@ export type {
   ResultVerdict,
   TestResult,
 } from "../result/result.ts";
+export { describeShrunkRun } from "../summary/run-summary.ts";
 export {
   type PartStatus,
   renderResults,
@@ -31,11 +33,12 @@ export {
   renderCheck,
   renderCheckTable,
 } from "./check-report.ts";
-export { renderCode, renderSetupCode } from "./code.ts";
+export { OTHER_PASS_NOTE, renderCode, renderSetupCode } from "./code.ts";
+export { describeMixedRow } from "./conversation.ts";
 export { describeMeasures } from "./describe-measures.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";
 export { escapeControls, escapeControlsExceptColours, escapeWorkflowCommands, quoteLine } from "./escape.ts";
-export { renderEvidence, renderLead } from "./findings.ts";
+export { renderAlsoFound, renderEvidence, renderLead } from "./findings.ts";
 export { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "./markdown.ts";
 export {
   renderOverviewFigures,

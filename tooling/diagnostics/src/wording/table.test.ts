@@ -1,0 +1,51 @@
+/** The wording of phrases that only whole runs lead to, so that no other quick test has it. */
+import { expect, test } from "vitest";
+import { bodyValue, type Phrase, phrase } from "./phrase.ts";
+import { render } from "./render.ts";
+
+const OVERWRITE = { node: "n1", service: "lin-kv", value: bodyValue(4), lost: bodyValue(6), by: "n0" };
+const ABSENT = {
+  nodes: ["n0", "n1"],
+  nodeCount: 2,
+  value: "7",
+  absence: "never-read",
+  isAcknowledged: true,
+} as const;
+
+test.each<[Phrase, string]>([
+  [
+    phrase("passes-without-faults", { faults: ["loss"] }),
+    "The same run passes without message loss outside partitions.",
+  ],
+  [phrase("faults-unofficial", { faults: ["kill", "pause"] }), "No official challenge has kills or pauses."],
+  [
+    phrase("error-uncaught", { nodes: ["n1"], count: 2, text: "oops", frame: null }),
+    'n1 did not catch 2 errors like "oops".',
+  ],
+  [phrase("fails-without-faults"), "The run also fails without any fault."],
+  [phrase("stored-verdict"), "The verdict and the explanation are the stored ones."],
+  [
+    phrase("stored-verdict-without-findings"),
+    "The verdict is the stored one, and findings.json is missing or malformed.",
+  ],
+  [
+    phrase("maelstrom-crashed-on-init", { node: "n0" }),
+    "Maelstrom crashed before it reached a verdict, because n0 did not reply to init within 10 s.",
+  ],
+  [phrase("several-arrived-before-exit", { count: 2 }), "It may have been handling any of 2 messages."],
+  [
+    phrase("final-request-unanswered", { node: "n0", type: "echo" }),
+    "n0 did not serve an echo request at the end, without any fault.",
+  ],
+  [phrase("value-missing", ABSENT), "No client ever read 7, although it was acknowledged."],
+  [
+    phrase("write-undid-cas", { ...OVERWRITE, from: bodyValue(4), to: bodyValue(5) }),
+    "n1 wrote 4 over n0's 6, and lin-kv then accepted a second cas from 4 to 5.",
+  ],
+  [
+    phrase("stale-service-read", { ...OVERWRITE, service: "seq-kv", time: 2e9, isMissing: true }),
+    `seq-kv answered n1's read with "key does not exist", although n0 had stored 6 there 2.0 s before.`,
+  ],
+])("%j has its sentence", (worded, text) => {
+  expect(render(worded)).toBe(text);
+});

@@ -1,0 +1,25 @@
+import type { LineFact } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { describeExecution, describeFact } from "./describe-code.ts";
+
+test.each<[LineFact, string]>([
+  [{ kind: "call-always-fails", count: 3, until: 2e9 }, "This call failed all 3 times in the first 2.0 s."],
+  [
+    { kind: "assertion-fails", name: "step", actual: "[]interface {}", expected: "int" },
+    "step is []any, not int.",
+  ],
+  [
+    { kind: "not-decoded", name: "next_id" },
+    'JSON dropped "next_id": the struct has no exported field with that name or tag.',
+  ],
+  [{ kind: "not-encoded", name: "serial" }, "JSON left out the field serial, which is not exported."],
+  [{ kind: "late-reply" }, "The reply is late: the client has given up."],
+  [{ kind: "no-reply" }, "The handler ends here, and the request is never answered."],
+  [{ kind: "unanswered" }, "The request is never answered."],
+])("the fact %j is one sentence", (fact, text) => {
+  expect(describeFact(fact)).toBe(text);
+});
+
+test("an execution that handles no message is named by its time", () => {
+  expect(describeExecution({ node: "n1", message: null, at: 2.1e9 }, null)).toBe("n1 runs at 2.1 s");
+});
