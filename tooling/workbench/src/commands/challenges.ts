@@ -229,7 +229,7 @@ async function runTable(
   return printOutcomes(table, outcomes, seeded, context);
 }
 
-const SIMULATION_NOTE =
+export const SIMULATION_NOTE =
   "This is a simulation in virtual time: the clock skips every wait, and the network is simulated.";
 
 function announceTable(table: ProgramTable, { hasRows, virtual }: ChallengesOptions, context: Context): void {

@@ -106,7 +106,7 @@ function assertNoMessageFaults(options: TestOptions): void {
     );
 }
 
-function describeResult(
+export function describeResult(
   { states, runs, deviations, failure }: ExploreResult<unknown>,
   elapsedSeconds: number,
 ): string {

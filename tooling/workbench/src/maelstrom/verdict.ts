@@ -10,6 +10,8 @@ import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import type { Recheck } from "./recheck.ts";
 import type { MaelstromResult } from "./run-maelstrom.ts";
 
+type Ending = Pick<MaelstromResult, "exit" | "outputTail">;
+
 /** The shell's exit code. Maelstrom's launcher is a shell script. */
 const COMMAND_NOT_FOUND = 127;
 
@@ -37,11 +39,7 @@ export function exitCodeForMaelstrom(exit: LaunchExit): ExitCode {
  *
  * @param lastRun - null if Maelstrom stored no run
  */
-export function renderMaelstromVerdict(
-  result: MaelstromResult,
-  lastRun: Recheck | null,
-  colours: boolean,
-): string {
+export function renderMaelstromVerdict(result: Ending, lastRun: Recheck | null, colours: boolean): string {
   const { green, red, yellow } = picocolors.createColors(colours);
   switch (readMaelstromVerdict(result.exit)) {
     case true:
@@ -79,7 +77,7 @@ function isUndecided(result: Datum | undefined): boolean {
   return valid !== undefined && typeof valid !== "boolean";
 }
 
-function explainMissingVerdict({ exit, outputTail }: MaelstromResult, crash: TestCrash | null): string {
+function explainMissingVerdict({ exit, outputTail }: Ending, crash: TestCrash | null): string {
   if (exit.kind === "killed") {
     return `Maelstrom was killed by ${exit.signal} before it reached a verdict, perhaps because the machine ran out of memory`;
   }

@@ -11,6 +11,8 @@ const TERMINAL_INTERVAL_MS = 1_000;
 /** In a pipe every line of progress stays, so there are few. */
 const PIPE_INTERVAL_MS = 15_000;
 
+export const BUILD_NOTICE = "Building your program…";
+
 /**
  * Shows a notice for as long as a build takes, with its time and the last line that it reports.
  *
@@ -21,14 +23,13 @@ export async function showBuild<Result>(
   isLogged: boolean,
   { output, directory, env, interruption }: Context,
 ): Promise<Result> {
-  const notice = "Building your program…";
   const show = (text: string): void => (output.interactive ? output.status(text) : output.printError(text));
-  if (output.interactive || isLogged) show(notice);
+  if (output.interactive || isLogged) show(BUILD_NOTICE);
   const start = performance.now();
   let lastLine = "";
   function showProgress(): void {
     const seconds = Math.round((performance.now() - start) / 1000);
-    show(`${notice} ${seconds} s   ${lastLine}`.slice(0, output.columns).trimEnd());
+    show(`${BUILD_NOTICE} ${seconds} s   ${lastLine}`.slice(0, output.columns).trimEnd());
   }
   const timer = setInterval(showProgress, output.interactive ? TERMINAL_INTERVAL_MS : PIPE_INTERVAL_MS);
   function report(line: string): void {

@@ -42,6 +42,12 @@ interface WatchedCommand {
   readonly workloadFile?: string | null;
 }
 
+interface EndedRound {
+  readonly code: number;
+  /** The time of day. */
+  readonly time: string;
+}
+
 export function watchAndTest(options: TestOptions, workload: Workload, context: Context): Promise<ExitCode> {
   const { subject, store, workloadFile } = options;
   const argv = buildChildOptions(context.argv, usesRecovery(options, workload));
@@ -68,16 +74,15 @@ export async function watchAndRepeat(
     scopes,
     otherCode.map((file) => resolve(directory, file)),
   );
-  const names = new Set(
-    scopes.map(({ codeRoot }) => (codeRoot === directory ? "this folder" : displayPath(codeRoot, directory))),
+  const watchedPaths = scopes.map(({ codeRoot }) =>
+    codeRoot === directory ? "." : displayPath(codeRoot, directory),
   );
-  if (workloadFile !== null) names.add(workloadFile);
-  const watched = [...names].join(" or ");
+  if (workloadFile !== null) watchedPaths.push(workloadFile);
   const args = [...argv, "--", ...programArgs];
   // A worker loads a workload's file only once.
   const runner = new Runner({ entryPoint, interruption, args, mayReuse: workloadFile === null });
   const ownRuns = new OwnRuns();
-  const earlierVerdicts: string[] = [];
+  const earlierRounds: EndedRound[] = [];
   let roundsWithDataChange = 0;
   try {
     while (interruption.cause === null) {
@@ -99,12 +104,10 @@ export async function watchAndRepeat(
       if (isCancelled) continue;
       if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
       expectedData ??= end.data;
-      const verdict = describeExitCode(code);
-      if (earlierVerdicts.length > 0)
-        output.print(`This run ${verdict}. Earlier runs: ${earlierVerdicts.join(", ")}`);
-      output.print(`Waiting for a change in ${watched}. Press Ctrl-C to stop.`);
-      earlierVerdicts.unshift(`${verdict} at ${new Date().toLocaleTimeString()}`);
-      earlierVerdicts.splice(MAX_EARLIER_VERDICTS);
+      if (earlierRounds.length > 0) output.print(describeRounds(code, earlierRounds));
+      output.print(describeWait(watchedPaths));
+      earlierRounds.unshift({ code, time: new Date().toLocaleTimeString() });
+      earlierRounds.splice(MAX_EARLIER_VERDICTS);
       await change;
     }
   } finally {
@@ -123,6 +126,17 @@ function buildChildOptions(argv: readonly string[], hasRecovery: boolean): reado
     if (!isSet) args.push(flag, value);
   }
   return args;
+}
+
+/** @param code - the exit code of the round that has just ended */
+export function describeRounds(code: number, earlierRounds: readonly EndedRound[]): string {
+  const earlier = earlierRounds.map((round) => `${describeExitCode(round.code)} at ${round.time}`);
+  return `This run ${describeExitCode(code)}. Earlier runs: ${earlier.join(", ")}`;
+}
+
+export function describeWait(watchedPaths: readonly string[]): string {
+  const names = [...new Set(watchedPaths)].map((path) => (path === "." ? "this folder" : path));
+  return `Waiting for a change in ${names.join(" or ")}. Press Ctrl-C to stop.`;
 }
 
 function describeExitCode(code: number): string {

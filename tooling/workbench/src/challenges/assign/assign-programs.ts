@@ -69,11 +69,7 @@ export async function createProgramTable(
     if ("subject" in choice || (!hasRows && choice.contenders.length === 0)) continue;
     // The parts of a challenge often have the same contenders, and the user is asked only once.
     const key = identifyQuestion(row, choice);
-    if (!answers.has(key))
-      answers.set(
-        key,
-        await pickProgram(`Which program solves challenge ${row.id}?`, choice, flags, context),
-      );
+    if (!answers.has(key)) answers.set(key, await pickProgram(askWhichProgram(row), choice, flags, context));
     const picked = answers.get(key) ?? null;
     if (picked !== null) table.set(row, picked);
     else if (hasRows) throw createUnassignedError(row, choice, folder, context);
@@ -207,4 +203,8 @@ export function narrowCommand(row: Challenge, { argv, programArgs }: Command): C
     !/^--(jobs|seed|store|build|preempt|junit|bin|module)$/.test(argv[index - 1] ?? "");
   const [command = "", ...options] = argv.filter((word, index) => !isRowName(word, index));
   return { argv: [command, row.id, ...options], programArgs };
+}
+
+export function askWhichProgram({ id }: Challenge): string {
+  return `Which program solves challenge ${id}?`;
 }

@@ -137,7 +137,7 @@ export async function concludeFailure(
   const report = decided?.report;
   const sentences: string[] = [];
   if (decided !== null && verdict !== "unknown") {
-    sentences.push(`${stateVerdict(row, decided)} ${decided.report.basis}`.trim());
+    sentences.push(`${stateVerdict(row.id, decided.verdict.run)} ${decided.report.basis}`.trim());
   } else if (first !== undefined && verdict !== "unknown") {
     const place = first.file === null ? "" : ` at ${first.file}:${first.line}`;
     // The lines above are the error itself.
@@ -166,7 +166,7 @@ export async function concludeFailure(
   return ["", ...lines, renderAgain(seed, context)];
 }
 
-function stateVerdict({ id }: Challenge, { verdict: { run } }: DecidedRow): string {
+export function stateVerdict(id: string, run: DecidedRow["verdict"]["run"]): string {
   if (run === "official") return `Challenge ${id} failed.`;
   const when = run === "healthy cluster" ? "a test after" : "a short test before";
   return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official one.`;

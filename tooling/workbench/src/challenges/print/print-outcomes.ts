@@ -19,6 +19,7 @@ import { createLocationResolver } from "../../result/locate.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { warnOfLargeStore } from "../../store/size.ts";
 import {
+  askWhichProgram,
   identifyQuestion,
   listOpenQuestions,
   listUnassigned,
@@ -191,7 +192,11 @@ function isExcusedByLoad(row: RowOutcome): boolean {
 
 function notePartialPass({ testArguments }: Options, { output }: Context): void {
   if (testArguments.length === 0) return;
-  output.print(`This is not a full pass: that needs a run without ${testArguments.join(" ")}.`);
+  output.print(describePartialPass(testArguments));
+}
+
+export function describePartialPass(testArguments: readonly string[]): string {
+  return `This is not a full pass: that needs a run without ${testArguments.join(" ")}.`;
 }
 
 function listRowOutcomes(outcomes: readonly ProgramOutcome[]): readonly RowOutcome[] {
@@ -288,7 +293,7 @@ function listQuestions(table: ProgramTable, context: Context): readonly string[]
   const asked = [...firsts.values()].toReversed();
   if (asked.length === 0) return [];
   const lines = asked.flatMap(([row, choice]) => [
-    `Which program solves challenge ${row.id}?`,
+    askWhichProgram(row),
     ...listProgramCommands(choice, narrowCommand(row, context)),
   ]);
   return [...lines, introduceEntries(false), ...asked.map(([row, choice]) => suggestEntry(row.id, choice))];

@@ -17,6 +17,9 @@ const MAX_PROGRAM_WIDTH = 50;
 
 const MAX_NAMED_CONTENDERS = 3;
 
+export const NOT_ATTEMPTED = "not attempted";
+export const NONE_FOUND = "none found";
+
 /**
  * Consecutive rows with the same program and mark share a line, which gives the reason for the first of them.
  *
@@ -55,8 +58,8 @@ function describeRow({ id }: Challenge, choice: ChosenProgram | NoChoice): Omit<
   if ("subject" in choice)
     return { ids: [id], program: formatSubject(choice.entry), reason: explainChoice(choice) };
   const { contenders } = choice;
-  if (choice.isUnattempted) return { ids: [id], program: "not attempted", reason: "" };
-  if (contenders.length === 0) return { ids: [id], program: "none found", reason: offerNamesake(choice) };
+  if (choice.isUnattempted) return { ids: [id], program: NOT_ATTEMPTED, reason: "" };
+  if (contenders.length === 0) return { ids: [id], program: NONE_FOUND, reason: offerNamesake(choice) };
   const names = contenders.map(({ candidate, args }) => {
     const variables = Object.entries(candidate.launch.options.env ?? {}).map((pair) => pair.join("="));
     return [...variables, candidate.entry, ...args].join(" ");

@@ -12,6 +12,17 @@ import type { Output } from "../../cli/context.ts";
 import type { NoChoice } from "../../program/find/choose-program.ts";
 import { listUnassigned, type ProgramTable } from "../assign/assign-programs.ts";
 
+export const VERDICT_LABELS = {
+  passed: "Passed",
+  failed: "Failed",
+  unjudged: "Not judged",
+  interrupted: "Not run",
+  unstarted: "Not started",
+  unclear: "Not chosen",
+  unattempted: "Not attempted",
+  missing: "No program",
+} as const;
+
 const LABEL_WIDTH = 15;
 
 /**
@@ -36,14 +47,18 @@ export function renderVerdicts(
   const endedIds = [...unstartedIds, ...listIds("passed"), ...listIds("failed"), ...listIds("not judged")];
   const assignedIds = [...table].filter(([, choice]) => "subject" in choice).map(([row]) => row.id);
   const verdicts = [
-    { label: "Passed", paint: green, ids: listIds("passed") },
-    { label: "Failed", paint: red, ids: listIds("failed") },
-    { label: "Not judged", paint: yellow, ids: listIds("not judged") },
-    { label: "Not run", paint: yellow, ids: assignedIds.filter((id) => !endedIds.includes(id)) },
-    { label: "Not started", paint: yellow, ids: unstartedIds },
-    { label: "Not chosen", paint: yellow, ids: listUnassignedIds("unclear") },
-    { label: "Not attempted", paint: dim, ids: listUnassignedIds("unattempted") },
-    { label: "No program", paint: dim, ids: listUnassignedIds("not found") },
+    { label: VERDICT_LABELS.passed, paint: green, ids: listIds("passed") },
+    { label: VERDICT_LABELS.failed, paint: red, ids: listIds("failed") },
+    { label: VERDICT_LABELS.unjudged, paint: yellow, ids: listIds("not judged") },
+    {
+      label: VERDICT_LABELS.interrupted,
+      paint: yellow,
+      ids: assignedIds.filter((id) => !endedIds.includes(id)),
+    },
+    { label: VERDICT_LABELS.unstarted, paint: yellow, ids: unstartedIds },
+    { label: VERDICT_LABELS.unclear, paint: yellow, ids: listUnassignedIds("unclear") },
+    { label: VERDICT_LABELS.unattempted, paint: dim, ids: listUnassignedIds("unattempted") },
+    { label: VERDICT_LABELS.missing, paint: dim, ids: listUnassignedIds("not found") },
   ];
   const lines = verdicts
     .filter(({ ids }) => ids.length > 0)

@@ -3,6 +3,7 @@
 import { setTimeout } from "node:timers/promises";
 import { flag, InvalidValue, OptionError, option, textThat } from "@gossip-glomers/engine";
 import {
+  type Installation,
   InstallError,
   type InstallOutcome,
   type InstallProgress,
@@ -80,9 +81,7 @@ Exit codes:
       output.status(null);
       if (interruption.cause !== null) {
         const { reason, code } = interruption.cause;
-        output.printError(
-          `install: ${reason}; nothing was installed. To resume the download, run the command again`,
-        );
+        output.printError(describeInterruption(reason));
         return code;
       }
       if (!(error instanceof InstallError)) throw error;
@@ -103,7 +102,13 @@ function parseVersion(text: string): string {
   return version;
 }
 
-function describeOutcome({ kind, installation: { launcher, version } }: InstallOutcome): string {
+export function describeOutcome({
+  kind,
+  installation: { launcher, version },
+}: {
+  readonly kind: InstallOutcome["kind"];
+  readonly installation: Pick<Installation, "launcher" | "version">;
+}): string {
   const name = version === null ? "Maelstrom" : `Maelstrom ${version}`;
   switch (kind) {
     case "installed":
@@ -113,6 +118,10 @@ function describeOutcome({ kind, installation: { launcher, version } }: InstallO
     case "named":
       return `${installationVariable} points to ${name} at ${launcher}; nothing to install`;
   }
+}
+
+export function describeInterruption(reason: string): string {
+  return `install: ${reason}; nothing was installed. To resume the download, run the command again`;
 }
 
 /** For example: `Downloading  43 % of 67.2 MB`. */
