@@ -1,9 +1,11 @@
 /** A differential test: a module that exports `server` meets what the same code meets as a program. */
+
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { createBothForms, expectCodeInBothForms, FORMS, run } from "./both-forms.ts";
 import { glomers, readStoredText } from "./glomers.ts";
+import { expectShown, readFindings } from "./wording.ts";
 
 test.each([
   { name: "counter", code: exitCode.valid },
@@ -28,9 +30,9 @@ test.each(["forgetsCatch", "throwsInMicrotask", "throwsInTimer"])(
     for (const form of FORMS) {
       const { code, out, err } = await run(project, form, "-w echo --log-stderr");
       expect(code, form).toBe(exitCode.valid);
-      expect(out + err, form).toMatch(/n1: .*Uncaught/);
-      expect(out + err, form).not.toMatch(/n0: .*Uncaught/);
-      expect(out, form).toMatch(/n1 .* \d+ errors/);
+      expect(out + err, form).toMatch(/n1: .*Error/);
+      expect(out + err, form).not.toMatch(/n0: .*Error/);
+      expectShown(out, await readFindings(project), "error-uncaught", { nodes: ["n1"] });
     }
   },
 );

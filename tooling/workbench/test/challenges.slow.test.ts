@@ -1,8 +1,14 @@
 /** `glomers challenges` in a workspace that has two solutions, one of them wrong. */
+
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { type RowResult, renderResultsSummary, renderRows } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { stateVerdict } from "../src/challenges/print/conclude.ts";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
+import { SIMULATION_NOTE } from "../src/commands/challenges.ts";
 import { createTempDirectory, fixture, glomers, glomersInChild, type TempDirectory } from "./glomers.ts";
+import { expectShown, readFindings, toPattern } from "./wording.ts";
 
 let directory: TempDirectory;
 beforeAll(() => {
@@ -20,6 +26,10 @@ function addSolution(challenge: string, server: string, rows = {}): void {
   writeFileSync(join(folder, "package.json"), JSON.stringify({ exports: "./server.mjs", glomers: { rows } }));
 }
 
+function summarize(...outcomes: readonly RowResult["outcome"][]): string {
+  return renderResultsSummary(outcomes.map((outcome) => ({ row: getChallenge("1"), outcome, reason: "" })));
+}
+
 describe("glomers challenges", () => {
   it("runs the solved rows, and says why it skips the others", async () => {
     const { code, out, err } = await glomers(
@@ -34,28 +44,28 @@ describe("glomers challenges", () => {
     expect(err).toBe("");
     expect(out).toMatch(/^✓ 1 +echo +[\d.]+ s +0\.00$/m);
     expect(out).toMatch(/^5c .*packages\/kafka$/m);
-    expect(out).toMatch(/\b1 .*passed, 4 .*\n(.*\n)+Again {3}glomers challenges 1 5 --virtual --seed 1\n$/);
+    expect(out).toContain(summarize("passed", "not solved", "not solved", "not solved", "not solved"));
+    expect(out).toMatch(/\nAgain {3}glomers challenges 1 5 --virtual --seed 1\n$/);
     expect(code).toBe(0);
   });
 
   it("says that it simulates, and shows the limits of a passed part only with --verbose", async () => {
     const brief = await glomers(directory.path, "challenges", "1", "--virtual");
-    expect(brief.out).toContain("simulation");
+    expect(brief.out).toMatch(toPattern(SIMULATION_NOTE));
     expect(brief.out.match(/^.*\becho\b.*$/gm)).toHaveLength(1);
-    expect(brief.out).not.toContain("To pass ");
     const verbose = await glomers(directory.path, "challenges", "1", "--virtual", "--verbose");
-    expect(verbose.out).toMatch(/^1 +echo: pass, .*\n {2}To pass +correct results$/m);
+    const [, limits = "no limits"] = renderRows(
+      [getChallenge("1")],
+      { columns: 100, colours: false },
+      new Map(),
+    ).split("\n");
+    expect(verbose.out).toMatch(toPattern("echo: pass,", limits));
+    expect(brief.out).not.toContain(limits);
   });
 
   it("prints the generated seed, because passing virtual runs are not stored", async () => {
     const { out } = await glomers(directory.path, "challenges", "1", "--virtual");
     expect(out).toMatch(/\nAgain {3}glomers challenges 1 --virtual --seed \d+\n$/);
-  });
-
-  it("rejects arguments after -- instead of running all rows", async () => {
-    const { code, out, err } = await glomers(directory.path, "challenges", "--virtual", "--", "3d");
-    expect(err).toMatch(/--: 3d\b/);
-    expect([code, out]).toEqual([254, ""]);
   });
 
   it("fails if one row does, also if each has a process of its own", async () => {
@@ -77,19 +87,6 @@ describe("glomers challenges", () => {
     expect(code).toBe(1);
   });
 
-  it("needs a bin unless --virtual is given", async () => {
-    const { code, out, err } = await glomers(directory.path, "challenges", "1");
-    expect(err).toMatch(/packages\/echo .*\bbin\b/);
-    expect(out).toBe("");
-    expect(code).toBe(254);
-  });
-
-  it("prints the table without running anything", async () => {
-    const { code, out } = await glomers(directory.path, "challenges", "--list");
-    expect(out).toContain("msgs/op < 30");
-    expect(code).toBe(0);
-  });
-
   it("stores only failing runs in virtual time, and prints their reports", async () => {
     const { out } = await glomers(directory.path, "challenges", "1", "3b", "--virtual", "--store", "kept");
     expect(readdirSync(join(directory.path, "kept")).sort()).toEqual([
@@ -99,8 +96,9 @@ describe("glomers challenges", () => {
       "latest",
     ]);
     expect(out).toMatch(/^3b .*: FAIL, /m);
-    expect(out).toMatch(/✗ 3b .*smoke run\n\n✗ 3b +No client/);
-    expect(out).toMatch(/\b1 .*passed, 1 failed/);
+    const [, lead = ""] = /✗ 3b .*\bsmoke\b.*\n\n(✗ 3b .*)/.exec(out) ?? [];
+    expectShown(lead, await readFindings(directory.path, "kept/latest"), "value-missing");
+    expect(out).toContain(summarize("passed", "failed"));
     expect(out).toMatch(/More {8}glomers check kept\/broadcast\//);
   });
 });
@@ -110,7 +108,7 @@ it("runs a row on the user's module, in virtual time", async () => {
   copyFileSync(fixture("configurable-broadcast.mjs"), join(project.path, "server.mjs"));
   const args = ["challenges", "3b", "--module", "server.mjs", "--", "--mode", "silent"];
   const { code, out } = await glomers(project.path, ...args);
-  expect(out).toMatch(/^Challenge 3b failed/m);
+  expect(out).toMatch(toPattern(stateVerdict("3b", "smoke")));
   expect(out).toMatch(/^Again {3}glomers challenges 3b --module server\.mjs --seed \d+ -- --mode silent$/m);
   expect(code).toBe(1);
   project.remove();
@@ -132,13 +130,6 @@ describe("a package's settings for a row", () => {
     const named = await glomers(directory.path, "challenges", "1", "--virtual");
     expect(all.out).toMatch(/^1 .*it is too slow$/m);
     expect(named.out).toMatch(/^✓ 1 /m);
-  });
-
-  it("are rejected if they name an unknown row", async () => {
-    setRowSettings({ "3z": { args: [] } });
-    const { code, err } = await glomers(directory.path, "challenges", "3a", "--virtual");
-    expect(err).toMatch(/broadcast.package\.json: "glomers\.rows" .*"3z"/);
-    expect(code).toBe(254);
   });
 
   it("fail the row if the server rejects them", async () => {

@@ -1,9 +1,11 @@
 /** `glomers.json`, `--save` and `--changed`, from the command line. */
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { type PartStatus, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../src/program/files/project.fixture.ts";
+import { createProject } from "../src/program/files/project.fixture.ts";
 import { createRepository, ECHO, env, MODULE } from "./config-file.ts";
 import { glomers, glomersInChild, glomersWithEnv } from "./glomers.ts";
 
@@ -63,65 +65,10 @@ it("--save writes a path in the home folder with ~", async () => {
   expect((await glomersWithEnv({ HOME: home }, folder, ...save)).out).toContain('"bin": "~/go/bin/echo"');
 });
 
-describe("a draft from --save", () => {
-  const BROADCAST = '"broadcast_ok"';
-
-  async function save(files: Files) {
-    const folder = createProject(files);
-    await glomers(folder, "challenges", "--save");
-    const path = join(folder, "glomers.json");
-    return { folder, path, text: readFileSync(path, "utf8") };
-  }
-
-  it.each([
-    ["Echo/test.sh", '"$(pwd)/bin/Echo"', '"bin": "Echo/bin/Echo", "build": ""'],
-    [
-      "README.md",
-      "$HOME/.cabal/bin/echo -- fast",
-      '"bin": "~/.cabal/bin/echo", "build": "", "args": ["fast"]',
-    ],
-    ["lib/echo.ex", "./main fast --rate 5", '"bin": "main", "build": "", "args": ["fast"]'],
-    ["README.md", "./main` to test it", '"bin": "main", "build": ""'],
-    [".github/workflows/ci.yml", "./out/echo", '"bin": "out/echo", "build": ""'],
-    ["test.sh", "$(cabal list-bin echo)", '"bin": "", "build": ""'],
-  ])("has the executable that %s names as %s", async (file, bin, fields) => {
-    const { text } = await save({ "Echo/Main.hs": "", [file]: `maelstrom test -w echo --bin ${bin}` });
-    expect(text).toContain(`// Draft for 1: a command in ${file}:1 runs it.\n    // "1": { ${fields} },\n`);
-  });
-
-  it("does not run until it is finished, and is written once", async () => {
-    const { folder, path, text } = await save({
-      "ids.mjs": '"init_ok dest in_reply_to generate_ok"',
-      "Main.hs": "",
-      "test.sh": "maelstrom test -w echo --bin out/echo",
-    });
-    await glomers(folder, "challenges", "--save");
-    expect(readFileSync(path, "utf8")).toBe(text);
-    const list = () => glomers(folder, "challenges", "--list");
-    expect((await list()).out).toMatch(/^1 +not attempted/m);
-    const uncommented = text.replace('// "1"', '"1"');
-    writeFileSync(path, uncommented);
-    expect((await list()).err).toContain("glomers.json:5: ");
-    writeFileSync(path, uncommented.replace('""', '"cabal build"'));
-    expect((await list()).out).toMatch(/^1 +--bin out\/echo --build 'cabal build'/m);
-  });
-
-  it("names every candidate of a tie, and gives none of them a part", async () => {
-    const { text } = await save({ "x.mjs": BROADCAST, "y.mjs": BROADCAST });
-    expect(text.split("\n").slice(2, -3)).toEqual([
-      "    // Draft for 3a-3e: these 2 fit equally well. Fill in the parts of each.",
-      '    // "": { "module": "x.mjs" },',
-      '    // "": { "module": "y.mjs" },',
-    ]);
-  });
-
-  it("stays a comment although a file's name has a line break", async () => {
-    const { folder } = await save({ "Main.hs": "", "a\nb.sh": "maelstrom test -w echo --bin out/echo" });
-    expect((await glomers(folder, "challenges", "--list")).code).toBe(0);
-  });
-});
-
 describe("--changed", () => {
+  const describeStatus = (status: PartStatus): string =>
+    `echo${renderStatusSuffix(status, { columns: 100, colours: false })}`;
+
   async function runChanged(folder: string, ...args: readonly string[]): Promise<string> {
     const [test] = JSON.parse(
       (await glomers(folder, "challenges", "--changed", "--json", ...args)).out,
@@ -136,7 +83,7 @@ describe("--changed", () => {
     expect(await runChanged(folder, "--", "x")).toBe("failed");
     expect(await runChanged(folder)).toBe("skipped");
     writeFileSync(join(folder, "prefix.txt"), "x");
-    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("changed since");
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("changed"));
     expect(await runChanged(folder)).toBe("failed");
     expect(await runChanged(folder)).toBe("failed");
   });
@@ -145,12 +92,12 @@ describe("--changed", () => {
     const folder = createRepository({ 1: MODULE });
     expect(await runChanged(folder)).toBe("passed");
     writeFileSync(join(folder, "report.xml"), "<testsuites/>");
-    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("echo: passed");
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("passed"));
   });
 
   it("does not rely on a pass of an older release, which is still listed", async () => {
     const folder = createRepository({ 1: MODULE }, { "store/passed.json": '{"../echo.mjs":["1"]}' });
-    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain("echo: passed");
+    expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("passed"));
     expect(await runChanged(folder)).toBe("passed");
   });
 

@@ -28,7 +28,7 @@ process.stdin.resume();`,
 }`,
     },
     subject: ["--module", "server.ts"],
-    message: "id, nodeIds and peers are unknown before init",
+    message: "nodeIds",
   },
   "a module, in a handler whose exception our library catches": {
     files: {

@@ -2,13 +2,16 @@
  * A program crashes inside a library or a template's helper, and the report must name the line that called it.
  * That line of each program ends in the comment HERE.
  */
+
 import { execFile, spawnSync } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { GO_BUILD_TIMEOUT_MS } from "@gossip-glomers/config/go";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, it } from "vitest";
 import { environment, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
+import { ANY_WORD, toPattern } from "./wording.ts";
 
 interface Crash {
   /** The command that the case needs, if Node does not suffice. */
@@ -59,7 +62,8 @@ export function testCrashes(crashes: Readonly<Record<string, Crash>>): void {
           glomersInChild({}, folder, ...args, "--json", "--store", "other"),
         ]);
         const screen = `${out} ${err}`.replace(/\s+/g, " ");
-        expect(/own code is (\S+)\./.exec(screen)?.[1]?.split("/").at(-1)).toBe(`${basename(file)}:${line}`);
+        const place = { node: "n0", file: ANY_WORD + basename(file), line };
+        expect(screen).toMatch(toPattern(phrase("raised-at", place)));
         expect(screen).toContain(crash.message);
 
         const [finding] = JSON.parse(json.out).tests[0].findings;

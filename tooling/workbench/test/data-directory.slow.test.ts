@@ -1,7 +1,9 @@
 /** The files of nodes in virtual time. */
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -20,6 +22,8 @@ test("a store that replies first is shown its write, the kill and the read, and 
   const args = ["--node-count", "1", ...script.flatMap((line) => ["--at", line]), "--", "reply-first"];
   const { code, out } = await glomers(directory.path, "test", ...DURABLE_STORE, ...args);
   expect(code).toBe(exitCode.invalid);
-  expect(out).toMatch(/write 5 to key 1.*n0 is killed.*n0 answers 4/s);
+  const write = phrase("request-write", { key: "1", value: "5", isThirdPerson: false });
+  const read = phrase("step-replies", { node: "n0", reply: phrase("reply-value", { value: "4" }) });
+  expect(out).toMatch(toPattern(write, phrase("step-killed", { node: "n0" }), read));
   expect(directory.readCurrentRun("data/n0/log")).toBe("[1,4]\n");
 });

@@ -1,8 +1,14 @@
 /** After a failure in virtual time, further runs tell whether it needed its faults. */
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { ANY_PHRASE, toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
+
+const LOST_MESSAGE = toPattern("▶", phrase("step-but-lost", { step: ANY_PHRASE }));
+
+const findGuiltyStep = (out: string): string => /^▶ .*/m.exec(out)?.[0] ?? "";
 
 async function testScript(workload: string, module: string, ...script: readonly string[]) {
   const { path } = createDirectory();
@@ -14,22 +20,24 @@ async function testScript(workload: string, module: string, ...script: readonly 
 test("names the one fault that the failure needs, also when the run is checked again", async () => {
   const script = ["0-2s lose n0->n1", "3-4s pause n1", "1s n0 broadcast 1"];
   const { path, out } = await testScript("broadcast", "send-once.mjs", ...script);
-  const result = /passes without message loss.*\n +No official/;
+  const needed = { faults: ["loss"] } as const;
+  const result = toPattern(phrase("passes-without-faults", needed), phrase("faults-unofficial", needed));
   expect(out).toMatch(result);
-  expect(out).toMatch(/^▶ .* but the message is lost/m);
+  expect(findGuiltyStep(out)).toMatch(LOST_MESSAGE);
   expect((await glomers(path, "check", "store/latest")).out).toMatch(result);
 });
 
 test("does not call a partition unofficial, nor repeat that it is the cause", async () => {
   const { out } = await testScript("broadcast", "send-once.mjs", "0-2s cut n0", "1s n0 broadcast 1");
-  expect(out).toMatch(/^▶ .* but the message is lost/m);
-  expect(out).not.toContain("The same run passes");
-  expect(out).not.toContain("No official challenge");
+  expect(findGuiltyStep(out)).toMatch(LOST_MESSAGE);
+  expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: [] })));
+  expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: ["partition"] })));
+  expect(out).not.toMatch(toPattern(phrase("faults-unofficial", { faults: ["partition"] })));
 });
 
 test("says so if the run fails without its faults, too", async () => {
   const script = ["1s n0 generate", "2-3s kill n0", "4s n0 generate"];
   const { out } = await testScript("unique-ids", "same-id.mjs", ...script);
-  expect(out).toContain("n0 is killed");
-  expect(out).toContain("without any fault");
+  expect(out).toMatch(toPattern(phrase("step-killed", { node: "n0" })));
+  expect(out).toMatch(toPattern(phrase("fails-without-faults")));
 });

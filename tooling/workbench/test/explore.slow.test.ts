@@ -3,9 +3,17 @@
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
+import { describeResult } from "../src/explore/explore-and-report.ts";
 import { fixture, glomers, useTempDirectories, variant } from "./glomers.ts";
+import { ANY_NUMBER, toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
+
+/** Matches the first line, and captures its numbers. */
+function matchResult(failure: object | null): RegExp {
+  const effort = { states: ANY_NUMBER, runs: ANY_NUMBER, deviations: Number.POSITIVE_INFINITY };
+  return toPattern(describeResult({ ...effort, failure }, ANY_NUMBER));
+}
 
 describe("explore", () => {
   it.each([
@@ -29,7 +37,7 @@ describe("explore", () => {
     const args = bug === "none" ? [] : ["--", "--bug", bug];
     const { code, out, err } = await glomers(path, "explore", ...words, ...at, ...args);
     expect([code, err]).toEqual([exitCode.invalid, ""]);
-    expect(out).toMatch(/^Found .* \d+ states/);
+    expect(out).toMatch(matchResult({}));
     const [, command = ""] = /^Again +glomers (.*)$/m.exec(out) ?? [];
     expect((await glomers(path, ...splitShellWords(command))).code).toBe(exitCode.invalid);
   });
@@ -38,7 +46,8 @@ describe("explore", () => {
     const words = ["-w", "broadcast", "--module", variant("broadcast"), "--steps", "4"];
     const { code, out } = await glomers(createDirectory().path, "explore", ...words);
     expect(code).toBe(exitCode.valid);
-    expect(out).toMatch(/found: \d{3} states/);
+    const [, states] = matchResult(null).exec(out) ?? [];
+    expect(states, out).toMatch(/^\d{3}$/);
   });
 
   it("continues when a partition drops a released message", async () => {

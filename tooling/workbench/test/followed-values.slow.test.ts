@@ -1,5 +1,8 @@
 /** The lines of JavaScript that a report lists for a lost value. */
+
+import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/history";
+import { describeExecution, describeFact, OTHER_PASS_NOTE } from "@gossip-glomers/report/terminal";
 import { expect, test } from "vitest";
 import {
   ADDS_AT_TWO_NODES,
@@ -11,16 +14,26 @@ import {
   TWO_ADDS,
   testMistakes,
 } from "./lost-values.ts";
+import { ANY_NUMBER, expectShown, readFindings, toPattern } from "./wording.ts";
+
+const describeTimer = (node: string, at: number): string =>
+  describeExecution({ node, at, message: null }, null);
+
+const ANSWERS_99 = phrase("step-replies", { node: "n0", reply: phrase("reply-value", { value: "99" }) });
+
+/** Returns the row of the step in which n0 answers 99. */
+const findWrongReply = (out: string): string | undefined =>
+  out.split("\n").find((row) => toPattern(ANSWERS_99).test(row));
 
 testMistakes([
   { file: "overwrites.mjs", mistake: "overwrite", args: ADDS_AT_TWO_NODES, note: "→ lin-kv write" },
   { file: "merges.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4" },
   { file: "shares.mjs", mistake: "drop", args: DESCENDING, note: "value = 4" },
   { file: "shares.mjs", mistake: "give-up", args: CUT_OFF, note: '"timeout"' },
-  { file: "retries-late.mjs", mistake: "give-up", args: CUT_OFF, note: "n1 runs at 2.1 s" },
+  { file: "retries-late.mjs", mistake: "give-up", args: CUT_OFF, note: describeTimer("n1", 2.1e9) },
   { file: "retries-twice.mjs", mistake: "give-up", args: CUT_OFF_LONG, note: "tries = 1" },
   { file: "miscounts.mjs", mistake: "miscount", args: TWO_ADDS, note: '{"value":2}' },
-  { file: "server.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4 (was " },
+  { file: "server.mjs", mistake: "merge", args: ADDS_AT_TWO_NODES, note: "total = 4 (" },
 ]);
 
 test.each([
@@ -30,9 +43,9 @@ test.each([
 ])("%s keeps its verdict if only its recording runs %s", async (file, statement) => {
   const sabotage = (source: string) =>
     source.replace("let total = 0;", `$& if (typeof $glomers === "object") ${statement};`);
-  const { code, out, recorded } = await runFixture(file, ADDS_AT_TWO_NODES, sabotage);
+  const { code, out, recorded, directory } = await runFixture(file, ADDS_AT_TWO_NODES, sabotage);
   expect([code, recorded.executions]).toEqual([1, []]);
-  expect(out).toContain("sum to 7");
+  expectShown(out, await readFindings(directory.path), "wrong-total");
 });
 
 test("a stack names a function as its author did", async () => {
@@ -69,15 +82,15 @@ test("a returned reply is cited with the line that ran, and not with a function 
     const handlers = new Map([["add", () => ({})], ["read", sum]]);
     for (const [type, handle] of handlers) on[type] = (request) => reply(request, handle);`;
   const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
-  expect(out).toMatch(/n0 answers 99 .*merges\.mjs:5\)/);
+  expect(findWrongReply(out)).toContain("merges.mjs:5)");
   expect(out).not.toContain("merges.mjs:2");
 });
 
 test("the handling of another peer's reply is not passed off as that of a lost message", async () => {
   const { out } = await runFixture("retries-twice.mjs", [...CUT_OFF_LONG, "--verbose"]);
-  expect(out).toMatch(/return confirm\(peer\);\s+\/\/ perhaps for another call/);
-  expect(out).toMatch(/confirmed\.add\(peer\);\s+\/\/ perhaps for another call/);
-  expect(out).not.toMatch(/tries -= 1.*perhaps/);
+  expect(out).toMatch(toPattern(`return confirm(peer); // ${OTHER_PASS_NOTE}`));
+  expect(out).toMatch(toPattern(`confirmed.add(peer); // ${OTHER_PASS_NOTE}`));
+  expect(out.match(/tries -= 1.*/g)?.join() ?? "").not.toContain(OTHER_PASS_NOTE);
 });
 
 test.each([
@@ -103,20 +116,20 @@ test.each([
   const sources = events.flatMap((event) => (event.kind === "send" ? (event.source ?? []) : []));
   for (const line of [2, 6]) expect(sources).not.toContainEqual({ file: "merges.mjs", line });
   expect(out).not.toMatch(/merges\.mjs:[26]\b|"line": [26]\b/);
-  expect(out).toContain("n0 answers 99 (merges.mjs:7)");
+  expect(findWrongReply(out)).toContain("(merges.mjs:7)");
 });
 
 test.each([
-  ["if (request.body.text) answer(request);", "The request is never answered."],
-  ["await new Promise(() => {});", "The request is never answered."],
-  ["setTimeout(answer, 6000, request, { echo: 1 });", "The reply is late: the client has given up."],
-])("JavaScript's listing notes what became of the request after %s", async (statement, note) => {
+  ["if (request.body.text) answer(request);", "unanswered"],
+  ["await new Promise(() => {});", "unanswered"],
+  ["setTimeout(answer, 6000, request, { echo: 1 });", "late-reply"],
+] as const)("JavaScript's listing notes what became of the request after %s", async (statement, kind) => {
   const source = `import { answer, on } from "./wire.mjs";
     on.echo = async (request) => {
       ${statement}
     };`;
   const { out } = await runFixture("merges.mjs", [...script("echo", 1), "--time-limit", "12"], () => source);
-  expect(/merges\.mjs:3 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(note);
+  expect(/merges\.mjs:3 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(describeFact({ kind }));
 });
 
 test("the trace cites a handler whose name is also a key of some data", async () => {
@@ -146,7 +159,7 @@ test("a message from the condition of a do-while loop is listed with that condit
 });
 
 test.each([
-  ["a timer", "setInterval(flush, 700)", "n0 runs at"],
+  ["a timer", "setInterval(flush, 700)", describeTimer("n0", ANY_NUMBER * 1e9)],
   ["another handler", 'on.tick = flush; setInterval(() => post("n0", { type: "tick" }), 700)', ": tick"],
 ])("queued requests that %s answers are cited with the line that does so", async (_, trigger, title) => {
   const source = `import { answer, on, post } from "./wire.mjs";
@@ -162,7 +175,7 @@ test.each([
     on.add = (request) => reply(request, {});
     ${trigger};`;
   const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
-  expect(out).toMatch(/n0 answers 99 .*merges\.mjs:6\)/);
+  expect(findWrongReply(out)).toContain("merges.mjs:6)");
   expect(out).not.toMatch(/queue\.push.*read_ok/);
-  expect(out).toMatch(new RegExp(`${title}.*merges\\.mjs:6 +reply`, "s"));
+  expect(out).toMatch(toPattern(title, "merges.mjs:6 reply"));
 });

@@ -1,8 +1,10 @@
 /** An option of `test` that makes sense for another command works there. */
+
 import { join } from "node:path";
 import { runOfEvents } from "@gossip-glomers/history";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, it } from "vitest";
+import { describePartialPass } from "../src/challenges/print/print-outcomes.ts";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 
 const createDirectory = useTempDirectories();
@@ -18,7 +20,7 @@ describe("challenges", () => {
     const { path } = createDirectory();
     const { code, out } = await glomers(path, "challenges", "1", "--module", ECHO, ...option);
     expect(code).toBe(0);
-    expect(out).toContain(`without ${option.join(" ")}`);
+    expect(out).toContain(describePartialPass(option));
     expect(readLatestTrace(path).header.options).toMatchObject(recorded);
 
     const list = async () => (await glomers(path, "challenges", "--list", "--module", ECHO)).out;

@@ -263,8 +263,8 @@ export function glomersInChild(
 
 export interface RunningCli {
   kill(signal: NodeJS.Signals): void;
-  /** Resolves with all of stdout so far, once it contains `text`. */
-  waitForOutput(text: string): Promise<string>;
+  /** Resolves with all of stdout so far, once it contains or matches `text`. */
+  waitForOutput(text: string | RegExp): Promise<string>;
   readonly finished: Promise<CliResult>;
 }
 
@@ -284,10 +284,12 @@ export function spawnGlomers(
   const child = spawn(process.execPath, [...imports, bin, ...args], { cwd: directory, env });
   let out = "";
   let err = "";
-  const waiters = new Map<string, () => void>();
+  const waiters = new Map<string | RegExp, () => void>();
+  const hasPrinted = (text: string | RegExp): boolean =>
+    typeof text === "string" ? out.includes(text) : text.test(out);
   child.stdout.setEncoding("utf8").on("data", (chunk: string) => {
     out += chunk;
-    for (const [text, notify] of waiters) if (out.includes(text)) notify();
+    for (const [text, notify] of waiters) if (hasPrinted(text)) notify();
   });
   child.stderr.setEncoding("utf8").on("data", (chunk: string) => {
     err += chunk;
@@ -297,7 +299,7 @@ export function spawnGlomers(
     waitForOutput: (text) =>
       new Promise((resolve) => {
         waiters.set(text, () => resolve(out));
-        if (out.includes(text)) resolve(out);
+        if (hasPrinted(text)) resolve(out);
       }),
     finished: new Promise((resolve) => {
       child.on("close", (code) => resolve({ code, out, err }));

@@ -1,17 +1,28 @@
 /** The commands, with the Go programs of the package `guests`. */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
-import { parseTrace } from "@gossip-glomers/history";
+import { phrase, render } from "@gossip-glomers/diagnostics";
+import { type LineFact, parseTrace } from "@gossip-glomers/history";
+import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { glomers, useTempDirectories } from "./glomers.ts";
 import { FIXTURES, testAndCheck } from "./go-programs.ts";
+import { ANY_NUMBER, ANY_PHRASE, ANY_WORD, toPattern } from "./wording.ts";
 
 const FOLDER = join(FIXTURES, "go-node");
 const PROGRAM = join(FIXTURES, "go-races");
 const TEST = ["-w", "unique-ids", "--module", FOLDER, "--node-count", "1", "--time-limit", "2"];
 const QUIET = "--node-count 1 --rate 1 --time-limit 7";
+
+const NO_REPLY = `return ▲ ${describeFact({ kind: "no-reply" })}`;
+
+/** The title of a handler's listing, up to the id of its message. */
+const HANDLER = describeExecution({ node: "n0", message: ANY_NUMBER, at: 0 }, null);
+
+const describeTimer = (at: number): string => describeExecution({ node: "n0", message: null, at }, null);
 
 const createDirectory = useTempDirectories();
 
@@ -48,10 +59,9 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     ];
     const { code, out } = await glomers(FIXTURES, "sweep", ...args, "--", "missing-lock");
     expect(code).toBe(1);
-    const line = findLine(join(PROGRAM, "faulty.go"), "unlocked-increment");
-    expect(out.replace(/\s+/g, " ")).toContain(
-      `Data race on s.next: two goroutines write it at go-races/faulty.go:${line}.`,
-    );
+    const line = `go-races/faulty.go:${findLine(join(PROGRAM, "faulty.go"), "unlocked-increment")}`;
+    const race = { expression: "s.next", writeLine: line, otherLine: line, otherKind: "write" } as const;
+    expect(out).toMatch(toPattern(phrase("data-race", race)));
     expect(out).toMatch(/--preempt \d+/);
   });
 
@@ -83,25 +93,40 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
   test("shows what its failed handler did, with facts, and names its line and not that of a helper", async () => {
     const out = await testFromAbove("slips");
     expect(out).toContain(`go-node/slips.go:${findLine(join(FOLDER, "slips.go"), "transmit")})`);
-    expect(out).toContain('state = {NextID:0} ▲ JSON dropped "next_id"');
-    expect(out).toContain("offset = 0 ▲ step is float64, not int.");
-    expect(out).toMatch(/ignored error = "the disk is full" ▲ This call failed all \d+ times/);
-    expect(out).toContain("▲ JSON left out the field serial");
+    const facts: readonly [note: string, fact: LineFact][] = [
+      ["state = {NextID:0}", { kind: "not-decoded", name: "next_id" }],
+      ["offset = 0", { kind: "assertion-fails", name: "step", actual: "float64", expected: "int" }],
+      [
+        'ignored error = "the disk is full"',
+        { kind: "call-always-fails", count: ANY_NUMBER, until: ANY_NUMBER * 1e9 },
+      ],
+      ["", { kind: "not-encoded", name: "serial" }],
+    ];
+    for (const [note, fact] of facts) expect(out).toMatch(toPattern(`${note} ▲ ${describeFact(fact)}`));
     expect(out).not.toContain("maelstrom.Reply");
   });
 
   test("shows where a handler returned without a reply", async () => {
     const out = await testFromAbove("no-reply");
     expect(out).toContain('sizes = {"queue":2}');
-    expect(out).toContain("return ▲ The handler ends here, and the request is never answered.");
-    expect(out).toMatch(/answered generate client → node \d+ none/);
+    expect(out).toContain(NO_REPLY);
+    expect(out).toMatch(/generate client → node \d+ none/);
   });
 
   // A client of echo leaves after a timeout, and one of unique-ids stays.
   test.each(["echo", "unique-ids"])("does not call a late reply missing in %s", async (workload) => {
     const out = await testFromAbove("late-reply", "12", workload);
-    expect(out).toContain("▲ The reply is late");
-    expect(out).not.toMatch(/never answered|no answer(?! in time)/i);
+    expect(out).toContain(`▲ ${describeFact({ kind: "late-reply" })}`);
+    // The step of a late reply may begin with that of a missing one.
+    const rest = out.replaceAll(render(phrase("step-no-reply", { node: "n0", isLate: true })), "");
+    const claims = [
+      describeFact({ kind: "no-reply" }),
+      describeFact({ kind: "unanswered" }),
+      phrase("step-no-reply", { node: "n0" }),
+      phrase("sent-no-reply", { node: "n0", isLate: false }),
+    ];
+    for (const claim of claims) expect(rest).not.toMatch(toPattern(claim));
+    expect(rest).not.toMatch(/never answered/i);
   });
 
   test("shows the pass of a loop that panics", async () => {
@@ -112,32 +137,39 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
 
   test("shows how a goroutine that handles no message got from its Lock to its deadlock", async () => {
     const out = await testFromAbove("background-deadlock");
-    expect(out).toMatch(/n0 runs at 0.3 s \S+ mu.Lock\(\) .* continue .*n0 runs at 0.6 s \S+ mu.Lock\(\)/);
+    const lockAt = (at: number): string => `${describeTimer(at)} ${ANY_WORD} mu.Lock()`;
+    expect(out).toMatch(toPattern(lockAt(0.3e9), "continue", lockAt(0.6e9)));
   });
 
   const BUSY = "-w unique-ids --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
 
   test("shows both lines of a data race among those that ran", async () => {
     for (const report of await testAndCheck("go-races", "unlocked-read", BUSY)) {
-      const listing = report.slice(report.indexOf("What the code did:"));
+      const start = report.search(toPattern(HANDLER));
+      const listing = report.slice(start);
       expect(listing).toContain("// at: locked-append");
       expect(listing).toContain("// at: unlocked-len");
-      const story = report.slice(0, report.indexOf("What the code did:"));
-      const raced = [...story.matchAll(/asks n0 .*?message (\d+)/g)].map(([, id]) => id);
-      expect([...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id)).toEqual(raced);
+      const request = toPattern(
+        phrase("step-requests", { client: ANY_WORD, node: "n0", request: ANY_PHRASE }),
+      );
+      const listIds = (text: string, source: string) =>
+        [...text.matchAll(new RegExp(source, "g"))].map(([, id]) => id);
+      const raced = listIds(report.slice(0, start), `${request.source}.*?message (\\d+)`);
+      expect(listIds(listing, toPattern(HANDLER).source)).toEqual(raced);
     }
   });
 
   test("shows what its handler did if it cannot be set up", async () => {
     for (const report of await testAndCheck("go-node", "no-reply", "-w broadcast")) {
-      expect(report).toMatch(/handles message \d+ from c\d+: topology .* return ▲ The handler ends here/);
+      expect(report).toMatch(toPattern(HANDLER, ": topology", NO_REPLY));
     }
   });
 
   test("names a preemption once the run has passed without it", async () => {
     for (const report of await testAndCheck("go-races", "check-then-act", BUSY)) {
-      expect(report).toContain("(--preempt 0)");
-      expect(report).toContain("released s.mu");
+      expect(report).toMatch(toPattern(phrase("passes-without-preemption")));
+      const gap = { mutex: "s.mu", unlockLine: ANY_WORD, lockLine: ANY_WORD };
+      expect(report).toMatch(toPattern(phrase("locked-in-between", gap)));
     }
   });
 
@@ -153,7 +185,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
       expect(trace).toContain("goroutine ");
       expect(trace).not.toMatch(/"\\t\//);
       expect(trace).not.toContain(`"${FOLDER}`);
-      expect(out).toMatch(/n0 handles message .*counts\[request.Src\]\+\+/s);
+      expect(out).toMatch(toPattern(HANDLER, "counts[request.Src]++"));
 
       const { err } = await glomers(directory.path, "debug", "store/latest");
       expect(err).toContain("--log-stderr");

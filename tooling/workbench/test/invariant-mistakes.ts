@@ -17,7 +17,7 @@ export function writeInvariants({ path }: TempDirectory, line: string): string {
 
 export function expectMistake({ code, err }: CliResult, message: string): void {
   expect(err).toContain(`rules.ts:2: ${message}`);
-  expect(err).toContain("mistake in the invariants file");
+  expect(err).toContain("This is a mistake in the invariants file. It says nothing about the nodes.");
   expect(err).not.toContain("the workload");
   expect(code).toBe(254);
 }

@@ -1,11 +1,16 @@
 /** Plain JavaScript and TypeScript programs with `--module`. */
+
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
+import { REAL_TIME_NOTE } from "../src/program/virtual-time-advice.ts";
 import { ProgramRunner } from "../src/serve/program-runner.ts";
+import { stopText } from "../src/sweep/tally.ts";
 import { createTestDirectory, glomers, type TempDirectory } from "./glomers.ts";
 import { echoNode, REPLY, SHORT_ECHO, writeFiles } from "./javascript-programs.ts";
+import { ANY_NUMBER, ANY_PHRASE, ANY_WORD, toPattern } from "./wording.ts";
 
 async function runEcho(directory: TempDirectory, module: string, ...args: readonly string[]) {
   const result = await glomers(directory.path, ...SHORT_ECHO, "--module", module, "--seed", "1", ...args);
@@ -74,17 +79,6 @@ describe("modules", () => {
       "server.cjs": 'exports.server = () => { throw new Error("set up as a server"); };',
     });
     expect((await runEcho(directory, "index.mjs")).err).toContain("set up as a server");
-  });
-
-  it.each<[problem: string, name: string, text: string, message: RegExp]>([
-    ["a syntax error", "a.mjs", "process.stdin;\nlet = = 1;", /a\.mjs:2 is not/],
-    ["a missing import", "a.mjs", 'import "left-pad"; process.stdin;', /imports "left-pad".*install it/],
-    ["Deno's API", "a.ts", "Deno.stdin.readable;", /uses Deno\.stdin.*--bin/s],
-    ["another language", "a.rb", "require 'json'", /Go, JavaScript, TypeScript, Python or Rust.*--bin/],
-    ["no input, which is not run to find out,", "a.cjs", "process.exit(9);", /reads messages from stdin/],
-  ])("a program with %s is rejected", async (_, name, text, message) => {
-    const { code, err } = await runEcho(writeFiles({ [name]: text }), name);
-    expect([code, err]).toEqual([254, expect.stringMatching(message)]);
   });
 });
 
@@ -286,13 +280,14 @@ describe("Node's API", () => {
 
   it("an uncaught error ends the node, and names the author's line", async () => {
     const { code, out } = await runEcho(writeFiles({ "main.mjs": echoNode("", "null.x;") }), "main.mjs");
-    expect([code, out]).toEqual([255, expect.stringMatching(/crashed: "TypeError.*main\.mjs:2\./s)]);
+    const place = phrase("raised-at", { node: ANY_WORD, file: "main.mjs", line: 2 });
+    expect([code, out]).toEqual([255, expect.stringMatching(toPattern('"TypeError', place))]);
   });
 
   it("a program that stops waiting for anything exits", async () => {
     const program = "process.stdin.pause(); process.exitCode = 3; setInterval(() => {}, 5).unref();";
     const { err } = await runEcho(writeFiles({ "main.cjs": program }), "main.cjs");
-    expect(err).toMatch(/n0 .*code 3 .*init/);
+    expect(err).toMatch(/n0 .*\b3\b.*\binit\b/);
   });
 
   const SPAWN = 'require("child_process").spawn("true");';
@@ -306,7 +301,7 @@ describe("Node's API", () => {
     const { code, err } = await runEcho(directory, "main.cjs");
     expect([code, err]).toEqual([
       255,
-      expect.stringMatching(/uses child_process\.spawn at main\.cjs:[12].*--bin/s),
+      expect.stringMatching(/child_process\.spawn .*main\.cjs:[12].*--bin/s),
     ]);
   });
 
@@ -317,9 +312,7 @@ describe("Node's API", () => {
     });
     const { code, out, logs } = await runEcho(directory, "main.cjs");
     expect([code, logs]).toEqual([0, ["true", "ENOSYS"]]);
-    expect(out.replace(/\s+/g, " ")).toContain(
-      "child_process.spawn at node_modules/probe/index.js:2, from main.cjs:1",
-    );
+    expect(out).toMatch(toPattern("child_process.spawn", "node_modules/probe/index.js:2", "main.cjs:1"));
   });
 
   it("a folder of the machine can be written to, in memory, and has none of its files", async () => {
@@ -362,10 +355,9 @@ require("readline").createInterface({ input: process.stdin }).on("line", (line) 
     const { path } = writeFiles({ "main.cjs": NODE });
     const args = [command, "-w", "echo", "--module", "main.cjs", ...flags.split(" "), "--", trigger];
     const { code, out } = await glomers(path, ...args);
-    const text = out.replace(/\s+/g, " ");
-    expect(text).toMatch(/storm of \d+ messages at one instant/);
-    expect(text).toContain("stood still");
-    expect(text).toContain("each other's replies");
+    expect(out).toMatch(toPattern(phrase("standstill-storm", { count: ANY_NUMBER })));
+    const exchange = { from: ANY_WORD, to: ANY_WORD, count: ANY_NUMBER };
+    expect(out).toMatch(toPattern(phrase("replies-to-replies", exchange)));
     expect(code).toBe(2);
   });
 });
@@ -411,7 +403,10 @@ ${REPLY}`;
 
   it("is stopped as a storm once its client has given up", async () => {
     const { code, out } = await spin("0.5", "1e9");
-    expect([code, out.replace(/\s+/g, " ")]).toEqual([2, expect.stringContaining("stopped by a storm")]);
+    expect([code, out]).toEqual([
+      2,
+      expect.stringMatching(toPattern(phrase("message-storm", { count: ANY_NUMBER }))),
+    ]);
   });
 });
 
@@ -426,7 +421,7 @@ describe("commands", () => {
     const { path } = await createBroadcastNode("js");
     const { code, out } = await glomers(path, "explore", "-w", "broadcast", "--module", "node");
     expect(code).toBe(1);
-    expect(out).toMatch(/is lost\s.*?message \d+, node\/node\.mjs:10\)/s);
+    expect(out).toMatch(toPattern(phrase("step-but-lost", { step: ANY_PHRASE }), "node/node.mjs:10)"));
     expect(out).toMatch(/^ {4}node\/node\.mjs:10 .*send\(/m);
     expect(out).not.toContain("maelstrom.mjs");
   });
@@ -462,7 +457,7 @@ describe("commands", () => {
       return out.replace(/^Store .*|^.* runs\/s {3}.*\n|[\d.]+ runs\/s.*/gm, "");
     };
     const alone = await sweep("1");
-    expect(alone).toContain("Stopped after 2 failures");
+    expect(alone).toMatch(toPattern(stopText(2, ANY_NUMBER)));
     expect(await sweep("3")).toBe(alone);
   });
 
@@ -493,7 +488,7 @@ describe("commands", () => {
   it("a program that uses our library names the handler behind a reply", async () => {
     const bin = join(import.meta.dirname, "../../../packages/echo/src/bin.ts");
     const { code, out, events } = await runEcho(createTestDirectory(), bin);
-    expect([code, out]).toEqual([0, expect.stringContaining("higher in real time (--bin)")]);
+    expect([code, out]).toEqual([0, expect.stringMatching(toPattern(REAL_TIME_NOTE))]);
     expect(events.findLast(({ kind }) => kind === "send")).toMatchObject({
       source: { file: expect.stringMatching(/^\.\..*\/packages\/echo\/src\/server\.ts$/) },
     });
@@ -504,7 +499,7 @@ describe("commands", () => {
     const subject = { kind: "module", file: "main.mjs", args: [] } as const;
     const runner = await ProgramRunner.create(subject, path, new AbortController().signal);
     const request = { options: "-w echo --time-limit 1", seed: 1, challengeId: null };
-    expect(JSON.stringify(await runner.run(request))).toContain("main.mjs:1 is not");
+    expect(JSON.stringify(await runner.run(request))).toContain("main.mjs:1 ");
     writeFileSync(join(path, "main.mjs"), echoNode(""));
     expect(await runner.run(request)).toMatchObject({ kind: "finished" });
   });

@@ -1,12 +1,19 @@
 /** A learner gets through the challenges only by running the last line of each output. */
+
 import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, expect, it, onTestFinished } from "vitest";
 import { identifyProgram } from "../src/challenges/assign/folder-node.ts";
+import { stateVerdict } from "../src/challenges/print/conclude.ts";
+import { nameChallenge } from "../src/challenges/print/render-task.ts";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
 import { languageNames } from "../src/new/project.ts";
+import { BUILD_NOTICE } from "../src/program/build-program.ts";
 import { findPrograms } from "../src/program/find/discovery/find-programs.ts";
+import { describeWait } from "../src/watch/watch.ts";
 import { createTempDirectory, environment, glomers, glomersWithEnv, spawnGlomers } from "./glomers.ts";
+import { toPattern } from "./wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -29,8 +36,9 @@ it("leads from an empty node through a failure and a pass to the next challenge"
 
   const created = await follow("glomers new echo --lang js --empty");
   const failed = await follow(created.next);
-  expect(failed.out).toMatch(
-    /\nChallenge 1 failed.*\n(.*\n)?Hint .*\nPage .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
+  const [, ending] = failed.out.split(toPattern(stateVerdict("1", "smoke")));
+  expect(ending, failed.out).toMatch(
+    /^.*\n(.*\n)?Hint .*\nPage .*\nMore .*\nAgain {3}glomers challenges 1 --seed \d+\n$/,
   );
 
   copyFileSync(join(await create("solved"), "node.mjs"), join(cwd, "node.mjs"));
@@ -85,7 +93,7 @@ it("builds a node in Rust first, and reports the compiler's error", async () => 
     "challenges",
     "1",
   );
-  expect(err).toMatch(/^Building your program…\n.*error\[E0425\] in build/s);
+  expect(err).toMatch(toPattern(BUILD_NOTICE, "error[E0425] in build"));
   expect(code).toBe(254);
 });
 
@@ -94,9 +102,9 @@ it("--watch runs the challenge again once the node is saved", async () => {
   const solved = await create("watched-solved");
   const watch = spawnGlomers(folder, ["challenges", "1", "--watch"]);
   onTestFinished(() => watch.kill("SIGKILL"));
-  await watch.waitForOutput("Waiting for a change in this folder");
+  await watch.waitForOutput(describeWait(["."]));
   copyFileSync(join(solved, "node.mjs"), join(folder, "node.mjs"));
-  await watch.waitForOutput("Next is challenge 2");
+  await watch.waitForOutput(nameChallenge(getChallenge("2")));
   watch.kill("SIGINT");
   expect((await watch.finished).code).toBe(130);
 });

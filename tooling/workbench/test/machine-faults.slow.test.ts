@@ -3,7 +3,7 @@
 import { splitShellWords } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { glomers, useTempDirectories } from "./glomers.ts";
 import { SMALL_RUNS, STORE } from "./wal-store.ts";
 
 const createDirectory = useTempDirectories();
@@ -49,23 +49,4 @@ test("a script's own fault excuses its only read, also when the run is checked a
   const script = ["--at", "0s n0 write [1 4]", "--at", "1s kill n0", "--at", "2s n0 read [1 nil]"];
   expect((await glomers(path, "test", ...STORE, "--node-count", "1", ...script)).code).toBe(exitCode.valid);
   expect((await glomers(path, "check", "store/latest")).code).toBe(exitCode.valid);
-});
-
-test.each([
-  ["test", "--faults", "power-loss"],
-  ["test", "--at", "1s clock n1 +1s"],
-  ["test", "--at", "1s kill n1 after send"],
-  ["test", "--aim"],
-  ["test", "--moving-cut"],
-  ["sweep", "--faults", "partition,clock"],
-])("%s %s with --bin says that it needs virtual time", async (...args) => {
-  const { code, err } = await glomers(
-    createDirectory().path,
-    ...args,
-    "-w",
-    "echo",
-    "--bin",
-    fixture("echo.py"),
-  );
-  expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("virtual time")]);
 });

@@ -1,10 +1,12 @@
 /** `glomers maelstrom install` against a local server: concurrent, interrupted, killed, proxied, offline. */
+
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, utimesSync } from "node:fs";
 import { createServer, type RequestListener, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { describeInterruption, describeOutcome } from "../src/commands/maelstrom/install.ts";
 import {
   type CliResult,
   createTempDirectory,
@@ -15,6 +17,7 @@ import {
   spawnGlomers,
   type TempDirectory,
 } from "./glomers.ts";
+import { ANY_TEXT, toPattern } from "./wording.ts";
 
 const archive = readFileSync(fixture("maelstrom.tar.bz2"));
 const checksum = createHash("sha256").update(archive).digest("hex");
@@ -67,9 +70,14 @@ const cache = (): string => join(directory.path, "cache", "glomers", "maelstrom"
 const cached = (): readonly string[] => readdirSync(cache()).sort();
 const launcher = (): string => join(cache(), "9.9.9", "maelstrom");
 
+function describeInstallation(kind: "installed" | "present"): string {
+  return describeOutcome({ kind, installation: { launcher: launcher(), version: "9.9.9" } });
+}
+
 function expectInstalled({ code, out, err }: CliResult): void {
   expect([code, err]).toEqual([0, ""]);
-  expect(out).toContain(`Maelstrom 9.9.9 is installed: ${launcher()}`);
+  // The next line has a command, which begins with another name in a child process.
+  expect(out).toContain(describeInstallation("installed").split("\n")[0]);
   expect(cached()).toEqual(["9.9.9"]);
 }
 
@@ -77,7 +85,7 @@ describe("glomers maelstrom install", () => {
   it("installs once, and downloads nothing the second time", async () => {
     expectInstalled(await install(fixture("maelstrom.tar.bz2")));
     const { code, out } = await install("http://nobody.invalid/");
-    expect([code, out]).toEqual([0, `Maelstrom 9.9.9 is already installed and intact: ${launcher()}\n`]);
+    expect([code, out]).toEqual([0, `${describeInstallation("present")}\n`]);
   });
 
   it("waits for a concurrent installation", async () => {
@@ -88,18 +96,16 @@ describe("glomers maelstrom install", () => {
       requests += 1;
       response.writeHead(200, { "content-length": archive.length });
       response.write(archive.subarray(0, half));
-      // The first installation holds the lock. Stall its download until the second one is waiting.
+      // The first installation holds the lock. Stall its download until the second one says that it waits.
       second = startInstall(address);
       finished.push(second.finished);
-      second
-        .waitForOutput("Waiting for another installation")
-        .then(() => response.end(archive.subarray(half)));
+      second.waitForOutput("\n").then(() => response.end(archive.subarray(half)));
     });
     const first = await install(address);
     // The second installation then takes the lock and finds Maelstrom installed.
     const [other] = await Promise.all(finished);
     expectInstalled(first);
-    expect(other?.out).toContain("Maelstrom 9.9.9 is already installed and intact:");
+    expect(other?.out).toContain(describeInstallation("present"));
     expect([other?.code, requests]).toEqual([0, 1]);
   });
 
@@ -114,10 +120,8 @@ describe("glomers maelstrom install", () => {
       running.kill(signal);
       const finished = await running.finished;
       expect(finished.code).toBe(code);
-      expect(finished.err).toBe(
-        `install: interrupted by ${signal}${signal === "SIGINT" ? " (Ctrl-C)" : ""}; nothing was installed. ` +
-          "To resume the download, run the command again\n",
-      );
+      expect(finished.err).toMatch(toPattern(describeInterruption(ANY_TEXT)));
+      expect(finished.err).toContain(signal);
       expect(cached()).toEqual([".download"]);
       expectInstalled(await install(address));
       expect(ranges).toEqual([undefined, `bytes=${half}-`]);
@@ -153,7 +157,7 @@ describe("glomers maelstrom install", () => {
     await new Promise((resolve) => server?.close(resolve));
     const { code, err } = await install(address);
     expect(code).toBe(1);
-    expect(err).toMatch(/^install: .* cannot be fetched: connect ECONNREFUSED .* \(4 tries\)\.$/m);
+    expect(err).toMatch(/^install: .* ECONNREFUSED .*\b4\b/m);
     for (const alternative of ["--from FILE", "GLOMERS_MAELSTROM_MIRROR=URL", "GLOMERS_MAELSTROM=FOLDER"]) {
       expect(err).toContain(alternative);
     }
@@ -162,9 +166,7 @@ describe("glomers maelstrom install", () => {
   it("rejects an archive with the wrong checksum", async () => {
     const { code, err } = await install(fixture("echo.py"));
     expect(code).toBe(1);
-    expect(err).toMatch(
-      /^install: .*echo\.py is not the archive of Maelstrom 9\.9\.9: its SHA-256 is [0-9a-f]{64}/,
-    );
+    expect(err).toMatch(/^install: .*echo\.py .* 9\.9\.9\b.* [0-9a-f]{64}/);
     expect(cached()).toEqual([".download"]);
   });
 
@@ -219,11 +221,9 @@ describe("doctor", () => {
   it("exits with 0 if nothing is missing, and with 1 if the program cannot be started", async () => {
     const fine = await spawnGlomers(directory.path, ["doctor", "--bin", fixture("echo.py")]).finished;
     expect([fine.code, fine.err]).toEqual([0, ""]);
-    expect(fine.out).toMatch(
-      /^glomers\n✓ Node .*✓ bin .*\n\nthe real Maelstrom \(for glomers maelstrom only\)\n/s,
-    );
+    expect(fine.out).toMatch(/^glomers\n✓ Node .*✓ bin .*\n\n[^\n]*\bglomers maelstrom\b/s);
     const broken = await glomers(directory.path, "doctor", "--bin", "gone");
     expect(broken.code).toBe(1);
-    expect(broken.out).toContain("does not exist");
+    expect(broken.out).toMatch(/^✗ bin .*gone/m);
   });
 });

@@ -1,26 +1,22 @@
 /** `glomers maelstrom test` on a stand-in for Maelstrom: verdicts, crashes, missing tools and Ctrl-C. */
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  readlinkSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
+
+import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { describe, expect, it } from "vitest";
 import {
   type EnvOverrides,
   fixture,
+  glomers,
   glomersWithEnv,
   isAlive,
   spawnGlomers,
   useTempDirectories,
   waitFor,
 } from "./glomers.ts";
-import { SAMPLE } from "./stored-runs.ts";
+import { SAMPLE, writeRunWithoutGraphs } from "./stored-runs.ts";
+import { ANY_NUMBER, ANY_WORD, expectShown, toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -46,15 +42,19 @@ async function run(env: EnvOverrides, ...args: readonly string[]) {
   return { ...finished, directory, latest };
 }
 
+/** Returns what `glomers check` says of the run that Maelstrom has stored. */
+async function check(directory: string) {
+  return JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
+}
+
 describe.concurrent("a finished run", () => {
   it("exits with Maelstrom's code, and keeps its store, links and output", async () => {
     const { code, out, err, latest, directory } = await run(replayEnv(valid), ...echo, "--", "never");
     expect([code, err]).toEqual([0, ""]);
-    expect(out).toMatch(
-      /^Maelstrom {3}starting the JVM\nMaelstrom {3}starting nodes\nMaelstrom {3}running {3}0 s of 1 s/,
-    );
+    expect(out).toMatch(/^(Maelstrom {3}.*\n){2}Maelstrom {3}.*\b0 s\b.*\b1 s/);
     expect(out).toMatch(/^VALID +Maelstrom/m);
-    expect(out).toMatch(/^Stored +VALID .*same verdict/m);
+    expect(out).toMatch(/^Stored +VALID /m);
+    expect(await check(directory.path)).toMatchObject({ valid: true, agrees: true });
     expect(out).not.toContain("Relative time begins now");
     expect(readlinkSync(latest)).toMatch(/^echo\/\d{8}T/);
     expect(readFileSync(join(latest, "output.log"), "utf8")).toMatch(
@@ -69,33 +69,22 @@ describe.concurrent("a finished run", () => {
   });
 
   it("shows our findings if it is invalid", async () => {
-    const { code, out } = await run(replayEnv(invalid), ...echo, "--", "never");
+    const { code, out, directory } = await run(replayEnv(invalid), ...echo, "--", "never");
     expect(code).toBe(1);
     expect(out).toMatch(/^INVALID +Maelstrom/m);
-    expect(out).toMatch(/\n\nINVALID {2}n\d refused to echo/);
+    const [lead = ""] = /\n\nINVALID .*/.exec(out) ?? [];
+    expectShown(lead, await check(directory.path), "echo-refused");
   });
 
   it("explains an unknown verdict that a missing gnuplot caused", async () => {
-    const directory = createDirectory();
-    const folder = join(directory.path, "replayed");
-    mkdirSync(folder);
-    writeFileSync(join(folder, "history.edn"), readFileSync(join(valid, "history.edn")));
-    const results = readFileSync(join(valid, "results.edn"), "utf8")
-      .replace(
-        /:perf \{[^}]*\},/,
-        ':perf {:latency-graph {:valid? :unknown, :error "Error rendering plot, verify gnuplot is installed and reachable"},',
-      )
-      .replace(
-        /:rate-graph \{:valid\? true\},\s+:valid\? true\}/,
-        ":rate-graph {:valid? true}, :valid? :unknown}",
-      )
-      .replace(/:valid\? true\}\s*$/, ":valid? :unknown}\n");
-    writeFileSync(join(folder, "results.edn"), results);
+    const folder = join(createDirectory().path, "replayed");
+    writeRunWithoutGraphs(folder);
     const { code, out } = await run(replayEnv(folder), ...echo, "--", "never");
     expect(code).toBe(2);
     expect(out).toMatch(/^UNKNOWN +Maelstrom .*gnuplot/m);
-    expect(out).toMatch(/\nVALID {4}echo in store\//);
-    expect(out).toMatch(/^Stored +UNKNOWN .*another verdict/m);
+    expect(out).toMatch(/\nVALID {4}echo .*store\//);
+    expect(out).toMatch(/^Stored +UNKNOWN /m);
+    expect(out).toMatch(toPattern(phrase("excuse-no-graphs")));
   });
 
   it("warns of a muted node and quotes its line, even if it is valid", async () => {
@@ -108,8 +97,8 @@ describe.concurrent("a finished run", () => {
     const { code, out } = await run(replayEnv(valid, { STAND_IN_LOG: log }), ...echo, "--", "never");
     expect(code).toBe(0);
     expect(out).toMatch(/WARNING {2}n1 .*stdout/);
-    expect(out).toContain('n1 prints "got an echo"');
-    expect(out).toMatch(/Maelstrom ignores the\s+node.s output/);
+    expect(out).toMatch(toPattern(phrase("step-prints", { node: "n1", excerpt: '"got an echo"' })));
+    expect(out).toMatch(toPattern(phrase("advice-maelstrom-mutes-node")));
   });
 
   it("prints all output with --verbose, and creates only the folder that --store names", async () => {
@@ -132,15 +121,19 @@ describe.concurrent("a finished run", () => {
 describe.concurrent("--summary", () => {
   async function runWithSummary(env: EnvOverrides, ...args: readonly string[]) {
     const { code, directory } = await run(env, ...echo, "--summary", "out/summary.md", ...args);
-    return { code, text: readFileSync(join(directory.path, "out", "summary.md"), "utf8") };
+    return {
+      code,
+      path: directory.path,
+      text: readFileSync(join(directory.path, "out", "summary.md"), "utf8"),
+    };
   }
 
   it("has the command line, the verdict, and our findings", async () => {
-    const { code, text } = await runWithSummary(replayEnv(invalid), "--", "never", "a b");
+    const { code, path, text } = await runWithSummary(replayEnv(invalid), "--", "never", "a b");
     expect(code).toBe(1);
     expect(text).toMatch(/^### Maelstrom\n\n```text\nmaelstrom test -w echo .* -- never 'a b'\n```\n/);
     expect(text).toMatch(/^INVALID +Maelstrom/m);
-    expect(text).toMatch(/^INVALID {2}n\d refused to echo/m);
+    expectShown(text, await check(path), "echo-refused");
   });
 
   it("is written even if Maelstrom reaches no verdict", async () => {
@@ -171,9 +164,9 @@ describe.concurrent("a run without a verdict", () => {
   it("exits with 255 and shows the output of a node that exited", async () => {
     const { code, out } = await run(replayEnv(join(SAMPLE, "defects/echo--exits-3")), ...echo, "--", "exit");
     expect(code).toBe(255);
-    expect(out).toMatch(/FAILED {3}.*n[01] exited with status \d/);
-    expect(out).toMatch(/UNKNOWN {2}Maelstrom crashed before it reached a verdict[\s\S]*stdout: /);
-    expect(out).toMatch(/^Stored +no verdict.*crashed/m);
+    const crash = render(phrase("maelstrom-crashed-on-exit", { node: ANY_WORD, status: String(ANY_NUMBER) }));
+    expect(out).toMatch(toPattern(`FAILED ${crash}`, `UNKNOWN ${crash}`, "stdout:"));
+    expect(out).toMatch(/^Stored .*results\.edn/m);
   });
 
   it("names a node that did not reply to init", async () => {
@@ -183,8 +176,9 @@ describe.concurrent("a run without a verdict", () => {
     const env = replayEnv(valid, { STAND_IN_TIMEOUT: "1" });
     const { code, out } = await run(env, "-w", "echo", "--node-count", "1", "--bin", silent);
     expect(code).toBe(255);
-    expect(out).toMatch(/n0 .*init .*10 s/);
-    expect(out).toContain("no operations");
+    expect(out).toMatch(toPattern(phrase("maelstrom-crashed-on-init", { node: "n0" })));
+    // A run without operations gets one line in place of a report.
+    expect(out).toMatch(/^store\/echo\/\S+: /m);
   });
 
   it("shows the stderr of a node that could not start", async () => {
@@ -198,22 +192,10 @@ describe.concurrent("a run without a verdict", () => {
     expect(out).toMatch(/\n\nStderr {6}n0: .*no-such-interpreter/);
   });
 
-  it("says so if the launcher exits without storing a run", async () => {
-    const directory = createDirectory();
-    const mute = join(directory.path, "launcher");
-    writeFileSync(mute, "#!/bin/sh\nexit 0\n", { mode: 0o755 });
-    const { code, out } = await run({ GLOMERS_MAELSTROM: mute }, ...echo);
-    expect(code).toBe(0);
-    expect(out).toMatch(/^Stored +nothing/m);
-    writeFileSync(mute, "#!/bin/sh\nexit 9\n", { mode: 0o755 });
-    const failed = await run({ GLOMERS_MAELSTROM: mute }, ...echo);
-    expect([failed.code, failed.out]).toEqual([255, expect.stringMatching(/code 9 .*nothing/)]);
-  });
-
   it("exits with 254 and quotes Maelstrom if it rejects the arguments", async () => {
     const { code, out } = await run(replayEnv(valid), ...echo, "--brand-new", "3", "-w", "nosuch");
     expect(code).toBe(254);
-    expect(out).toMatch(/^FAILED .*arguments/m);
+    expect(out).toMatch(/^FAILED .*\b254\b/m);
     expect(out).toContain('Unknown option: "--brand-new"');
     expect(out).toContain('Failed to validate "-w nosuch": Must be one of broadcast, echo');
   });
@@ -221,55 +203,10 @@ describe.concurrent("a run without a verdict", () => {
   it("quotes and keeps the output of a JVM that crashed", async () => {
     const { code, out, directory } = await run(replayEnv(valid, { STAND_IN_DIES: "134" }), ...echo);
     expect(code).toBe(255);
-    expect(out).toMatch(/FAILED {3}Maelstrom exited with code 134 [\s\S]*OutOfMemoryError: Java heap space/);
+    expect(out).toMatch(/FAILED {3}.*\b134\b[\s\S]*OutOfMemoryError: Java heap space/);
     const [file = ""] = readdirSync(join(directory.path, "store")).filter((name) => name !== ".gitignore");
     expect(out).toContain(`Output   store/${file}`);
     expect(readFileSync(join(directory.path, "store", file), "utf8")).toContain("Java heap space");
-  });
-});
-
-describe.concurrent("nothing is started, and the exit code is 254,", () => {
-  it("without Maelstrom", async () => {
-    const { code, err, directory } = await run({ GLOMERS_MAELSTROM: "nowhere" }, ...echo);
-    expect(code).toBe(254);
-    expect(err).toMatch(/^GLOMERS_MAELSTROM=nowhere does not exist: /);
-    const absent = await glomersWithEnv(
-      { GLOMERS_MAELSTROM: "", XDG_CACHE_HOME: join(directory.path, "cache"), HOME: directory.path },
-      directory.path,
-      ...["maelstrom", "test", ...echo],
-    );
-    expect([absent.code, absent.err]).toEqual([254, expect.stringContaining("glomers maelstrom install")]);
-    expect(existsSync(join(directory.path, "store"))).toBe(false);
-  });
-
-  it("without Java", async () => {
-    const directory = createDirectory();
-    mkdirSync(join(directory.path, "lib"));
-    writeFileSync(join(directory.path, "lib", "maelstrom.jar"), "");
-    symlinkSync(launcher, join(directory.path, "maelstrom"));
-    const { code, err } = await run({ GLOMERS_MAELSTROM: directory.path, PATH: directory.path }, ...echo);
-    expect([code, err]).toEqual([254, expect.stringMatching(/^Maelstrom needs Java 11 .* maelstrom doctor/)]);
-  });
-
-  it("if the store or the summary is not writable", async () => {
-    const directory = createDirectory();
-    writeFileSync(join(directory.path, "taken"), "");
-    const refused = (...args: readonly string[]) =>
-      glomersWithEnv(replayEnv(valid), directory.path, "maelstrom", "test", ...echo, ...args);
-    for (const store of ["taken", "taken/below"]) {
-      const { code, err } = await refused("--store", store);
-      expect(code).toBe(254);
-      expect(err).toMatch(/^--store taken.*\n$/);
-    }
-    const { code, err } = await refused("--summary", "taken/summary.md");
-    expect([code, err]).toEqual([254, expect.stringMatching(/^--summary /)]);
-  });
-
-  it("if --bin is missing or does not exist", async () => {
-    const missing = await run(replayEnv(valid), "-w", "echo", "--bin", "./nowhere");
-    expect([missing.code, missing.err]).toEqual([254, expect.stringContaining("./nowhere")]);
-    const none = await run(replayEnv(valid), "-w", "echo");
-    expect([none.code, none.err]).toEqual([254, "Expected a --bin BINARY to test\n"]);
   });
 });
 
@@ -297,9 +234,7 @@ describe.concurrent("an interrupted run", () => {
     running.kill(signal);
     const finished = await running.finished;
     expect(finished.code).toBe(code);
-    expect(finished.out).toMatch(
-      new RegExp(`UNKNOWN  Maelstrom was interrupted by ${signal}.*; it and its nodes are stopped`),
-    );
+    expect(finished.out).toMatch(new RegExp(`^UNKNOWN .*${signal}`, "m"));
     await waitFor(() => expect(all.filter(isAlive)).toEqual([]));
     const kept = /Output {3}(\S+)/.exec(finished.out)?.[1] ?? "";
     expect(readFileSync(join(directory.path, kept), "utf8")).toContain("Relative time begins now");

@@ -1,6 +1,22 @@
 /** A report says what became of the messages that matter. */
-import { expect, test } from "vitest";
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { countConversation, phrase, render } from "@gossip-glomers/diagnostics";
+import { runOfEvents } from "@gossip-glomers/history";
+import { readTrace } from "@gossip-glomers/history/store";
+import { describeMixedRow } from "@gossip-glomers/report/terminal";
+import { assert, expect, test } from "vitest";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import {
+  ANY_NUMBER,
+  ANY_PHRASE,
+  ANY_WORD,
+  expectShown,
+  findPhrases,
+  readFindings,
+  toPattern,
+} from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -22,41 +38,58 @@ async function report(mode: string, options: string, script: readonly string[] =
 
 test.each(["null", "zero", "absent"])("a message is a request if its in_reply_to is %s", async (style) => {
   expect((await report(`ignores-all ${style}`, COUNTER)).out).toMatch(
-    /bump +node → node +\d+ +none|Never answered: \d+ "bump"/,
+    /bump +node → node +\d+ +none|\d+ "bump" \(node → node\)/,
   );
   const { out } = await report(`reuses-ids ${style}`, "-w broadcast --node-count 4", LOST_BROADCAST);
-  expect(out).toContain("n0 used msg_id 1 for 3 different requests");
-  expect(out).toContain('n2 sends n0 "share_ok"');
-  expect(out).not.toMatch(/Also lost|same run passes/);
+  const reuse = { node: "n0", msgId: 1, count: 3, messageId: ANY_NUMBER };
+  expect(out).toMatch(toPattern(phrase("detail-msg-id-reused", reuse)));
+  expect(out).toMatch(/\bn2 .*\bn0 "share_ok"/);
+  const groups = [{ type: ANY_WORD, count: ANY_NUMBER, links: [ANY_WORD] }];
+  const [lossLabel = ""] = render(
+    phrase("detail-touched-messages", { kind: "lost", groups, maxAge: 0 }),
+  ).split(":");
+  expect(out).not.toContain(lossLabel);
+  expect(out).not.toMatch(toPattern(phrase("passes-without-faults", { faults: ["partition"] })));
 });
 
 test.each([
-  ["refuses-some", /\d+ answered, \d+ refused with code 11\./, /"bump": by \d, but n\d refuses/],
-  ["ignores-some", /\d+ answered, \d+ unanswered\./, /"bump": by \d, msg_id \d+, but n\d never answers/],
-])("if a node %s, the requests are counted and one is marked", async (mode, counts, mark) => {
+  ["refuses-some", "refused", { refused: new Map([["11", expect.any(Number)]]), ignored: 0 }],
+  ["ignores-some", "ignored", { refused: new Map(), ignored: expect.toSatisfy((count) => count > 0) }],
+] as const)("if a node %s, the requests are counted and one is marked", async (mode, outcome, counts) => {
   const { path, out } = await report(mode, COUNTER);
-  for (const text of [out, (await glomers(path, "check", "store/latest")).out]) {
-    expect(text).toMatch(counts);
-    expect(text).toMatch(mark);
+  const run = runOfEvents(readTrace(join(path, "store/latest")).events);
+  const [row] = countConversation(run).filter(({ type }) => type === "bump");
+  assert(row !== undefined);
+  expect(row).toMatchObject(counts);
+  const mark = toPattern(phrase("step-with-outcome", { step: ANY_PHRASE, to: ANY_WORD, outcome }));
+  const checked = await glomers(path, "check", "store/latest");
+  for (const text of [out, checked.out]) {
+    const isBesideShrunkRun = text === out && existsSync(join(path, "store/latest/shrunk"));
+    expect(text).toMatch(toPattern(describeMixedRow(row, isBesideShrunkRun)));
+    expect(text.match(/"bump": by \d.*/g)).toContainEqual(expect.stringMatching(mark));
   }
-  expect(out.match(/asks n\d to read +\(/g)).toHaveLength(1);
+  expect(out.match(/\bn\d .*\bread +\(/g)).toHaveLength(1);
 });
 
 test("a crash shows the message whose handler threw, or else all that arrived together", async () => {
   const crash = (mode: string) => report(mode, "-w broadcast --node-count 2", ["1s n0 broadcast 7"]);
   const { out } = await crash("throws-in-handler");
-  expect(out).toContain('n0 sends n1 "share": value 7');
-  expect(out).not.toContain('sends n1 "count"');
-  expect((await crash("throws-in-helper")).out).toMatch(/any\s+of\s+2\s+messages.*"share".*"count"/s);
+  expect(out).toMatch(/\bn0 .*\bn1 "share": value 7/);
+  expect(out).not.toContain('n1 "count"');
+  const both = toPattern(phrase("several-arrived-before-exit", { count: 2 }), '"share"', '"count"');
+  expect((await crash("throws-in-helper")).out).toMatch(both);
 });
 
 test("the write that moves a counter back is blamed, and no other key is drawn", async () => {
   const load =
     "--concurrency 4n --rate 500 --time-limit 1 --key-count 1 --latency 3 --latency-dist exponential";
-  const { out } = await report("moves-counter-back", `-w kafka --node-count 2 ${load}`);
-  const [, written, overwritten] = /^▶.* writes (\d+) over \D*(?:\d's )?(\d+)/m.exec(out) ?? [];
-  expect(Number(written)).toBeLessThan(Number(overwritten));
-  expect(out).toContain("accepted a second cas");
+  const { path, out } = await report("moves-counter-back", `-w kafka --node-count 2 ${load}`);
+  const [cause] = findPhrases(await readFindings(path), "write-undid-cas");
+  assert(cause?.id === "write-undid-cas", out);
+  const { value, lost } = cause.params;
+  expect(Number(value.json)).toBeLessThan(Number(lost.json));
+  expect(out).toMatch(toPattern(cause));
+  expect(out).toMatch(new RegExp(`^▶.* ${value.json} .* ${lost.json}\\b`, "m"));
   expect(out).not.toContain('"record-');
 });
 
@@ -64,16 +97,16 @@ test.each([
   ["forwards-missing-key", "g-counter", "1s n0 add 11"],
   ["polls-stale-records", "kafka", '1s n0 send [[:send "1" 11]]'],
 ])("a stale read is named if a node %s", async (mode, workload, write) => {
-  const { out } = await report(mode, `-w ${workload} --node-count 2 --seq-kv oldest`, [write]);
-  expect(out).toContain(
-    `seq-kv answered n1's read with "key does not exist", although n0 had stored 11 there`,
-  );
-  expect(out).not.toContain("never written");
+  const { path, out } = await report(mode, `-w ${workload} --node-count 2 --seq-kv oldest`, [write]);
+  const staleRead = { service: "seq-kv", node: "n1", isMissing: true, by: "n0", lost: { json: "11" } };
+  expectShown(out, await readFindings(path), "stale-service-read", staleRead);
+  expect(out).not.toMatch(toPattern(phrase("advice-missing-key-is-empty")));
 });
 
 test("a value that only the partition lost is not said to be lost without faults", async () => {
   const { path } = await report("prints-and-loses", "-w broadcast --node-count 2", LOST_BROADCAST);
   const { out } = await glomers(path, "check", "store/latest");
-  expect(out).toMatch(/error +n1 never/);
-  expect(out).not.toMatch(/without\s+any\s+fault/);
+  const [, ...further] = await readFindings(path);
+  expectShown(out, further, "value-missing", { nodes: ["n1"] });
+  expect(out).not.toMatch(toPattern(phrase("fails-without-faults")));
 });

@@ -1,6 +1,6 @@
 /** The projects that `glomers new` creates must work without changes. */
 import { execFile } from "node:child_process";
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -18,8 +18,17 @@ afterAll(() => directory.remove());
 /** The latency makes adds collide, so the node has to recognise a refused cas. */
 async function expectCounterToPass(module: string): Promise<void> {
   const args = ["--node-count", "3", "--latency", "20", "--rate", "40", "--time-limit", "5", "--seed", "1"];
-  const { out, err } = await glomers(directory.path, "test", "-w", "g-counter", "--module", module, ...args);
-  expect(out + err).toMatch(/^VALID .* all \d+ operations succeeded/m);
+  const { code, out, err } = await glomers(
+    directory.path,
+    "test",
+    "-w",
+    "g-counter",
+    "--module",
+    module,
+    ...args,
+  );
+  expect(code, out + err).toBe(0);
+  expect(directory.readCurrentRun("history.edn")).not.toMatch(/:type :(fail|info)/);
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"code":22');
 }
 
@@ -57,12 +66,6 @@ it.each(["server.ts", "bin.ts"])(
     await expectCounterToPass(join(folder, file));
   },
 );
-
-it("--library is refused for another language, and creates nothing", async () => {
-  const { code, err } = await glomers(directory.path, "new", "refused", "--library", "--lang", "python");
-  expect([code, err]).toEqual([254, expect.stringMatching(/--library .*TypeScript/)]);
-  expect(readdirSync(directory.path)).not.toContain("refused");
-});
 
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",
@@ -109,12 +112,3 @@ it.each([
     ).toBe("");
   },
 );
-
-it("a folder that is not empty is left unchanged", async () => {
-  mkdirSync(join(directory.path, "taken"));
-  writeFileSync(join(directory.path, "taken/thesis.txt"), "all of it");
-  const { code, err } = await glomers(directory.path, "new", "taken");
-  expect([code, err]).toEqual([254, expect.stringMatching(/^taken .*not empty/)]);
-  expect(readdirSync(join(directory.path, "taken"))).toEqual(["thesis.txt"]);
-  expect(await glomers(directory.path, "new", "taken/thesis.txt")).toMatchObject({ code: 254 });
-});

@@ -1,9 +1,12 @@
 /** The properties in `one-judge.ts`, on a few runs of JavaScript in virtual time. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, expect, test } from "vitest";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 import { JAVASCRIPT_PROGRAMS, SERVER_MODULES, testOneJudge } from "./one-judge.ts";
+import { toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -27,5 +30,5 @@ test("an experiment keeps the invariants, and so blames no innocent fault", asyn
   const options = ["--node-count", "2", "--time-limit", "5", "--duplicate", "0.1", "--seed", "1"];
   // The screen would show a shrunk run, which has no fault left.
   const { out } = await glomers(path, "test", ...program, ...options, "--verbose");
-  expect(out).toContain("also fails without");
+  expect(out).toMatch(toPattern(phrase("fails-without-faults")));
 });

@@ -1,10 +1,15 @@
 /** `challenges` and `test` show a failure on one screen, with one verdict. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { type Finding, phrase } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
+import { createStyle, renderAlsoFound } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, it } from "vitest";
+import { stateVerdict } from "../src/challenges/print/conclude.ts";
 import { createTempDirectory, glomers } from "./glomers.ts";
 import { MAX_ROWS, run } from "./one-screen.ts";
+import { expectShown, readFindings, toPattern } from "./wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -12,9 +17,11 @@ afterAll(() => directory.remove());
 it("a failed challenge has one verdict, and a command that prints the rest", async () => {
   const { folder, out, rows } = await run("challenges 3c", "subtle-nodes.mjs", "no-retry");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
-  expect(out.match(/invalid|\bfail(ed)?\b/gi)).toEqual(["failed"]);
-  expect(out).toMatch(/^✗ 3c +n\d.* never heard of/m);
-  expect(out).toMatch(/^Challenge 3c .*healed partition/m);
+  const verdict = toPattern(stateVerdict("3c", "healed partition"));
+  expect(out).toMatch(verdict);
+  expect(out.replace(verdict, "")).not.toMatch(/invalid|\bfail(ed)?\b/i);
+  const [lead = ""] = /^✗ 3c .*/m.exec(out) ?? [];
+  expectShown(lead, await readFindings(folder), "value-missing", { absence: "never-received" });
   expect(rows.slice(-3).map((row) => row.split(" ")[0])).toEqual(["Page", "More", "Again"]);
 
   const [, command = ""] = /^More +glomers (.*)$/m.exec(out) ?? [];
@@ -25,7 +32,9 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
 it("of several rows that fail, only the first is explained", async () => {
   const { out } = await run("challenges 3b 3c", "configurable-broadcast.mjs", "--mode", "silent");
   expect(out.match(/^✗ 3. +\d+\.\d s /gm)).toHaveLength(2);
-  expect(out.match(/^(Page|Challenge ..)/gm)).toEqual(["Challenge 3b", "Page"]);
+  expect(out.match(/^Page/gm)).toHaveLength(1);
+  expect(out).toMatch(toPattern(stateVerdict("3b", "smoke"), "Page"));
+  expect(out).not.toMatch(toPattern(stateVerdict("3c", "smoke")));
 });
 
 it("a malformed reply leads the report of its row, which never says that the run is valid", async () => {
@@ -33,7 +42,7 @@ it("a malformed reply leads the report of its row, which never says that the run
   expect(out).not.toMatch(/VALID|WARNING/);
   const [, headline = "no headline"] = /^✗ 1 +(.*)$/m.exec(out) ?? [];
   expect(prose.split(headline)).toHaveLength(2);
-  expect(out).toMatch(/^Challenge 1 failed\.$/m);
+  expect(out).toMatch(toPattern(stateVerdict("1", "official")));
 });
 
 it("a failed test ends with Maelstrom's line, and --verbose adds the rest without joining Again", async () => {
@@ -71,19 +80,31 @@ async function runLoners(command: string, fields: string): Promise<string> {
   return out;
 }
 
+function isAlsoFound(finding: Finding, out: string): boolean {
+  return toPattern(renderAlsoFound(finding, createStyle(false))).test(out);
+}
+
 it.each([
-  ["challenges 2", "count++ === 0 ? { id: 0, first: true } : { id: count }", "same id"],
-  ["challenges 3a", "{ messages: [] }", "acknowledged"],
-])(
+  ["challenges 2", "count++ === 0 ? { id: 0, first: true } : { id: count }", "duplicate-id"],
+  ["challenges 3a", "{ messages: [] }", "value-missing"],
+] as const)(
   "in %s, a protocol error leaves one line for an independent failure",
   async (command, fields, headline) => {
     const out = await runLoners(command, fields);
-    expect(out.match(/Also found.*/g)).toEqual([expect.stringContaining(headline)]);
+    const [, ...further] = await readFindings(directory.path);
+    const shown = further.filter((finding) => isAlsoFound(finding, out));
+    expect(
+      shown.map(({ story }) => story.phrases.headline.id),
+      out,
+    ).toEqual([headline]);
   },
 );
 
 it("the consequences of a failure get no line, and Maelstrom's reaction is left to --verbose", async () => {
   const fields = "{ id: dest + count++, extra: true }";
-  expect(await runLoners("challenges 2", fields)).not.toMatch(/Also found|Maelstrom/);
-  expect(await runLoners("challenges 2 --verbose", fields)).toContain("Maelstrom cannot");
+  const out = await runLoners("challenges 2", fields);
+  expect((await readFindings(directory.path)).filter((finding) => isAlsoFound(finding, out))).toEqual([]);
+  expect(out).not.toContain("Maelstrom");
+  const reaction = toPattern(phrase("advice-maelstrom-cannot-use-reply"));
+  expect(await runLoners("challenges 2 --verbose", fields)).toMatch(reaction);
 });

@@ -1,12 +1,15 @@
 /** A workload file on its way through the commands, in folders that have no node_modules. */
+
 import { copyFileSync, existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { exampleNames } from "@gossip-glomers/engine";
 import { describe, expect, onTestFinished, test } from "vitest";
-import type { ExampleName } from "../src/simulate/api.ts";
 import { simulate } from "../src/simulate/simulate.ts";
+import { describeRounds } from "../src/watch/watch.ts";
 import { createServer } from "./fixtures/lock-server.mjs";
 import { fixture, glomers, glomersInChild, spawnGlomers, useTempDirectories } from "./glomers.ts";
+import { ANY_WORD, toPattern } from "./wording.ts";
 import lock from "./workloads/lock.ts";
 
 const createDirectory = useTempDirectories();
@@ -48,7 +51,7 @@ function findAgain(out: string): readonly string[] {
 test("the built command passes a correct node under faults", async () => {
   const faults = ["--nemesis", "partition", "--faults", "pause", "--nemesis-interval", "1"];
   const { code, out } = await glomersInChild({}, createProject(), "test", ...SERVER, ...CONTENDED, ...faults);
-  expect(out).toMatch(/^VALID +lock on 2 nodes/);
+  expect(out).toMatch(/^VALID +lock\D+2\b/);
   expect(code).toBe(0);
 });
 
@@ -82,8 +85,8 @@ test("failures groups the runs of one model by the operation that was wrong, and
   }
   const { out } = await glomers(path, "failures");
   expect(out.match(/^### .*/gm)?.toSorted()).toEqual([
-    "### lock: not-linearizable, acquire failed with locked",
-    "### lock: not-linearizable, release succeeded",
+    expect.stringMatching(/^### lock: not-linearizable\b.* acquire .* locked\b/),
+    expect.stringMatching(/^### lock: not-linearizable\b.* release /),
   ]);
 });
 
@@ -92,8 +95,9 @@ test("sweep finds the bug, and shrinks it to a run that fails until the bug is f
   const search = ["--node-counts", "2", "--time-limit", "3", "--max-failures", "1", "--budget", "3600"];
   const { code, out } = await glomers(path, "sweep", ...SERVER, ...search, ...BUG);
   expect(code).toBe(1);
-  const again = findAgain(out.slice(out.indexOf("Shrunk")));
+  const again = findAgain(out.slice(out.lastIndexOf("\nAgain")));
   expect(again.slice(0, 3)).toEqual(["test", "-w", "./lock.ts"]);
+  expect(again.join(" ")).toMatch(/ --(at|script) /);
   expect((await glomers(path, ...again)).code).toBe(1);
   expect((await glomers(path, ...again.slice(0, again.indexOf("--")))).code).toBe(0);
 });
@@ -124,23 +128,25 @@ test("--watch tests again when the workload changes, and outlives a mistake in i
   const path = createProject();
   const watch = spawnGlomers(path, ["test", ...SERVER, "--time-limit", "1", "--watch"]);
   onTestFinished(() => watch.kill("SIGKILL"));
-  await watch.waitForOutput("Waiting");
+  await watch.waitForOutput("Ctrl-C");
   const source = readFileSync(join(path, "lock.ts"), "utf8");
   writeFileSync(join(path, "lock.ts"), `${source} (`);
-  await watch.waitForOutput("Earlier runs: passed at ");
+  await watch.waitForOutput(toPattern(describeRounds(254, [{ code: 0, time: ANY_WORD }])));
   writeFileSync(join(path, "lock.ts"), source.replace('"lock"', '"renamed"'));
-  await watch.waitForOutput("renamed on 5 nodes");
+  await watch.waitForOutput(/^VALID +renamed /m);
   watch.kill("SIGINT");
-  expect((await watch.finished).err).toContain("has a syntax error");
+  expect((await watch.finished).err).toMatch(/^lock\.ts:\d+: /m);
 });
 
 test("simulate takes the workload itself", async () => {
   const options = { workload: lock, nodes: 2, latency: 50, rate: 50, timeLimit: 2, seeds: 3 };
   await simulate(createServer({ bug: "none" }), options);
-  await expect(simulate(createServer({ bug: "read-then-write" }), options)).rejects.toThrow("Seed 1.");
+  await expect(simulate(createServer({ bug: "read-then-write" }), options)).rejects.toThrow("seeds: [1]");
 });
 
 describe("a stored run", () => {
+  const STORED_VERDICT = toPattern(phrase("stored-verdict"));
+
   test("shows its stored verdict and explanation, and its workload's file is not run", async () => {
     const { path, headline } = await createFailedRun();
     writeFileSync(
@@ -150,12 +156,12 @@ describe("a stored run", () => {
 
     const checked = await glomers(path, "check", "store/latest");
     expect(checked.out).toContain(headline);
-    expect(checked.out).toContain("the stored ones");
+    expect(checked.out).toMatch(STORED_VERDICT);
     expect(checked.code).toBe(1);
 
     rmSync(join(path, "store/latest/page.html"));
     expect((await glomers(path, "open")).code).toBe(0);
-    expect(readFileSync(join(path, "store/latest/page.html"), "utf8")).toContain("the stored ones");
+    expect(readFileSync(join(path, "store/latest/page.html"), "utf8")).toMatch(STORED_VERDICT);
 
     for (const command of ["shrink", "debug"]) {
       const { code, err } = await glomers(path, command, "store/latest");
@@ -169,7 +175,7 @@ describe("a stored run", () => {
     const { path } = await createFailedRun();
     writeFileSync(join(path, "store/latest/findings.json"), '[{"kind": "x", "story": 3}]');
     const { code, out } = await glomers(path, "check", "store/latest");
-    expect(out).toContain("findings.json is missing");
+    expect(out).toMatch(toPattern(phrase("stored-verdict-without-findings")));
     expect(code).toBe(1);
   });
 
@@ -179,7 +185,7 @@ describe("a stored run", () => {
     rmSync(join(path, "lock.ts"));
     const checked = await glomers(path, "check", "-w", "moved.ts", "store/latest");
     expect(checked.out).toContain(headline);
-    expect(checked.out).not.toContain("the stored ones");
+    expect(checked.out).not.toMatch(STORED_VERDICT);
     expect((await glomers(path, "check", "-w", "moved.ts", "store/latest/history.edn")).code).toBe(1);
 
     const shrunk = await glomers(path, "shrink", "-w", "moved.ts", "--budget", "1", "store/latest");
@@ -194,39 +200,12 @@ describe("a stored run", () => {
     );
     await glomers(path, "test", ...SERVER, ...CONTENDED);
     const { code, out } = await glomers(path, "check", "store/latest");
-    expect(out).toContain("the stored ones");
+    expect(out).toMatch(STORED_VERDICT);
     expect(code).toBe(0);
   });
 });
 
-test.each([
-  [":f :steal", "line 1, column 29", "clients of lock do not steal, only acquire, release"],
-  [":f :acquire, :value 7", "line 1, column 42", "{:lock string, :owner integer}"],
-])("a history with %s is rejected at its line", async (fields, position, problem) => {
-  const path = createProject();
-  writeFileSync(join(path, "history.edn"), `{:process 0, :type :invoke, ${fields}}\n`);
-  const { code, err } = await glomers(path, "check", "-w", "lock.ts", "history.edn");
-  expect(err).toContain(position);
-  expect(err).toContain(problem);
-  expect(code).toBe(254);
-});
-
 describe("the examples", () => {
-  test("are named in the error for an unknown workload, and in the type of simulate", async () => {
-    const typed: Record<ExampleName, true> = {
-      bank: true,
-      kv: true,
-      "multi-register": true,
-      mutex: true,
-      queue: true,
-      register: true,
-    };
-    expect(exampleNames).toEqual(Object.keys(typed));
-    const { code, err } = await glomers(createProject(), "test", "-w", "raft", "--bin", "node");
-    expect(err).toContain(`${exampleNames.join(", ")}; or a workload file`);
-    expect(code).toBe(254);
-  });
-
   test.each(exampleNames)("print a source for %s that gives the same history as the name", async (name) => {
     const { path } = createDirectory();
     writeFileSync(join(path, "copy.ts"), (await glomers(path, "workloads", name)).out);

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import { phrase } from "@gossip-glomers/diagnostics";
 import {
   inVirtualTime,
   parseTestArguments,
@@ -24,6 +25,7 @@ import { unreplicatedNodes } from "../../engine/test/unreplicated-nodes.ts";
 import { retryingBroadcast, sendOnceBroadcast } from "../src/commands/demo-servers.ts";
 import { writeCodeFile } from "../src/store/code-file.ts";
 import { renderRunPage, writePage } from "../src/store/write-page.ts";
+import { ANY_PHRASE, toPattern } from "./wording.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const DESKTOP = { width: 1440, height: 900 };
@@ -175,7 +177,9 @@ describe.runIf(hasBrowser)("the page", () => {
     const url = await runAndWritePage(sendOnceBroadcast, `-w broadcast --node-count 5 ${PARTITIONS}`);
     for (const viewport of [DESKTOP, PHONE]) {
       await open(url, viewport);
-      expect(await page.locator(".story [aria-pressed=true]").textContent()).toMatch(/is lost$/);
+      expect(await page.locator(".story [aria-pressed=true]").textContent()).toMatch(
+        toPattern(phrase("step-but-lost", { step: ANY_PHRASE })),
+      );
       expect(await isStepOnFirstScreen()).toBe(true);
       expect(await findViolations()).toEqual([]);
     }
@@ -185,7 +189,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await open(
       await runAndWritePage(retryingBroadcast, `-w broadcast --node-count 25 ${PARTITIONS} --rate 3`),
     );
-    expect(await readHeadline()).toMatch(/^Every value reached all 25 nodes, through/);
+    expect(await readHeadline()).toMatch(/\b25\b.*\bpartition/);
     await page.getByRole("button", { name: "(fastest)" }).click();
     await page.waitForURL(/#value=/);
     expect(await findViolations()).toEqual([]);
@@ -350,7 +354,7 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.getByLabel("Filter messages").fill("from:n0 lost");
     await expect.poll(() => messages.first().textContent()).toContain("lost");
     for (const row of await messages.allTextContents()) expect(row).toMatch(/sn0n\dlost /);
-    expect(await page.locator("#messages .details").textContent()).toContain("lost in the partition");
+    expect(await page.locator("#messages .details").textContent()).toContain("partition");
 
     await page.getByLabel("Filter log lines").fill("node:n3 line");
     await page

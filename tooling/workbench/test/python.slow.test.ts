@@ -1,4 +1,5 @@
 /** A Python program in virtual time. The runner's own tests are in `guests`. */
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
@@ -6,6 +7,7 @@ import { describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";
+import { describeWait } from "../src/watch/watch.ts";
 import { challenge, ONE_ECHO } from "./echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers } from "./glomers.ts";
 import { ECHO, WRONG_ECHO } from "./python-programs.ts";
@@ -79,7 +81,7 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
   it("is watched through a syntax error, and so is the file that it imports", async () => {
     const folder = createProject({ "echo.py": `import names\n${ECHO}`, "names.py": "def unfinished(" });
     const watch = spawnGlomers(folder, ["test", ...ONE_ECHO, "--module", "echo.py", "--watch"]);
-    await watch.waitForOutput("Waiting for a change");
+    await watch.waitForOutput(describeWait(["."]));
     writeFiles(folder, { "names.py": "" });
     await watch.waitForOutput("Everything looks good!");
     watch.kill("SIGINT");

@@ -1,12 +1,16 @@
 /** Tests `challenges` in a whole repository: the programs that it runs or skips, and its last screen. */
+
 import { execFileSync } from "node:child_process";
 import { chmodSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
+import { stateVerdict } from "../src/challenges/print/conclude.ts";
+import { NONE_FOUND, NOT_ATTEMPTED } from "../src/challenges/print/render-program-table.ts";
 import { createProject, type Files } from "../src/program/files/project.fixture.ts";
 import { MAX_FOLDERS } from "../src/program/files/project-files.ts";
 import { glomers, glomersWithEnv } from "./glomers.ts";
+import { expectShown, listVerdicts, toPattern } from "./wording.ts";
 
 /** @param replies - the fields of the reply to each type of request */
 const writeNode = (replies: string): string => `import { createInterface } from "node:readline";
@@ -32,7 +36,7 @@ describe("only a node runs unasked:", () => {
     async (word) => {
       const path = createProject({ "echo.mjs": ECHO, "scripts/logs.py": `open("ran", "w")\n${word}` });
       const { code, out } = await glomers(path, "challenges");
-      expect(out).toMatch(/^5a–5c +none found +--module scripts\/logs\.py/m);
+      expect(out).toMatch(toPattern(`5a–5c ${NONE_FOUND} --module scripts/logs.py`));
       expect([code, existsSync(join(path, "ran"))]).toEqual([0, false]);
     },
   );
@@ -59,7 +63,7 @@ describe("only a node runs unasked:", () => {
     async (line) => {
       const home = createProject({ "Downloads/echo.mjs": ECHO });
       const { code, out, err } = await glomersWithEnv({ HOME: home }, home, ...line.split(" "));
-      expect(err).toMatch(/is no project.*--module Downloads\/echo\.mjs/s);
+      expect(err).toMatch(/^note: .*--module Downloads\/echo\.mjs/ms);
       expect([code, out]).toEqual([254, ""]);
     },
   );
@@ -69,7 +73,7 @@ describe("only a node runs unasked:", () => {
     const list = async () => (await glomersWithEnv({ HOME: home }, home, "challenges", "1", "--list")).err;
     git(home, "init");
     git(home, "add", ".bashrc");
-    expect(await list()).toContain("is no project");
+    expect(await list()).toMatch(/^note: /);
     git(home, "add", "Downloads");
     expect(await list()).toBe("");
   });
@@ -90,7 +94,7 @@ it("a search that stops early says so", async () => {
   const path = createProject({ "z/echo.mjs": ECHO });
   expect((await glomers(path, "challenges", "--list")).err).toBe("");
   for (let index = 0; index < MAX_FOLDERS; index++) mkdirSync(join(path, String(index)));
-  expect((await glomers(path, "challenges", "--list")).err).toContain("stopped after 2,000 folders");
+  expect((await glomers(path, "challenges", "--list")).err).toMatch(/^note: .*\b2,000\b/);
 });
 
 it("a tracked node is tested although .gitignore matches it, and its untracked copy is not", async () => {
@@ -102,7 +106,7 @@ it("a tracked node is tested although .gitignore matches it, and its untracked c
   });
   git(path, "init");
   git(path, "add", "--force", "ids/main.mjs");
-  expect((await glomers(path, "challenges")).out).toMatch(/^Failed +2$/m);
+  expect(listVerdicts((await glomers(path, "challenges")).out)).toMatchObject({ failed: "2" });
 });
 
 it("a node gets the variables of the owner's command, and those left out are named", async () => {
@@ -111,7 +115,7 @@ it("a node gets the variables of the owner's command, and those left out are nam
     "test.sh": "MODE=on LEVEL=$1 maelstrom test -w echo --bin echo.mjs",
   });
   const { code, out } = await glomers(path, "challenges", "1");
-  expect(out).toMatch(/^Program .*--env MODE=on .*without LEVEL/);
+  expect(out).toMatch(/^Program .*--env MODE=on .*\bLEVEL\b(?!=)/);
   expect(code).toBe(0);
 });
 
@@ -122,10 +126,14 @@ describe("a part that nobody attempted", () => {
   ])("by the owner's %s has not failed, and the last line tries it", async (_, files) => {
     const path = createProject(files);
     const { code, out } = await glomers(path, "challenges");
-    expect(out).toMatch(/^Passed +3a\nNot attempted +3b 3c 3d 3e$/m);
+    expect(listVerdicts(out)).toEqual({
+      passed: "3a",
+      unattempted: "3b 3c 3d 3e",
+      missing: expect.any(String),
+    });
     expect(code).toBe(0);
     const [, ...next] = splitShellWords(out.trim().split("\n").at(-1) ?? "");
-    expect((await glomers(path, ...next)).out).toContain("Challenge 3b failed");
+    expect((await glomers(path, ...next)).out).toMatch(toPattern(stateVerdict("3b", "smoke")));
   });
 
   it("is no question, and if asked for gets the program of the last part", async () => {
@@ -134,14 +142,14 @@ describe("a part that nobody attempted", () => {
       "second.mjs": SINGLE_BROADCAST,
       "test.sh": `${RUN_BROADCAST} first.mjs --node-count 1\n${RUN_BROADCAST} second.mjs`,
     });
-    expect((await glomers(path, "challenges", "--list")).out).toMatch(/^3c–3e +not attempted$/m);
+    expect((await glomers(path, "challenges", "--list")).out).toMatch(toPattern(`3c–3e ${NOT_ATTEMPTED}`));
     expect((await glomers(path, "challenges", "3c", "--list")).out).toMatch(/^3c +--module second\.mjs/m);
   });
 
   it.each<[naming: string, files: Files, program: RegExp]>([
     ["a rule", { Makefile: "test-3e: test-3d" }, /^3d 3e +--module 3d\.mjs/m],
     ["a script", { "test-3e.sh": "sh test-3d.sh" }, /^3d 3e +--module 3d\.mjs/m],
-    ["notes", { "TODO.md": "3e: later" }, /^3e +not attempted/m],
+    ["notes", { "TODO.md": "3e: later" }, new RegExp(`^3e +${NOT_ATTEMPTED}`, "m")],
   ])("is told from one that is named, given %s", async (_, files, program) => {
     const path = createProject({ "3d.mjs": SINGLE_BROADCAST, ...files });
     expect((await glomers(path, "challenges", "--list")).out).toMatch(program);
@@ -160,8 +168,9 @@ it("each later failure has its headline, and a command that prints its report", 
     "kafka.mjs": 'import "./missing.mjs"; "init dest in_reply_to poll_ok";',
   });
   const { out } = await glomers(path, "challenges", "--seed", "1");
-  const [, command = ""] = /^✗ 2 .*same id.*\n +More +glomers (.*)/m.exec(out) ?? [];
-  expect((await glomers(path, ...splitShellWords(command))).out).toContain("same id");
+  const [, headline = "", command = ""] = /^✗ 2 (.*)\n +More +glomers (.*)/m.exec(out) ?? [];
+  const checked = await glomers(path, ...splitShellWords(command), "--json");
+  expectShown(headline, JSON.parse(checked.out), "duplicate-id");
   expect(out).toMatch(/^✗ 5a .*missing\.mjs.*\n +More +glomers challenges 5a --seed 1\n\n/ms);
 });
 

@@ -76,7 +76,7 @@ describe("--json", () => {
     [["test", "--bogus"], "--bogus"],
     [["sweep", ...SAME_ID, "--seeds", "many"], "--seeds"],
     [["test", ...SAME_ID, "--watch"], "--watch"],
-    [["test", ...SAME_ID, "--junit", "."], "cannot be written"],
+    [["test", ...SAME_ID, "--junit", "."], "--junit"],
   ])("of %j names the bad option", async (args, text) => {
     const { code, out } = await glomers(directory.path, ...args, "--json");
     expect(code).toBe(254);

@@ -27,7 +27,7 @@ it("the row adds one field to check --json, and a damaged file only takes that a
 it("an invalid run keeps its own headline, and names its row", async () => {
   const { directory } = await runRow("3a", "unwritten");
   const { code, out } = await glomers(directory, "check", "store/latest");
-  expect(out).toMatch(/^INVALID .*^Part +Challenge 3a [^\n]*smoke run/ms);
-  expect(out).toMatch(/\(operation \d+, .*^Numbers +"operation N" is entry N /ms);
+  expect(out).toMatch(/^INVALID .*^Part [^\n]*\b3a\b[^\n]*\bsmoke\b/ms);
+  expect(out).toMatch(/\(operation \d+, .*^Numbers .*history\.edn/ms);
   expect(code).toBe(1);
 });

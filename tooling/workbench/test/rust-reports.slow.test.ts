@@ -1,10 +1,12 @@
 /** The lines that reports cite for a Rust program, in an optimized build of a workspace. */
+
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";
 import { isSupported, listSenders, locate } from "./rust-programs.ts";
+import { expectShown, findPhrases, readFindings } from "./wording.ts";
 
 const SOURCES = {
   "src/main.rs": readFileSync(fixture("rust-reports/main.rs"), "utf8"),
@@ -66,9 +68,9 @@ describe.runIf(isSupported)("a report on Rust", () => {
 
   it("names the line at which a thread was paused between two locks", async () => {
     const { text } = await run("gap", CONTENTION);
-    expect(text).toMatch(
-      new RegExp(`was preempted at (${locate("reads", SOURCES)}|${locate("writes", SOURCES)}) `),
-    );
+    const findings = await readFindings(folder.path);
+    const line = expect.toBeOneOf([locate("reads", SOURCES), locate("writes", SOURCES)]);
+    expectShown(text, findings, "handler-overtaken", { line });
     // The repeat is used only if its trace is the same, with all of its pauses.
     expect(listSenders(folder.path)).toContain(`init_ok ${locate("greets", SOURCES)}`);
   });
@@ -76,21 +78,26 @@ describe.runIf(isSupported)("a report on Rust", () => {
   it("leads with a line of a deadlock, and lists the other", async () => {
     const { text } = await run("order", CONTENTION);
     const lines = [locate("second-next", SOURCES), locate("second-issued", SOURCES)];
-    expect(text).toMatch(new RegExp(`its handler waits for a lock at (${lines.join("|")})\\.`));
+    const wait = { on: "mutex", line: expect.toBeOneOf(lines) };
+    expectShown(text, await readFindings(folder.path), "handler-blocked", wait);
     for (const line of lines) expect(text).toContain(`${line}: `);
     expect(text).not.toContain("goroutine");
   });
 
   it("leads with the main loop for which requests are queued, and not with a bystander", async () => {
     const { text } = await run("timer", FEW_REQUESTS);
-    expect(text).toContain(`its handler waits for a lock at ${locate("main-loop", SOURCES)}.`);
-    expect(text).toContain(`1 thread of n0 waited for a lock at ${locate("bystander", SOURCES)} `);
+    const findings = await readFindings(folder.path);
+    expectShown(text, findings, "handler-blocked", { on: "mutex", line: locate("main-loop", SOURCES) });
+    const bystander = { on: "mutex", unit: "thread", count: 1, line: locate("bystander", SOURCES) };
+    expectShown(text, findings, "goroutines-blocked", bystander);
   });
 
   it("does not blame the idle workers of a pool for a request that they have ignored", async () => {
-    const { code, text } = await run("pool", FEW_REQUESTS);
+    const { code } = await run("pool", FEW_REQUESTS);
     expect(code).toBe(exitCode.invalid);
-    expect(text).not.toMatch(/wait(s|ed) (for a lock|to receive)/);
+    const findings = await readFindings(folder.path);
+    expect(findPhrases(findings, "handler-blocked")).toEqual([]);
+    expect(findPhrases(findings, "goroutines-blocked")).toEqual([]);
   });
 
   it.each([

@@ -187,13 +187,13 @@ test("a package gets the seeded globals too", async () => {
 });
 
 test.each<[mistake: string, preamble: string, message: string]>([
+  ["a name that its own file lacks", 'import { nxt } from "./count.mjs";', "'nxt'"],
   [
-    "a name that its own file lacks",
-    'import { nxt } from "./count.mjs";',
-    "does not provide an export named 'nxt'",
+    "a name that a package lacks",
+    'import { seqKv } from "@gossip-glomers/protocol";',
+    "@gossip-glomers/kv-client",
   ],
-  ["a name that a package lacks", 'import { seqKv } from "@gossip-glomers/protocol";', "Import seqKv from"],
-  ["a package that is not installed", 'import "absent";', "If it is a package, install it."],
+  ["a package that is not installed", 'import "absent";', "absent"],
   ["a file that throws", 'import "./throws.mjs";', "throws.mjs:2"],
 ])("importing %s is a bad argument", async (_, preamble, message) => {
   const files = { "server.mjs": toEsModule(preamble), "count.mjs": ESM_COUNTER, "throws.mjs": "\nnull.x;" };
@@ -219,7 +219,8 @@ test("servers that share their values through globalThis get no verdict", async 
     });`;
   const { path } = createProject({ "server.mjs": server });
   const { code, err } = await glomers(path, ..."test -w broadcast --module server.mjs --seed 1".split(" "));
-  expect(err).toMatch(/no\s+node\s+had\s+sent\s+it\s+a\s+message/);
+  // Only the advice on shared state names this function.
+  expect(err).toContain("`server`");
   expect(code).toBe(exitCode.crashed);
 });
 

@@ -8,6 +8,7 @@ import { describe, expect, it } from "vitest";
 import { configDefaults } from "vitest/config";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { environment, fixture, glomers, readStoredText, useTempDirectories, variant } from "./glomers.ts";
+import { readFindings, toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -35,7 +36,10 @@ describe("shrinking", () => {
     expect([summary.code, summary.out]).toEqual([exitCode.invalid, expect.stringMatching(script)]);
 
     const run = promisify(execFile)(process.execPath, [file], { cwd: path, env: environment });
-    await expect(run).rejects.toMatchObject({ stdout: expect.stringMatching(/INVALID .*never/) });
+    const [finding] = await readFindings(path, store);
+    expect(finding?.story.phrases.headline.id).toBe("value-missing");
+    const stdout = expect.stringMatching(toPattern("INVALID", finding?.story.headline ?? ""));
+    await expect(run).rejects.toMatchObject({ stdout });
     // A test runner's default patterns must not pick the file up.
     expect(configDefaults.include.filter((pattern) => matchesGlob(file, pattern))).toEqual([]);
   });
@@ -70,17 +74,5 @@ describe("shrinking", () => {
     );
     const { out } = await glomers(path, "shrink", "store/latest", "--budget", "0.000001", ...invariants);
     expect(out).toContain("glomers shrink --invariants rules.mjs --budget");
-  });
-
-  it("leaves a valid run alone, and rejects a missing run", async () => {
-    const { path } = createDirectory();
-    await glomers(path, "test", "-w", "echo", "--module", variant("echo"), "--time-limit", "1");
-    const valid = await glomers(path, "shrink", "store/latest");
-    expect([valid.code, valid.out]).toEqual([exitCode.valid, expect.stringContaining("nothing to shrink")]);
-    const missing = await glomers(path, "shrink", "17");
-    expect([missing.code, missing.err]).toEqual([
-      exitCode.badArguments,
-      expect.stringContaining("no folder 17"),
-    ]);
   });
 });

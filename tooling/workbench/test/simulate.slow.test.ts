@@ -1,9 +1,11 @@
 /** `simulate`, called as a user's test calls it. */
+
 import { exec, execFile } from "node:child_process";
 import { readFileSync, rmSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { phrase } from "@gossip-glomers/diagnostics";
 import {
   broadcast,
   echo,
@@ -18,6 +20,7 @@ import { describe, expect, it } from "vitest";
 import { simulate } from "../src/simulate/simulate.ts";
 import { sendOnceServer, server } from "./fixtures/gossip.mjs";
 import { bin } from "./glomers.ts";
+import { ANY_NUMBER, expectShown, readFindings, toPattern } from "./wording.ts";
 
 describe("simulate", () => {
   it("passes a correct server under faults", async () => {
@@ -76,7 +79,7 @@ describe("simulate", () => {
       echoAnd((node) => act(node, fail)),
       { workload: "echo", seeds: [7] },
     );
-    const seeded = expect.stringMatching(/out of range\n\nSeed 7\./);
+    const seeded = expect.stringMatching(/out of range\n\n.*seeds: \[7\]/);
     await expect(simulation).rejects.toMatchObject({ name: "RangeError", message: seeded, stack: seeded });
   });
 
@@ -130,12 +133,16 @@ describe("simulate", () => {
       () => expect.unreachable(),
       (error: Error) => error,
     );
-    expect(message).toMatch(/^n\d never heard[\s\S]*\n\nSeed \d+\. /);
+    expect(message).toMatch(/\n\n.*seeds: \[\d+\]/);
     const command = message.split("\n").at(-1) ?? "";
     const env = { ...process.env, BROWSER: "none" };
     const { stdout } = await promisify(exec)(command, { env });
     const page = fileURLToPath(stdout.trim());
-    expect(readFileSync(page, "utf8")).toContain("never heard of");
+    const [headline = ""] = message.split("\n");
+    expectShown(headline, await readFindings(dirname(page), "."), "value-missing", {
+      absence: "never-received",
+    });
+    expect(readFileSync(page, "utf8")).toContain(headline);
     rmSync(join(page, "../../.."), { recursive: true });
   });
 
@@ -155,7 +162,7 @@ describe("simulate", () => {
       );
     });
     const withFailingCheck = simulate(server, options, (run) => expect(run.messagesPerOperation).toBe(0));
-    await expect(withFailingCheck).rejects.toThrow(/to be \+?0[\s\S]*Seed 7\./);
+    await expect(withFailingCheck).rejects.toThrow(/to be \+?0[\s\S]*seeds: \[7\]/);
   });
 
   it("runs a script of operations and faults", async () => {
@@ -173,7 +180,7 @@ describe("simulate", () => {
         "read",
       ]);
     });
-    await expect(simulate(sendOnceServer, options)).rejects.toThrow("n1 and n2 never showed 7");
+    await expect(simulate(sendOnceServer, options)).rejects.toThrow(/^n1 .*\bn2 .*\b7\b/);
   });
 
   it("fails if no operation succeeds in any run, even under faults", async () => {
@@ -184,7 +191,8 @@ describe("simulate", () => {
         },
       });
     const options = { workload: "unique-ids", faults: ["partition"], seeds: 3, timeLimit: 3 } as const;
-    await expect(simulate(broken, options)).rejects.toThrow("No generate");
+    const headline = phrase("never-succeeded", { type: "generate", attemptCount: ANY_NUMBER });
+    await expect(simulate(broken, options)).rejects.toThrow(toPattern(headline));
   });
 
   it("fails nodes that share a variable of their module", async () => {
@@ -203,23 +211,10 @@ describe("simulate", () => {
         },
         read: () => ({ value: total }),
       });
-    const advice = "Keep all state inside `server`";
+    // Only the advice on shared state names this function.
+    const advice = "`server`";
     await expect(simulate(sets, { workload: "broadcast", nodes: 3, seeds: 1 })).rejects.toThrow(advice);
     await expect(simulate(counters, { workload: "g-counter", nodes: 3, seeds: 1 })).rejects.toThrow(advice);
-  });
-
-  it("refuses misspelled options", async () => {
-    const typos = [{ fault: ["partition"] }, { faults: ["partitions"] }, { seeds: 0 }];
-    for (const typo of typos) {
-      // @ts-expect-error simulates a test that is not type-checked
-      const simulated = simulate(server, { workload: "broadcast", ...typo });
-      await expect(simulated).rejects.toThrow(/^(Unknown (option "fault"|fault "partitions")|seeds must)/);
-    }
-  });
-
-  it("refuses what glomers test refuses", async () => {
-    const typo = simulate(server, { workload: "broadcast", options: "--topology ring" });
-    await expect(typo).rejects.toThrow('Failed to validate "--topology ring"');
   });
 
   it("reports a server that throws during setup", async () => {

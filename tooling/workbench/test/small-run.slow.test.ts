@@ -1,7 +1,10 @@
 /** Without a proven cause, `challenges` and `test` shrink a failure, and show all of the small run. */
+
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
+import { readTrace } from "@gossip-glomers/history/store";
+import { describeShrunkRun } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, test, vi } from "vitest";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 import { SHRINKING } from "../src/run/progress.ts";
@@ -11,6 +14,7 @@ import { shrinkForReport } from "../src/shrink/shrink-for-report.ts";
 import { Trials } from "../src/shrink/trials.ts";
 import { createTempDirectory, fixture, glomers, glomersInterruptedAt } from "./glomers.ts";
 import { COUNTER, PROGRAM } from "./small-run.ts";
+import { expectShown } from "./wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -22,8 +26,10 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   async (args) => {
     const { code, out } = await glomers(directory.path, ...args);
     expect(code).toBe(1);
-    expect(out).toMatch(/simpler run on 2 nodes/);
-    const deltas = [...out.matchAll(/ to add (\d+)/g)].map(([, delta]) => delta);
+    const { header } = readTrace(latest("shrunk"));
+    expect(header.nodes).toHaveLength(2);
+    expect(out).toContain(describeShrunkRun({ header }));
+    const deltas = [...out.matchAll(/\bn\d .*?\badd (\d+)/g)].map(([, delta]) => delta);
     expect(deltas).toHaveLength(2);
     expect(new Set([...deltas, "0"]).size).toBe(3);
     expect(out.match(/"state": stamp 1,/g)).toHaveLength(2);
@@ -32,7 +38,7 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
     expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
     // `check` has written the page anew.
-    expect(readFileSync(latest("page.html"), "utf8")).toContain("simpler run on 2 nodes");
+    expect(readFileSync(latest("page.html"), "utf8")).toContain(describeShrunkRun({ header }));
     expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toMatch(/^INVALID /);
   },
 );
@@ -42,11 +48,11 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   async (args) => {
     const { code, out } = await glomersInterruptedAt(SHRINKING, directory.path, ...args);
     expect(code).toBe(130);
-    expect(out).toContain("adds sum to");
+    const checked = await glomers(directory.path, "check", "store/latest", "--json");
+    expectShown(out, JSON.parse(checked.out).findings, "wrong-total");
     expect(existsSync(latest("page.html"))).toBe(true);
-    expect(out).not.toContain("Shrunk");
     expect(existsSync(latest("shrunk"))).toBe(false);
-    expect((await glomers(directory.path, "check", "store/latest")).code).toBe(1);
+    expect(checked.code).toBe(1);
   },
 );
 
@@ -61,9 +67,8 @@ test("a failure with a proven cause is not shrunk", async () => {
     "--seed",
     "1",
   ];
-  const { code, out } = await glomers(directory.path, "test", ...args, "--nemesis-interval", "2");
+  const { code } = await glomers(directory.path, "test", ...args, "--nemesis-interval", "2");
   expect(code).toBe(1);
-  expect(out).not.toContain("Shrunk");
   expect(existsSync(latest("shrunk"))).toBe(false);
 });
 

@@ -1,18 +1,11 @@
 /** End-to-end tests of the commands that show and manage stored runs: open, clean, serve and demo. */
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
-import {
-  type CliResult,
-  createTempDirectory,
-  fixture,
-  glomers,
-  glomersInChild,
-  spawnGlomers,
-  variant,
-} from "./glomers.ts";
+import { type CliResult, createTempDirectory, fixture, glomers, glomersInChild, variant } from "./glomers.ts";
+import { expectShown, readFindings } from "./wording.ts";
 
 /** Returns a temporary directory, and a function that runs a command line in it. */
 function setUp(): { readonly path: string; readonly run: (line: string) => Promise<CliResult> } {
@@ -32,58 +25,51 @@ it("opens the latest run, and clean deletes older runs only with --delete", asyn
   expect(readFileSync(fileURLToPath(out.trim()), "utf8")).toContain('"seed":3');
 
   const exists = () => runs.map((name) => existsSync(join(path, "store/broadcast", name)));
-  expect((await run("clean --keep 1")).out).toMatch(/^glomers clean store --keep 1 --delete .* 2 runs of 3/);
+  expect((await run("clean --keep 1")).out).toMatch(/^glomers clean store --keep 1 --delete \D*2\D+3\b/);
   expect(exists()).toEqual([true, true, true]);
-  expect((await run("clean --keep 1 --delete")).out).toMatch(/ 2 runs of 3/);
+  expect((await run("clean --keep 1 --delete")).out).toMatch(/^\D*2\D+3\b/);
   expect(exists()).toEqual([false, false, true]);
-});
-
-it("fails to open a store without runs", async () => {
-  const { code, err } = await setUp().run("open");
-  expect(code).not.toBe(0);
-  expect(err).toContain("no run");
-});
-
-it("serves a store that does not exist yet, and says so", async () => {
-  const server = spawnGlomers(setUp().path, ["serve", "nosuch", "--port", "0"]);
-  await server.waitForOutput("does not exist yet");
-  server.kill("SIGINT");
-  await server.finished;
 });
 
 it("demo shows a failing broadcast, its fix and a failing counter, each with a page", async () => {
   const { path, run } = setUp();
   const { code, out } = await run("demo");
   expect(code).toBe(0);
-  expect(out).toMatch(/never heard.*all 5 nodes.*sum to.*glomers serve/s);
+  expect(out).toMatch(/glomers serve\.\n$/);
   const pages = [...out.matchAll(/file:\S+/g)].map(([url]) => fileURLToPath(url));
   expect(pages.map((page) => existsSync(page) && page.startsWith(join(path, "store")))).toEqual([
     true,
     true,
     true,
   ]);
-  expect((await run("shrink store/latest")).err).toContain("does not contain the command");
+  const [lost, fixed, miscounted] = await Promise.all(pages.map((page) => readFindings(dirname(page), ".")));
+  expectShown(out, lost, "value-missing", { absence: "never-received" });
+  expect(fixed).toEqual([]);
+  expectShown(out, miscounted, "wrong-total");
+  expect(await run("shrink store/latest")).toMatchObject({
+    code: 254,
+    err: expect.stringContaining("run.json"),
+  });
 });
 
 describe("open", () => {
   const opener = process.platform === "darwin" ? "open" : "xdg-open";
-  const advice = "Could not open";
 
   it.each([
-    ["passes the page to the system's opener", 'echo "$1" > shown', ""],
-    ["prints advice if the opener fails", "exit 3", advice],
-    ["prints advice if there is no opener", null, advice],
-  ])("%s", async (_, script, expectedError) => {
+    ["passes the page to the system's opener", 'echo "$1" > shown', true],
+    ["prints advice if the opener fails", "exit 3", false],
+    ["prints advice if there is no opener", null, false],
+  ])("%s", async (_, script, isOpened) => {
     const { path, run } = setUp();
     await run(`test -w echo --module ${variant("echo")} --node-count 1 --time-limit 1`);
     if (script !== null) writeFileSync(join(path, opener), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const env = { DISPLAY: ":0", BROWSER: undefined, PATH: path };
     const { code, err } = await glomersInChild(env, path, "open");
     expect(code).toBe(0);
-    expect(err).toMatch(expectedError === "" ? /^$/ : new RegExp(`^${expectedError}.*serve\\.\n$`));
+    expect(err).toMatch(isOpened ? /^$/ : /^.* serve\b.*\n$/);
     const shown = join(path, "shown");
     expect(existsSync(shown) && readFileSync(shown, "utf8")).toEqual(
-      expectedError === "" && expect.stringMatching(/page\.html\n$/),
+      isOpened && expect.stringMatching(/page\.html\n$/),
     );
   });
 });

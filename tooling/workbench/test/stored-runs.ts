@@ -2,7 +2,7 @@
  * Maelstrom's stored runs, which `glomers check` must agree with: a sample in `corpus/`, and optionally more
  * in the folder that `GLOMERS_CORPUS` names. Each run's folder becomes a test case.
  */
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { type CheckSettings, NO_OVERRIDES, readSettings } from "@gossip-glomers/engine/stored";
 import { findRuns } from "@gossip-glomers/history/store";
@@ -43,4 +43,22 @@ function readSettingsFromIndex(index: string, workload: string, run: string): Ch
   const row = section.split("\n").find((line) => line.startsWith(`| ${run} |`)) ?? "";
   const args = /`([^`]*)`/.exec(row)?.[1];
   return args === undefined ? NO_OVERRIDES : { ...readSettings(args.split(" ")), workload: null };
+}
+
+/** Writes a valid run of echo as Maelstrom stores it if gnuplot is missing: with the verdict unknown. */
+export function writeRunWithoutGraphs(folder: string): void {
+  const valid = join(SAMPLE, "echo/012");
+  mkdirSync(folder);
+  writeFileSync(join(folder, "history.edn"), readFileSync(join(valid, "history.edn")));
+  const results = readFileSync(join(valid, "results.edn"), "utf8")
+    .replace(
+      /:perf \{[^}]*\},/,
+      ':perf {:latency-graph {:valid? :unknown, :error "Error rendering plot, verify gnuplot is installed and reachable"},',
+    )
+    .replace(
+      /:rate-graph \{:valid\? true\},\s+:valid\? true\}/,
+      ":rate-graph {:valid? true}, :valid? :unknown}",
+    )
+    .replace(/:valid\? true\}\s*$/, ":valid? :unknown}\n");
+  writeFileSync(join(folder, "results.edn"), results);
 }

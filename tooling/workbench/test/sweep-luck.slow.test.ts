@@ -1,9 +1,13 @@
 /** Tests how a sweep judges refusals and bad luck. */
+
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
+import { serviceText, Tally } from "../src/sweep/tally.ts";
 import { glomers, useTempDirectories } from "./glomers.ts";
+import { ANY_NUMBER, toPattern } from "./wording.ts";
 
 const createDirectory = useTempDirectories();
 
@@ -36,7 +40,7 @@ test("a run in which every cas is rightly refused is valid, except in Maelstrom'
   const line = `test ${STORE} --node-count 1 --concurrency 2n --rate 5 --time-limit 3 --seed 2`;
   const ours = await run(path, line);
   expect(ours.code).toBe(exitCode.valid);
-  expect(ours.out).not.toContain("also needs a cas");
+  expect(ours.out).not.toMatch(toPattern(phrase("no-cas-succeeded")));
   const maelstroms = await run(path, `${line} --maelstrom-compat --json`);
   expect(maelstroms.code).toBe(exitCode.invalid);
   expect(JSON.parse(maelstroms.out).tests[0].findings[0]).toMatchObject({
@@ -63,5 +67,5 @@ test("a type of operation that misses out in a run with few successes does not f
   const range = "--node-counts 1 --rate 4 --time-limit 2 --faults slow --seeds 12";
   const { code, out } = await run(path, `sweep ${STORE} ${range}`);
   expect(code).toBe(exitCode.valid);
-  expect(out).toMatch(/valid runs, .* never succeeded/);
+  expect(out).toMatch(toPattern(serviceText(new Tally(), [], ANY_NUMBER)));
 });

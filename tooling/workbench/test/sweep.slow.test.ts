@@ -56,7 +56,7 @@ describe("a sweep", () => {
     const { path } = createDirectory();
     const { code, out, err } = await sweep(path, "gossip.mjs", "--seeds", "12", "--node-counts", "1,3,5");
     expect([code, err]).toEqual([exitCode.valid, ""]);
-    expect(out).toMatch(/^12 seeds: 12 valid/m);
+    expect(out).toMatch(/\b12 valid/);
     expect(out).toMatch(/^msgs\/op +0 +[\d.]+ +[\d.]+$/m);
     expect(existsSync(join(path, "store"))).toBe(false);
   });
@@ -78,7 +78,7 @@ describe("a sweep", () => {
     const { path } = createDirectory();
     const { code, out } = await sweep(path, "drops-replies.mjs", "-w", "echo", "--seeds", "10");
     expect(code).toBe(exitCode.valid);
-    const warnings = [...out.matchAll(/^WARNING {2}\D*(\d+) valid runs: .*never answered.*\nAgain /gm)];
+    const warnings = [...out.matchAll(/^WARNING {2}\D*(\d+) .*\bn\d .*\becho\b.*\nAgain /gm)];
     expect(warnings).toHaveLength(1);
     expect(Number(warnings[0]?.[1])).toBeGreaterThan(1);
   });
@@ -106,15 +106,15 @@ describe("a sweep", () => {
   it("refuses what glomers test would refuse, with 254", async () => {
     const { path } = createDirectory();
     const { code, err } = await sweep(path, "gossip.mjs", "--topology", "ring");
-    expect([code, err]).toEqual([
-      exitCode.badArguments,
-      expect.stringContaining('Failed to validate "--topology ring"'),
-    ]);
+    expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining('"--topology ring"')]);
     expect((await sweep(path, "nosuch.mjs")).code).toBe(exitCode.badArguments);
   });
 });
 
 describe("failures", () => {
+  /** Returns the number of failures in the first group, which follows the folder of its example. */
+  const readCount = (out: string): string | undefined => /^\d.*`store\/.*`\D*(\d+)/m.exec(out)?.[1];
+
   it.each([
     ["without shrinking", "0"],
     ["and does not count a shrunk run again", "3600"],
@@ -135,8 +135,9 @@ describe("failures", () => {
 
     const { code, out } = await glomers(path, "failures");
     expect(code).toBe(exitCode.invalid);
-    for (const [, seed, folder] of failed) expect(out).toContain(`- Seed ${seed}: \`${folder}\``);
-    expect(out).toContain("3 times");
+    for (const [, seed, folder] of failed)
+      expect(out).toMatch(new RegExp(`^- \\D*${seed}\\D*\`${folder}\`$`, "m"));
+    expect(readCount(out)).toBe("3");
     expect(out.includes("--at ")).toBe(budget !== "0");
   });
 
@@ -151,8 +152,8 @@ describe("failures", () => {
 
     const { code, out } = await glomers(path, "failures");
     expect(code).toBe(exitCode.invalid);
-    expect(out).toContain("3 times");
-    expect(out).toMatch(/^- Seed 1: `store\/lin-kv\/.*`\n- Seeds 2, 3: not stored$/m);
+    expect(readCount(out)).toBe("3");
+    expect(out).toMatch(/^- \D*1\D*`store\/lin-kv\/.*`\n- \D*2, 3\D*$/m);
   });
 
   it("lists a run that crashed, and keeps the node's text from becoming HTML", async () => {
@@ -163,7 +164,7 @@ describe("failures", () => {
     const { code, out } = await glomers(path, "failures");
     expect(code).toBe(exitCode.invalid);
     expect(out).toContain("&lt;b>oops");
-    expect(out).toMatch(/^- Seed 1: `/m);
+    expect(out).toMatch(/^- \D*1\D*`store\//m);
   });
 });
 

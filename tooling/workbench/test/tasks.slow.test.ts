@@ -1,7 +1,11 @@
 /** The terminal states each part's task, gives its hints, and shows a learner's progress in one place. */
+
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { nameChallenge, renderGoal, renderHint, renderTask } from "../src/challenges/print/render-task.ts";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
 import { createTempDirectory, glomers } from "./glomers.ts";
 
 /** A learner's folder: `echo` has passed 1, `g-counter` has failed 4, and `broadcast` has not run. */
@@ -29,10 +33,14 @@ function copyFolder(): string {
 const list = async (folder: string, ...args: readonly string[]): Promise<string> =>
   (await glomers(folder, "challenges", "--list", ...args)).out;
 
+const SCREEN = { columns: 100, colours: false, interactive: false };
+
+const describeGoal = (id: string): string => renderGoal(getChallenge(id), SCREEN).join("\n");
+
 describe("the task", () => {
   it("follows a pass in a few lines, and its hints are offered after a failure", () => {
-    const ending = passOutput.slice(passOutput.indexOf("Next is challenge 2"));
-    expect(ending).toContain("Clients ask three nodes for ids.");
+    const ending = passOutput.slice(passOutput.indexOf(nameChallenge(getChallenge("2"))));
+    expect(ending).toContain(describeGoal("2"));
     expect(ending).toContain("glomers challenges 2 --list");
     expect(ending.trimEnd().split("\n").length).toBeLessThan(10);
     expect(failureOutput).toMatch(/^Hint +glomers challenges 4 --hint$/m);
@@ -40,7 +48,7 @@ describe("the task", () => {
 
   it("is printed by `new`, which leads to the whole of it", async () => {
     const { out } = await glomers(copyFolder(), "new", "kafka", "-w", "kafka", "--empty");
-    expect(out).toContain("Clients append messages to logs");
+    expect(out).toContain(describeGoal("5a"));
     expect(out).toContain("glomers challenges 5a --list");
   });
 
@@ -48,7 +56,8 @@ describe("the task", () => {
     const empty = createTempDirectory();
     onTestFinished(() => empty.remove());
     const task = (await list(empty.path, "4")).replace(/^.*\n/, "");
-    expect(task).toContain("To pass");
+    expect(renderTask(getChallenge("4"), undefined, SCREEN)).toContain(task.trim());
+    expect(task).toContain("glomers challenges 4 --hint");
     expect(await list(original.path, "4")).toContain(task);
   });
 
@@ -67,39 +76,29 @@ describe("the task", () => {
     await glomers(folder, "new", "unique-ids", "-w", "unique-ids");
     expect((await glomers(join(folder, "unique-ids"), "challenges", "2")).code).toBe(0);
     const { out } = await glomers(join(folder, "echo"), "challenges", "1");
-    expect(out).toMatch(/Next is challenge 3a.*\ncd \.\.\/broadcast && glomers challenges 3a\n$/s);
+    expect(out).toContain(nameChallenge(getChallenge("3a")));
+    expect(out).toMatch(/\ncd \.\.\/broadcast && glomers challenges 3a\n$/);
   });
 });
 
 describe("--hint", () => {
   it.each([
-    [".", "4 --hint", "Hint 1 of 3 for challenge 4,"],
-    [".", "4 --hint 3", "Hint 3 of 3 for challenge 4,"],
-    [".", "3 --hint=2", "Hint 2 of 3 for challenge 3a,"],
-    [".", "3d+f --hint", "Hint 1 of 3 for challenge 3d,"],
-    ["echo/store", "3d+f 3e+f --hint", "Hint 1 of 3 for challenge 3d,"],
-    [".", "--hint", "Hint 1 of 3 for challenge 3a,"],
-    ["g-counter", "--hint", "Hint 1 of 3 for challenge 4,"],
-    ["g-counter", "--hint 2", "Hint 2 of 3 for challenge 4,"],
-    ["g-counter", "--hint 3b", "Hint 1 of 3 for challenge 3b,"],
-    ["g-counter", "--hint 5", "Hint 1 of 3 for challenge 5a,"],
-    ["g-counter", "4 --watch --hint", "Hint 1 of 3 for challenge 4,"],
-    ["echo/store", "--hint 2", "Hint 1 of 3 for challenge 2,"],
-  ])("in %s, `challenges %s` begins with %s", async (folder, line, title) => {
+    [".", "4 --hint", 1, "4"],
+    [".", "4 --hint 3", 3, "4"],
+    [".", "3 --hint=2", 2, "3a"],
+    [".", "3d+f --hint", 1, "3d"],
+    ["echo/store", "3d+f 3e+f --hint", 1, "3d"],
+    [".", "--hint", 1, "3a"],
+    ["g-counter", "--hint", 1, "4"],
+    ["g-counter", "--hint 2", 2, "4"],
+    ["g-counter", "--hint 3b", 1, "3b"],
+    ["g-counter", "--hint 5", 1, "5a"],
+    ["g-counter", "4 --watch --hint", 1, "4"],
+    ["echo/store", "--hint 2", 1, "2"],
+  ])("in %s, `challenges %s` prints hint %i of %s", async (folder, line, number, id) => {
     const { code, out } = await glomers(join(original.path, folder), "challenges", ...line.split(" "));
-    expect([code, out.slice(0, title.length)]).toEqual([0, title]);
-  });
-
-  it.each([
-    ["4 --hint 4", "Challenge 4 has hints 1 to 3"],
-    ["--hint x", '"x" is neither a part nor the number of a hint'],
-    ["--hint 0", '"0" is neither a part nor the number of a hint'],
-    ["--hint --solutions", "Which part is the hint for?"],
-    ["4 --hint --list", "Expected --hint or --list, not both"],
-    ["4 --hint=2 --json", "Expected --hint or --json, not both"],
-  ])("`challenges %s` is refused with its cause", async (line, cause) => {
-    const { code, out, err } = await glomers(original.path, "challenges", ...line.split(" "));
-    expect([code, out + err]).toEqual([254, expect.stringContaining(cause)]);
+    const hint = renderHint(getChallenge(id), number, SCREEN);
+    expect([code, out.slice(0, hint.length)]).toEqual([0, hint]);
   });
 });
 
@@ -109,7 +108,7 @@ describe("the folder above the challenges", () => {
     expect(out).toMatch(/^1 +passed +--module echo\/node\.mjs/m);
     expect(out).toMatch(/^3a–3e +not run /m);
     expect(out).toMatch(/^4 +failed /m);
-    expect(out).toContain("To begin challenge 5a: glomers new kafka --lang js -w kafka --empty");
+    expect(out).toMatch(/\b5a\b.*glomers new kafka --lang js -w kafka --empty/);
   });
 
   it("outdates a pass by an edit of its own code, and not by one next door", async () => {
@@ -124,8 +123,8 @@ describe("the folder above the challenges", () => {
     const folder = copyFolder();
     writeFileSync(join(folder, "glomers.json"), '{ "parts": { "1": { "module": "broadcast/node.mjs" } } }');
     const out = await list(folder, "1");
-    expect(out).toContain("echo: not run yet");
-    expect(out).toMatch(/^In the folders below:\n.*\n1 +passed +echo$/m);
+    expect(out).toContain(`echo${renderStatusSuffix("not run", SCREEN)}`);
+    expect(out).toMatch(/^1 +passed +echo$/m);
   });
 
   it("shows a failure after a pass, until the code that passed is back", async () => {

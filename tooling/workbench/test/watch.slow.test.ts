@@ -1,8 +1,11 @@
 /** `glomers test --watch` must print a new verdict after each change. */
+
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
+import { describeRounds, describeWait } from "../src/watch/watch.ts";
 import { createTempDirectory, spawnGlomers } from "./glomers.ts";
+import { ANY_WORD, toPattern } from "./wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -27,10 +30,10 @@ it("tests a module again after it is saved, and exits on Ctrl-C", async () => {
     "--watch",
   ]);
   onTestFinished(() => watch.kill("SIGKILL"));
-  await watch.waitForOutput("Waiting");
+  await watch.waitForOutput(describeWait(["."]));
   save("'something else'");
   await watch.waitForOutput("INVALID  ");
-  await watch.waitForOutput("Earlier runs: passed at ");
+  await watch.waitForOutput(toPattern(describeRounds(1, [{ code: 0, time: ANY_WORD }])));
   watch.kill("SIGINT");
   const { code, out } = await watch.finished;
   expect(code).toBe(130);

@@ -1,11 +1,20 @@
 /** The commands test the user's program or say how to name it. They never let our solutions pass in its place. */
+
 import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
+import { askWhichProgram } from "../src/challenges/assign/assign-programs.ts";
+import { describeSolutions } from "../src/challenges/assign/solutions.ts";
+import { stateVerdict } from "../src/challenges/print/conclude.ts";
+import { NONE_FOUND, NOT_ATTEMPTED } from "../src/challenges/print/render-program-table.ts";
+import { VERDICT_LABELS } from "../src/challenges/print/render-verdicts.ts";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
+import { describeEvidence } from "../src/program/describe-program.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { fixture, glomers, glomersAnswering, glomersInstalledIn } from "./glomers.ts";
 import { LIBRARY, writeEcho } from "./which-program.ts";
+import { listVerdicts, toPattern } from "./wording.ts";
 
 describe("in a folder with code, challenges", () => {
   it.each([
@@ -47,9 +56,10 @@ describe("in a folder with code, challenges", () => {
       return choices.findIndex((choice) => choice.includes("echo-two.mjs"));
     }
     expect((await glomersAnswering(select, path, "challenges", "1")).code).toBe(0);
-    expect((await glomersAnswering(select, path, "challenges", "1")).out).toContain(
-      "echo-two.mjs   (remembered",
-    );
+    const { out } = await glomersAnswering(select, path, "challenges", "1", "--json");
+    expect(JSON.parse(out).tests).toMatchObject([
+      { program: { name: "echo-two.mjs", origin: "remembered" } },
+    ]);
     expect(menus).toHaveLength(1);
   });
 
@@ -60,8 +70,8 @@ describe("in a folder with code, challenges", () => {
     expect(JSON.parse(out).tests).toMatchObject([{ verdict: "failed", program }]);
     expect(readFileSync(join(path, "junit.xml"), "utf8")).toContain("Program: bin.mjs");
     expect(code).toBe(1);
-    expect((await glomers(path, "challenges", "1")).out).toMatch(
-      /^Program {2}--module bin\.mjs {3}\(the only program here\)/,
+    expect((await glomers(path, "challenges", "1")).out).toContain(
+      `Program  --module bin.mjs   (${describeEvidence(null)})`,
     );
   });
 
@@ -80,15 +90,22 @@ describe("challenges without rows", () => {
     "3a.mjs": `import { serve } from "./node.mjs"; const messages = [];
       serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
   };
-  const table =
-    /^1 +--module echo\.mjs .*name.*\n2 +--module unique-ids\.mjs .*\n3a .*\n3b–3e +not attempted\n4–6c +none found$/m;
+  const table = toPattern(
+    `1 --module echo.mjs ${describeEvidence({ kind: "name" })} 2 --module unique-ids.mjs`,
+    "3a --module 3a.mjs",
+    `3b–3e ${NOT_ATTEMPTED} 4–6c ${NONE_FOUND}`,
+  );
 
   it("prints the table, runs every part that has a program, and ends with the verdicts and the first failure", async () => {
     const { code, out } = await glomers(createProject(repository), "challenges", "--seed", "1");
     expect(out).toMatch(table);
-    expect(out).toMatch(
-      /^Passed +1 3a\nFailed +2\nNot attempted +3b 3c 3d 3e\nNo program +4 .*\n\nChallenge 2 failed/m,
-    );
+    expect(listVerdicts(out)).toEqual({
+      passed: "1 3a",
+      failed: "2",
+      unattempted: "3b 3c 3d 3e",
+      missing: expect.stringMatching(/^4 /),
+    });
+    expect(out).toMatch(toPattern(VERDICT_LABELS.missing, stateVerdict("2", "smoke")));
     expect(out).toMatch(/^Again +glomers challenges 2 --seed 1\n$/m);
     expect(code).toBe(1);
   });
@@ -107,7 +124,8 @@ describe("challenges without rows", () => {
       "counter-b.py": '"add_ok"',
     });
     const { code, out } = await glomers(path, "challenges");
-    expect(out).toMatch(/^Passed +1\nNot chosen +4\n.*\n.* 4\?\n {2}glomers challenges 4 --module/m);
+    expect(listVerdicts(out)).toMatchObject({ passed: "1", unclear: "4" });
+    expect(out).toContain(`${askWhichProgram(getChallenge("4"))}\n  glomers challenges 4 --module`);
     expect(code).toBe(254);
   });
 
@@ -117,7 +135,8 @@ describe("challenges without rows", () => {
       "unique-ids.mjs": 'import "./node.mjs"; import { generate } from "./missing.mjs"; generate();',
     });
     const { code, out } = await glomers(path, "challenges");
-    expect(out).toMatch(/missing\.mjs.*^Passed +1 3a\nNot started +2$/ms);
+    expect(out).toContain("missing.mjs");
+    expect(listVerdicts(out)).toMatchObject({ passed: "1 3a", unstarted: "2" });
     expect(code).toBe(254);
   });
 });
@@ -140,7 +159,8 @@ describe("the commands in a repository's files", () => {
     const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo"), [name]: text });
     writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });
     const { out } = await glomers(path, "challenges");
-    expect(out).toMatch(new RegExp(`^1 +--module echo\\.mjs [^\\n]*${name}:\\d+ points.*^Passed +1$`, "ms"));
+    expect(out).toMatch(new RegExp(`^1 +--module echo\\.mjs [^\\n]*${name}:\\d+ `, "m"));
+    expect(listVerdicts(out)).toMatchObject({ passed: "1" });
     expect(existsSync(join(path, "ran"))).toBe(false);
   });
 
@@ -152,7 +172,7 @@ describe("the commands in a repository's files", () => {
     });
     chmodSync(join(path, "$(touch ran)/mvnw"), 0o755);
     const { out, err } = await glomers(path, "challenges", "1");
-    expect(out).toContain("built with ./$(touch ran)/mvnw");
+    expect(out).toContain("./$(touch ran)/mvnw");
     expect(err).toContain(`parent ${process.pid}, last $(touch ran)`);
   });
 });
@@ -162,15 +182,15 @@ describe("the solutions that come with glomers", () => {
   async function runInstalled(path: string, ...args: readonly string[]) {
     const installation = createProject({ "packages/echo/package.json": '{ "exports": "./server.mjs" }' });
     cpSync(fixture("servers.mjs"), join(installation, "packages/echo/server.mjs"));
-    return glomersInstalledIn(installation, path, ...args);
+    return { ...(await glomersInstalledIn(installation, path, ...args)), installation };
   }
 
   it.each([["--virtual"], ["--solutions", "--virtual"]])(
     "run beside code with %s, and are named",
     async (...flags) => {
       const path = createProject({ "main.py": 'print("init_ok")' });
-      const { out } = await runInstalled(path, "challenges", "1", ...flags);
-      expect(out).toMatch(/^Program {2}the solutions that come with glomers/);
+      const { out, installation } = await runInstalled(path, "challenges", "1", ...flags);
+      expect(out.split("\n")[0]).toBe(describeSolutions({ directory: path, installDirectory: installation }));
       const { tests } = JSON.parse((await runInstalled(path, "challenges", "1", "--json", ...flags)).out);
       expect(tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
     },
@@ -206,7 +226,7 @@ it.each([["challenges", "1"], ["test"], ["sweep", "-w", "echo"]])(
   async (...command) => {
     const build = ["--build", "echo 'node.c:3: error' >&2; exit 2"];
     const { code, err } = await glomers(createProject({}), ...command, "--bin", "node", ...build);
-    expect(err).toMatch(/code 2: .*\nnode\.c:3: error\n$/);
+    expect(err).toMatch(/\b2\b.*\nnode\.c:3: error\n$/);
     expect(code).toBe(254);
   },
 );

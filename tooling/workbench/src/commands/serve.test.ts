@@ -31,6 +31,18 @@ test.each([
   expect(await ended).toBe(0);
 });
 
+test("serves a store that does not exist yet, and says so", async () => {
+  const output = createRecordedOutput();
+  const interruption = new Interruption(() => {});
+  const options = { store: "nosuch", host: "127.0.0.1", port: 0 };
+  const ended = serveCommand(options, { output, directory: tmpdir(), interruption });
+  await expect
+    .poll(() => output.printed[0])
+    .toContain("shows the runs in nosuch, a folder that does not exist yet");
+  interruption.interrupt({ code: 130, reason: "interrupted" });
+  expect(await ended).toBe(0);
+});
+
 function getStatus(address: string, name = new URL(address).host): Promise<number | undefined> {
   return new Promise((resolve, reject) => {
     get(address, { headers: { Host: name } }, (response) => {

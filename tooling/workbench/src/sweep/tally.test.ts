@@ -1,7 +1,7 @@
 import type { Status } from "@gossip-glomers/engine";
 import { expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
-import { stopText, sweepProgressLine, sweepSummary, Tally } from "./tally.ts";
+import { serviceText, stopText, sweepProgressLine, sweepSummary, Tally, warningText } from "./tally.ts";
 
 const HOUR = 3.6e12;
 
@@ -54,5 +54,17 @@ test("the summary of an empty sweep has no NaN and no table", () => {
 test("a sweep that stops early says how to see more failures", () => {
   expect(stopText(2, 190)).toBe(
     "Stopped after 2 failures, with 190 seeds left. To see more, run it again with --max-failures 20.",
+  );
+});
+
+test("valid runs in which an operation never succeeded are counted", () => {
+  expect(serviceText(new Tally(), [], 3)).toBe(
+    "In 3 of the valid runs, one type of operation never succeeded, which faults or bad luck can explain.",
+  );
+});
+
+test("a warning has the number of its runs, and the command for the first", () => {
+  expect(warningText({ headline: "n0 was slow.", again: "glomers test", count: 2 })).toBe(
+    "WARNING  In 2 valid runs: n0 was slow.\nAgain    glomers test",
   );
 });

@@ -2,9 +2,11 @@
  * The guess is finished: each change to it has broken somebody's repository. `guesses.json` holds its answers for
  * our fixtures, and only grows. It is no snapshot of Vitest's, so that `-u` cannot rewrite it.
  */
+
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
 import { createProject, type Files } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "../glomers.ts";
 import { writeFiles } from "../released/user.ts";
@@ -57,7 +59,9 @@ it.each(Object.entries(FIXTURES))("the guess is unchanged for: %s", async (_, fi
   const unasked = await listGuesses(folder);
   const asked = await listGuesses(folder, "1", "2", "3", "4", "5", "6");
   const update = (answer: string): string =>
-    withPresentClock(answer, fixture.files ?? {}).replace(/: none$/, ": none found");
+    withPresentClock(answer, fixture.files ?? {})
+      .replace(/: none( found)?$/, `: ${NONE_FOUND}`)
+      .replace(/: not attempted$/, `: ${NOT_ATTEMPTED}`);
   expect({ unasked, asked }).toEqual({
     unasked: fixture.unasked.map(update),
     asked: fixture.asked.map(update),

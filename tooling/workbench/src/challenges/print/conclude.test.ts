@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
 import { createProject } from "../../program/files/project.fixture.ts";
 import { JAVASCRIPT_LANGUAGE } from "../../program/runtimes/javascript.ts";
-import { listRealTimeCommand } from "./conclude.ts";
+import { listRealTimeCommand, stateVerdict } from "./conclude.ts";
 
 it("latencies are measured in real time by test, which remembers no --bin", () => {
   const row = CHALLENGES.find(({ id }) => id === "3d");
@@ -17,4 +17,14 @@ it("latencies are measured in real time by test, which remembers no --bin", () =
   expect(listRealTimeCommand(row, program, sharedWords, context)).toEqual([
     `  glomers test ${row.args} --store 'my runs' --bin node.mjs -- --tree`,
   ]);
+});
+
+it.each([
+  ["official", "Challenge 3c failed."],
+  [
+    "healed partition",
+    "Challenge 3c failed in the healed partition run, a short test before Fly.io's official one.",
+  ],
+] as const)("a failure in the %s run is stated with that run", (run, text) => {
+  expect(stateVerdict("3c", run)).toBe(text);
 });

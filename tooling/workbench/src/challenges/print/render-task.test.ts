@@ -1,5 +1,6 @@
 import { CHALLENGES } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
+import { getChallenge } from "../results.fixture.ts";
 import { HINT_COUNT, renderGoal, renderHint, renderTask } from "./render-task.ts";
 
 const SCREEN = { columns: 80, colours: false, interactive: false };
@@ -41,4 +42,9 @@ it.each(PARTS)("each hint of $id but the last ends with the command for the next
     (number) => /challenges \w+ --hint \d$/.exec(renderHint(row, number, SCREEN))?.[0],
   );
   expect(commands).toEqual([`challenges ${row.id} --hint 2`, `challenges ${row.id} --hint 3`, undefined]);
+});
+
+it("a hint's title has its number, its part and its kind", () => {
+  const [title] = renderHint(getChallenge("4"), 2, SCREEN).split("\n");
+  expect(title).toMatch(/^Hint 2 of 3 for challenge 4, .*: the idea$/);
 });

@@ -1,5 +1,6 @@
+import type { Challenge } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
-import type { ChosenProgram } from "../../program/find/choose-program.ts";
+import type { ChosenProgram, NoChoice } from "../../program/find/choose-program.ts";
 import { getChallenge } from "../results.fixture.ts";
 import { renderVerdicts } from "./render-verdicts.ts";
 
@@ -13,4 +14,15 @@ it("lists the parts whose program an interruption has kept from starting", () =>
   ] as const;
   const text = renderVerdicts(table, results, [], { hasNotes: false }, { colours: false, columns: 80 });
   expect(text).toMatch(/^Failed +1\nNot run +2 4$/);
+});
+
+it("tells apart the reasons for which a part has no verdict", () => {
+  const none = { ranked: [], contenders: [] };
+  const table = new Map<Challenge, NoChoice>([
+    [getChallenge("3b"), { ...none, isUnattempted: true }],
+    [getChallenge("4"), none],
+  ]);
+  const results = [{ row: getChallenge("1"), outcome: "passed", reason: "" }] as const;
+  const text = renderVerdicts(table, results, ["2"], { hasNotes: false }, { colours: false, columns: 80 });
+  expect(text).toMatch(/^Passed +1\nNot started +2\nNot attempted +3b\nNo program +4$/);
 });

@@ -1,0 +1,14 @@
+import { expect, it } from "vitest";
+import { askWhichProgram } from "../assign/assign-programs.ts";
+import { getChallenge } from "../results.fixture.ts";
+import { describePartialPass } from "./print-outcomes.ts";
+
+it("a pass with options of `test` names those that a full pass must not have", () => {
+  expect(describePartialPass(["--preempt", "5"])).toBe(
+    "This is not a full pass: that needs a run without --preempt 5.",
+  );
+});
+
+it("the question for a program names its part", () => {
+  expect(askWhichProgram(getChallenge("4"))).toBe("Which program solves challenge 4?");
+});
