@@ -5,9 +5,26 @@
 
 export type { MachineLoad } from "@gossip-glomers/history";
 export { shellQuote, splitShellWords } from "@gossip-glomers/history";
+export {
+  type Attempt,
+  type Cause,
+  type Conditions,
+  type Control,
+  getFirstConditions,
+  type Interference,
+  type Signs,
+} from "./challenges/attempts/attempt.ts";
+export { type Attempts, getNextConditions, type Settlement, settle } from "./challenges/attempts/settle.ts";
+export {
+  mayTimeCure,
+  readSigns,
+  readTraceSigns,
+  SHORT_RECOVERY_SECONDS,
+  sendsLate,
+} from "./challenges/attempts/signs.ts";
 export { type Breach, findBreach } from "./challenges/breach.ts";
 export * from "./challenges/challenges.ts";
-export { type Doubt, decide, findNextRun, type Verdict } from "./challenges/decide.ts";
+export { decide, findNextRun, type Verdict } from "./challenges/decide.ts";
 export { deriveMetrics } from "./challenges/derived-metrics.ts";
 export {
   collectMetrics,

@@ -124,7 +124,7 @@ it.each(["hangs-on-timeout", "exits-on-timeout"])(
 );
 
 it.each(["plain-read", "gives-up-on-cas"])(
-  "a counter that needs a fresh seq-kv also fails if its row is hurried as in real time: %s",
+  "a counter that needs a fresh seq-kv also fails with the short recovery of real time: %s",
   async (mode) => {
     const completed = await runHardOnly("4", mode, { isRealTime: true, seed: LUCKY_COUNTER_SEED });
     expect(completed.at(-1)?.evidence).toMatchObject({
@@ -135,13 +135,13 @@ it.each(["plain-read", "gives-up-on-cas"])(
 );
 
 describe("the short recovery of real time", () => {
-  async function runHurried(mode: string) {
+  async function runAsProcess(mode: string) {
     const completed = await runHardOnly("3c", mode, { isRealTime: true });
     return completed.map(({ verdict, run }) => `${verdict} after ${run.options.recoverySeconds} s`);
   }
 
   it("does not accuse a node that gossips every few seconds", async () => {
-    expect(await runHurried("slow-gossip")).toEqual(
+    expect(await runAsProcess("slow-gossip")).toEqual(
       [11, 29, 13, 13, 28].map((seconds) => `passed after ${seconds} s`),
     );
   });
@@ -154,7 +154,7 @@ describe("the short recovery of real time", () => {
   });
 
   it("gives way to the full one before a node is accused", async () => {
-    expect(await runHurried("no-retry")).toEqual([
+    expect(await runAsProcess("no-retry")).toEqual([
       "passed after 1 s",
       "passed after 1 s",
       "failed after 13 s",

@@ -1,10 +1,12 @@
-/** Hard runs catch their bugs, and a row repeats a doubtful run. Also the latency of a program in virtual time. */
+/** Hard runs catch their bugs, and a row repeats a failure that may be ours. Also the latency of a program in virtual time. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { planRuns } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
-import type { Executor } from "../src/challenges/run/execute-plan.ts";
-import { keepReplacedRuns } from "../src/challenges/run/warnings.ts";
+import { getChallenge } from "../src/challenges/results.fixture.ts";
+import type { Executor } from "../src/challenges/run/create-executor.ts";
+import type { Overlap } from "../src/challenges/run/task.ts";
+import { keepReplacedRuns } from "../src/challenges/run/unrepeated-failures.ts";
 import { loadStoredCase } from "../src/shrink/stored-case.ts";
 import { createTempDirectory, fixture, glomers } from "./glomers.ts";
 import { createRow, execute, LUCKY_COUNTER_SEED, PROGRAM, run, runHardOnly } from "./hard-runs.ts";
@@ -45,7 +47,7 @@ it("an official run ends once it is over its budget of messages, and has a lower
 });
 
 describe("a slow node that breaks beside another cluster", () => {
-  async function runAmong(overlapsWith: Executor["overlapsWith"]) {
+  async function runAmong(overlapsWith: Overlap) {
     const { row, executor } = await createRow("3b", "slow-gossip");
     const broken = await createRow("3b", "unwritten");
     let running = 0;
@@ -57,16 +59,15 @@ describe("a slow node that breaks beside another cluster", () => {
       });
     };
     const hasRoom = () => new Promise<boolean>((resolve) => setImmediate(resolve, true));
-    const executed = await execute(row, planRuns(row), {
-      ...executor,
-      isRealTime: true,
-      overlapsWith,
-      start,
-      hasRoom,
-    });
+    const executed = await execute(
+      row,
+      planRuns(row),
+      { ...executor, start, hasRoom },
+      { isRealTime: true, overlapsWith },
+    );
     expect(executed.map(({ evidence }) => evidence.problem)).toEqual([null, null, null]);
     return executed
-      .filter(({ replaced }) => replaced?.some(({ cause }) => cause.kind === "overlap"))
+      .filter(({ unexplained }) => unexplained.some(({ cause }) => cause === "overlap"))
       .map(({ planned }) => planned.name);
   }
 
@@ -87,7 +88,12 @@ describe("a failure in real time that no repeat would show", () => {
       const unsaved = await (executors.pop() ?? executor).start(planned, conditions);
       return { ...unsaved, run: { ...unsaved.run, machineLoad: idleMachine } };
     };
-    return execute(row, planRuns(row), { ...executor, isRealTime: true, overlapsWith: "other rows", start });
+    return execute(
+      row,
+      planRuns(row),
+      { ...executor, start },
+      { isRealTime: true, overlapsWith: "other rows" },
+    );
   }
 
   it("fails the row if a node has fallen silent, even beside other rows", async () => {
@@ -105,14 +111,16 @@ describe("a failure in real time that no repeat would show", () => {
     );
     const executed = await runBrokenOnce("", file);
     expect(executed.map(({ evidence }) => evidence)).toMatchObject([
-      { run: "smoke", problem: "invalid", hasFallenSilent: true, hasOverlapped: false },
+      { run: "smoke", problem: "invalid", hasFallenSilent: true, interference: null },
     ]);
   });
 
   it("is otherwise a warning that names its stored run", async () => {
     // The repeat is silent during its recovery, so the short one explains nothing.
     const executed = await runBrokenOnce("slow-gossip", PROGRAM, "no-retry");
-    const warnings = executed.slice(-1).flatMap((shown) => keepReplacedRuns(executed, shown, directory.path));
+    const warnings = executed
+      .slice(-1)
+      .flatMap((shown) => keepReplacedRuns(getChallenge("3b"), executed, shown, directory.path));
     expect(executed.map(({ evidence }) => evidence.problem)).not.toContain("invalid");
     expect(warnings).toMatchObject([{ kind: "unrepeated-failure" }]);
     const store = warnings[0]?.cause.split(" ").at(-1) ?? "";
@@ -122,7 +130,7 @@ describe("a failure in real time that no repeat would show", () => {
   it("is no warning if the nodes only need a longer recovery", async () => {
     const executed = await runBrokenOnce("slow-gossip");
     expect(executed[0]?.run.options.recoverySeconds).toBeGreaterThan(1);
-    expect(executed.flatMap(({ replaced = [] }) => replaced)).toEqual([]);
+    expect(executed.flatMap(({ unexplained }) => unexplained)).toEqual([]);
   });
 });
 
@@ -130,14 +138,14 @@ it("a failure in a run whose messages the search for a storm has delayed counts 
   const { row, executor } = await createRow("3b", "no-retry");
   const broken = await createRow("3b", "unwritten");
   const start: Executor["start"] = async (planned, conditions) => {
-    if (conditions.runsToEnd) return executor.start(planned, conditions);
+    if (!conditions.mayEndEarly) return executor.start(planned, conditions);
     const unsaved = await broken.executor.start(planned, conditions);
     const outcome = { ...unsaved.run.outcome, hasDelayedMessages: true };
     return { ...unsaved, run: { ...unsaved.run, outcome } };
   };
-  const executed = await execute(row, planRuns(row), { ...executor, isRealTime: true, start });
+  const executed = await execute(row, planRuns(row), { ...executor, start }, { isRealTime: true });
   expect(executed.map(({ evidence }) => evidence.problem)).toEqual([null, null, null]);
-  expect(executed[0]?.replaced).toMatchObject([{ cause: { kind: "storm experiment" } }]);
+  expect(executed[0]?.unexplained).toMatchObject([{ cause: "storm experiment" }]);
 });
 
 it.each(["answers-init-twice", "answers-init-again-before-topology"])(

@@ -1,13 +1,21 @@
 /** Runs a row, or some of its runs, on a node of `fixtures/subtle-nodes.mjs`. */
-import { type Challenge, type PlannedRun, planRuns, withoutTargets } from "@gossip-glomers/engine";
+import {
+  type Challenge,
+  getFirstConditions,
+  type PlannedRun,
+  planRuns,
+  withoutTargets,
+} from "@gossip-glomers/engine";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
-import { createExecutor } from "../src/challenges/run/create-executor.ts";
-import { createRunner, type Executor, executePlan } from "../src/challenges/run/execute-plan.ts";
-import type { ChallengeTask } from "../src/challenges/run/task.ts";
-import { Interruption } from "../src/cli/interruption.ts";
+import { createExecutor, type Executor } from "../src/challenges/run/create-executor.ts";
+import { executePlan } from "../src/challenges/run/execute-plan.ts";
+import { createProcessRunner } from "../src/challenges/run/process-runner.ts";
+import type { Overlap } from "../src/challenges/run/task.ts";
+import { createVirtualRunner } from "../src/challenges/run/virtual-runner.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { resolveSubject } from "../src/program/resolve-subject.ts";
 import { fixture, glomers } from "./glomers.ts";
+import { createContext, createTask } from "./two-clocks.ts";
 
 export const PROGRAM = fixture("subtle-nodes.mjs");
 /** With this seed, `plain-read` passes the smoke run, and `gives-up-on-cas` the stale reads run too. */
@@ -19,34 +27,28 @@ export function run(folder: string, command: string, mode: string, seed = 1) {
 
 export async function createRow(id: string, mode: string, { seed = 1, file = PROGRAM } = {}) {
   const row = withoutTargets(getChallenge(id));
-  const task: ChallengeTask = {
-    row,
-    subject: { kind: "module", file, args: [mode] },
-    isGuess: false,
-    seed,
-    testArguments: [],
-    isOfficialOnly: false,
-    isVirtualOnly: true,
-    overlapsWith: "none",
-    store: "store",
-    storesPassingRuns: false,
-    presentation: {
-      colours: false,
-      columns: 100,
-      interactive: false,
-      isVerbose: false,
-      isOwnProgram: true,
-      offersHint: false,
-    },
-  };
+  const task = createTask(row, file, { subject: { kind: "module", file, args: [mode] }, seed });
   const directory = createProject({});
-  const context = { directory, interruption: new Interruption(() => {}), version: "0" };
   const subject = await resolveSubject(task.subject, directory);
-  return { row, executor: createExecutor(task, subject, context, () => {}) };
+  return { row, executor: createExecutor(task, subject, createContext(directory), () => {}) };
 }
 
-export function execute(row: Challenge, plan: readonly PlannedRun[], executor: Executor) {
-  return executePlan(plan, createRunner(row, plan, executor), executor.signal);
+/** The executor always simulates. With `isRealTime`, its runs are scheduled and examined like those of `--bin`. */
+export async function execute(
+  challenge: Challenge,
+  plan: readonly PlannedRun[],
+  executor: Executor,
+  { isRealTime = false, overlapsWith = "none" }: { isRealTime?: boolean; overlapsWith?: Overlap } = {},
+) {
+  const { signal } = new AbortController();
+  const row = { challenge, plan, signal, directory: ".", notify: () => {} };
+  const asProcess = createProcessRunner({ ...row, overlapsWith, waitUntilAlone: async () => {} }, executor);
+  const runner = isRealTime ? asProcess : createVirtualRunner(challenge, executor, signal);
+  const conditions = getFirstConditions(isRealTime ? "real" : "virtual");
+  const { runs } = await executePlan({ ...row, conditions, openRunner: async () => runner }).finally(
+    asProcess.close,
+  );
+  return runs;
 }
 
 /** Makes only the hard runs of a row, in virtual time. They may be scheduled as for `--bin`. */
@@ -57,7 +59,7 @@ export async function runHardOnly(
 ) {
   const { row, executor } = await createRow(id, mode, { seed, file });
   const plan = planRuns(row).filter(({ kind }) => kind === "hard");
-  const executed = await execute(row, plan, { ...executor, isRealTime });
+  const executed = await execute(row, plan, executor, { isRealTime });
   return executed.map(({ run, evidence }) => {
     const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";
     return { run, evidence, verdict };

@@ -5,11 +5,13 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { withoutTargets } from "@gossip-glomers/engine";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
-import type { Runner } from "../src/challenges/run/execute-plan.ts";
+import { executeRow } from "../src/challenges/run/execute-row.ts";
 import type { ChallengeTask } from "../src/challenges/run/task.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
+import { createProgram } from "../src/program/program.ts";
 import { fixture, glomers } from "./glomers.ts";
 import {
+  createContext,
   createTask,
   forbidRealTime,
   runBesideStandIn,
@@ -115,11 +117,18 @@ describe("a node that crashes in virtual time", () => {
 
   it("fails if only the official run is long enough for its bug", async () => {
     const folder = createProject({ "node.mjs": writeEcho("if (count === 50) echo.no.such;") });
-    // On a busy machine, one second of real time may have fewer than 50 requests. The crash ends a longer run early.
-    const row = { ...SHORT_ECHO, args: "-w echo --node-count 1 --time-limit 10 --rate 100 --recovery 0" };
-    const { report, ...result } = await runEcho(folder, "node.mjs", { row });
+    const { report, ...result } = await runEcho(folder);
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
-    expect(report.again).toContain("--time-limit 10");
+    expect(report.again).toContain("--rate 100");
+  });
+
+  it("is not judged if its process is too slow to get as far as the crash", async () => {
+    const beSlowAsProcess = "if (process.env.PATH) await new Promise((resolve) => setTimeout(resolve, 100));";
+    const folder = createProject({
+      "node.mjs": writeEcho(`${beSlowAsProcess} if (count === 30) echo.no.such;`),
+    });
+    const result = await runEcho(folder, "node.mjs", { isOfficialOnly: true });
+    expect(result).toMatchObject({ outcome: "not judged", moves: [], notices: [] });
   });
 
   it("keeps the line of an endless loop, which only silences a process", async () => {
@@ -138,20 +147,25 @@ describe("the budget", () => {
 
   it("ends the official run of a naive log in JavaScript, and no hard run", async () => {
     const task = createTask(KAFKA, fixture("one-key-log/node.mjs"));
-    expect(await findFirstMovedRun(task, createProject({}))).toBe("official");
+    expect(await findFirstMovedRun(task, createProject({}))).toBe("official run");
   });
 
   it.skipIf(!hasGo)("does the same in Go", { timeout: GO_BUILD_TIMEOUT_MS }, async () => {
     const folder = createProject({});
     await glomers(folder, "new", "mine", "--lang", "go", "-w", "kafka");
     copyFileSync(fixture("one-key-log/main.go"), join(folder, "mine/main.go"));
-    expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official");
+    expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official run");
   });
 
   /** A real run would take half a minute, so the row ends where it would begin. */
-  function findFirstMovedRun(task: ChallengeTask, directory: string): Promise<unknown> {
-    const realTime: Runner = { execute: ({ name }) => Promise.reject(name), close: async () => {} };
-    return runBesideStandIn(task, directory, async () => realTime).catch((name: unknown) => name);
+  async function findFirstMovedRun(task: ChallengeTask, directory: string): Promise<string | undefined> {
+    let stage: string | undefined;
+    const program = { ...createProgram(task.subject, { directory }), loadProcess: forbidRealTime };
+    const execution = executeRow(task, program, createContext(directory), (progress) => {
+      stage = progress.stage;
+    });
+    await expect(execution).rejects.toThrow("asked for real time");
+    return stage;
   }
 
   it("moves a run, which then passes in real time", async () => {

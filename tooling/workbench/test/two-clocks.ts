@@ -1,14 +1,11 @@
 /** Short rows and echo nodes for the tests of the move from virtual to real time. */
-import { type Challenge, planRuns, withoutTargets } from "@gossip-glomers/engine";
+import { type Challenge, withoutTargets } from "@gossip-glomers/engine";
 import { getChallenge } from "../src/challenges/results.fixture.ts";
-import { createExecutor } from "../src/challenges/run/create-executor.ts";
-import { createRunner, executePlan, type Runner } from "../src/challenges/run/execute-plan.ts";
+import { executeRow } from "../src/challenges/run/execute-row.ts";
 import { runChallenge } from "../src/challenges/run/run-challenge.ts";
 import type { ChallengeTask } from "../src/challenges/run/task.ts";
-import { createTwoClockRunner } from "../src/challenges/run/two-clocks.ts";
 import { Interruption } from "../src/cli/interruption.ts";
-import { createProgram } from "../src/program/program.ts";
-import { resolveSubject } from "../src/program/resolve-subject.ts";
+import { createProgram, type Program } from "../src/program/program.ts";
 
 /** Challenge 1 in a tenth of the time. Its smoke run has about 20 requests, and its official run about 100. */
 export const SHORT_ECHO: Challenge = {
@@ -62,12 +59,13 @@ export function createTask(
   };
 }
 
-function createContext(directory: string) {
+export function createContext(directory: string) {
   return {
     directory,
     interruption: new Interruption(() => {}),
     version: "0",
     isWorthShrinking: async () => false,
+    waitUntilAlone: async () => {},
   };
 }
 
@@ -87,19 +85,15 @@ export async function runEcho(directory: string, file = "node.mjs", changes: Par
   return { outcome: result.verdict.outcome, moves, notices, report: result.report };
 }
 
-/** Makes a row's runs in virtual time. `openRealTime` stands in for the other clock. */
+/** Makes a row's runs in virtual time. `loadProcess` stands in for the build for real time. */
 export async function runBesideStandIn(
   task: ChallengeTask,
   directory: string,
-  openRealTime: () => Promise<Runner>,
+  loadProcess: Program["loadProcess"],
 ) {
-  const context = createContext(directory);
-  const { signal } = context.interruption;
-  const plan = planRuns(task.row, { isOfficialOnly: task.isOfficialOnly });
-  const executor = createExecutor(task, await resolveSubject(task.subject, directory), context, () => {});
-  const virtual = createRunner(task.row, plan, executor);
-  const runner = createTwoClockRunner({ virtual, openRealTime, directory, signal, notify: () => {} });
-  return executePlan(plan, runner, signal);
+  const program = { ...createProgram(task.subject, { directory }), loadProcess };
+  const { runs } = await executeRow(task, program, createContext(directory), () => {});
+  return runs;
 }
 
 export const forbidRealTime = () => Promise.reject(new Error("asked for real time"));

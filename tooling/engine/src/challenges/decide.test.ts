@@ -1,4 +1,7 @@
 import { describe, expect, it } from "vitest";
+import { getFirstConditions } from "./attempts/attempt.ts";
+import { settleWith } from "./attempts/attempts.fixture.ts";
+import { readSigns } from "./attempts/signs.ts";
 import { CHALLENGES, type Challenge, withoutTargets } from "./challenges.ts";
 import { decide, findNextRun } from "./decide.ts";
 import type { Evidence } from "./evidence.ts";
@@ -32,24 +35,28 @@ function getChallenge(id: string): Challenge {
   return withoutTargets(found);
 }
 
-/** Follows the plan. A run without facts of its own is valid and within the limits. */
+/** Follows the plan. A run without facts of its own is valid and within the limits, and a repeat ends as its run did. */
 function play(id: string, factsByRun: FactsByRun) {
   const plan = planRuns(getChallenge(id));
   const evidence: Evidence[] = [];
-  for (let next = findNextRun(plan, []); next !== null; next = findNextRun(plan, evidence))
-    evidence.push({
+  for (let next = findNextRun(plan, []); next !== null; next = findNextRun(plan, evidence)) {
+    const facts: Evidence = {
       run: next.name,
       status: "valid",
       problem: null,
       ...measure(1),
       ...factsByRun[next.name],
-    });
+    };
+    const signs = readSigns(getChallenge(id), facts);
+    const { interference } = settleWith(getFirstConditions("real"), () => signs);
+    evidence.push({ ...facts, interference });
+  }
   return { ...decide(getChallenge(id), evidence), runs: evidence.map(({ run }) => run) };
 }
 
-it.each<[what: string, official: Facts, outcome: string, doubt: string | undefined]>([
+it.each<[what: string, official: Facts, outcome: string, cause: string | undefined]>([
   ["meets the limits, with any number of bytes", {}, "passed", undefined],
-  ["meets them under load, beside others", { ...late, hasOverlapped: true }, "passed", undefined],
+  ["meets them under load", late, "passed", undefined],
   ["is slow in virtual time", measure(1, 700), "failed", undefined],
   ["is slow without waiting for a processor", { ...measure(1, 700), ...quiet }, "failed", undefined],
   ["is slow while it waits for one", { ...measure(1, 700), ...late }, "not judged", "load"],
@@ -68,11 +75,9 @@ it.each<[what: string, official: Facts, outcome: string, doubt: string | undefin
     "not judged",
     "load",
   ],
-  ["crashes beside another", { ...crashed, isProven: true, hasOverlapped: true }, "not judged", "overlap"],
-  ["fails among old files", { ...invalid, sharedFile: "n0.journal" }, "not judged", "shared file"],
-])("3d, whose official run %s", (_, official, outcome, doubt) => {
+])("3d, whose official run %s", (_, official, outcome, cause) => {
   const verdict = play("3d", { official });
-  expect([verdict.outcome, verdict.doubt?.kind]).toEqual([outcome, doubt]);
+  expect([verdict.outcome, verdict.interference?.cause]).toEqual([outcome, cause]);
 });
 
 describe("a hard run", () => {

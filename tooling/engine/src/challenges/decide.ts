@@ -2,13 +2,13 @@
  * Decides whether a challenge has passed: for the terminal, for the playground, and on the real Maelstrom.
  *
  * It passes if no run has a problem, and the official run meets every limit. Otherwise it fails, unless the
- * surroundings of the run can account for that.
+ * table of attempts (`attempts/table.ts`) has left a cause of ours that can account for that.
  */
+import type { Interference } from "./attempts/attempt.ts";
 import type { Breach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
 import { type Evidence, type MetricEntries, PROBLEMS_BY_STATUS } from "./evidence.ts";
 import { type Grade, gradeRun } from "./grade.ts";
-import { describeWait, excuseMisses } from "./machine-load.ts";
 import { findNarrowPass, type NarrowPass } from "./narrow-pass.ts";
 import type { PlannedRun, RunName } from "./plan.ts";
 
@@ -25,13 +25,8 @@ export interface Verdict extends Pick<Grade, "shortfalls" | "missed"> {
   /** Whether that run was stopped for its messages, so that their figure is a lower bound. */
   readonly isOverBudget: boolean;
   readonly narrowPass: NarrowPass | null;
-  readonly doubt: Doubt | null;
-}
-
-/** A cause outside the node that can account for every shortfall, so that the challenge is not judged. */
-export interface Doubt {
-  readonly kind: "load" | "overlap" | "shared file" | "virtual time";
-  readonly reason: string;
+  /** Why the challenge is not judged, or null. */
+  readonly interference: Interference | null;
 }
 
 /** Returns the next run to make, or null once the evidence is enough to decide. */
@@ -66,20 +61,18 @@ export function decide(challenge: Challenge, evidence: readonly Evidence[]): Ver
     narrowPass: null,
   };
   if (facts.shortfalls.length > 0) {
-    const doubt = findInterference(shown) ?? findLoad(shown, facts.missed);
-    return { ...facts, outcome: doubt === null ? "failed" : "not judged", doubt };
+    const { interference = null } = shown;
+    return { ...facts, outcome: interference === null ? "failed" : "not judged", interference };
   }
 
-  // Maelstrom ignores a node after a late reply, and only an idle machine can tell whose fault that was.
-  const delayed = evidence.find(({ hasExcusedDelay }) => hasExcusedDelay);
-  if (delayed?.machineLoad) {
-    const reason = `timers were up to ${Math.ceil(delayed.machineLoad.latestMs)} ms late`;
-    const doubt: Doubt = { kind: "load", reason };
+  // A late reply is the only failure that leaves its run without a problem or a missed limit.
+  const interference = evidence.find((run) => run.interference)?.interference;
+  if (interference) {
     const shortfalls = ["a late reply"];
-    return { ...facts, outcome: "not judged", shortfalls, screenShortfalls: shortfalls, doubt };
+    return { ...facts, outcome: "not judged", shortfalls, screenShortfalls: shortfalls, interference };
   }
   const narrowPass = findNarrowPass(challenge, new Map(facts.metrics));
-  return { ...facts, outcome: "passed", narrowPass, doubt: null };
+  return { ...facts, outcome: "passed", narrowPass, interference: null };
 }
 
 /** A data race does not end the runs, or it would hide the wrong result that the challenge is about. */
@@ -99,28 +92,11 @@ function appendRun(problem: string | null, { run }: Evidence): string {
 }
 
 /** Returns null if the figures mean nothing, because a node has crashed or has not kept to the rules. */
-function gradeFigures(challenge: Challenge, official: Evidence): Grade | null {
+export function gradeFigures(challenge: Challenge, official: Evidence): Grade | null {
   const { status, problem, metrics, isOverBudget } = official;
   if (status === "crashed" || official.hasEndedEarly || (status === "valid" && problem !== null)) return null;
   if (!isOverBudget) return gradeRun(challenge, true, new Map(metrics));
   const limit = listRequirements(challenge).filter(({ measure }) => measure === "msgs/op");
   const grade = gradeRun({ ...challenge, limit, targets: [] }, true, new Map(metrics));
   return { ...grade, shortfalls: grade.shortfalls.map((text) => `${text} or more`) };
-}
-
-function findInterference({ virtualTimeLimit, hasOverlapped, sharedFile }: Evidence): Doubt | null {
-  if (virtualTimeLimit !== undefined) return { kind: "virtual time", reason: virtualTimeLimit };
-  if (hasOverlapped) return { kind: "overlap", reason: "other rows ran beside it" };
-  if (sharedFile === undefined) return null;
-  const reason = `an earlier run may have left ${sharedFile}; keep a node's files in GLOMERS_DATA_DIR`;
-  return { kind: "shared file", reason };
-}
-
-/** A run with a problem has no figures that count, so only that problem needs an excuse. */
-function findLoad(evidence: Evidence, missed: Grade["missed"]): Doubt | null {
-  const { status, problem, metrics, isProven, excusingWait = null, machineLoad = null } = evidence;
-  // A valid run has a problem only if a node has broken a rule.
-  if (isProven || (status === "valid" && problem !== null)) return null;
-  const wait = problem === null ? excuseMisses(machineLoad, missed, new Map(metrics)) : excusingWait;
-  return wait === null ? null : { kind: "load", reason: describeWait(wait) };
 }

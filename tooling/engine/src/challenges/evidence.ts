@@ -5,6 +5,7 @@ import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/read-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
+import type { Interference } from "./attempts/attempt.ts";
 import { type Breach, findBreach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
@@ -25,7 +26,7 @@ import type { PlannedRun, RunName } from "./plan.ts";
 export type MetricEntries = readonly (readonly [MetricName, number | null])[];
 
 /** Plain data, so that a worker can send it. A fact that does not apply to the run is absent. */
-export interface Evidence extends Circumstances, LoadEvidence {
+export interface Evidence extends LoadEvidence {
   readonly run: RunName;
   readonly status: Status;
   /** Why the run fails the challenge, in a few words, or null. Missed limits are for `decide` to find. */
@@ -51,17 +52,9 @@ export interface Evidence extends Circumstances, LoadEvidence {
   readonly hasIgnoredRequests?: boolean;
   /** Whether a reply was late, and the run has blamed the machine's own delays instead of the node. */
   readonly hasExcusedDelay?: boolean;
-}
-
-/** The surroundings of a run, which only its executor knows. */
-interface Circumstances {
   readonly machineLoad?: MachineLoad | null;
-  /** Whether another cluster ran at the same time, with which the nodes may have shared a file or a port. */
-  readonly hasOverlapped?: boolean;
-  /** A file that an earlier run may have left, and that this one could not be kept from. */
-  readonly sharedFile?: string;
-  /** The limit of virtual time that the run has met, if it could not move to real time. */
-  readonly virtualTimeLimit?: string;
+  /** A cause of ours that the run's attempts could not remove. */
+  readonly interference?: Interference | null;
 }
 
 export const PROBLEMS_BY_STATUS: { readonly [status in Status]: string | null } = {

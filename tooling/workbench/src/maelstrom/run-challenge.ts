@@ -3,23 +3,34 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import {
+  type Attempt,
   type Challenge,
+  type Conditions,
   collectMetrics,
   decide,
   type Evidence,
   examineLoad,
   excuseStart,
+  getFirstConditions,
   type MachineLoad,
   PROBLEMS_BY_STATUS,
+  readSigns,
+  type Settlement,
   toStatus,
 } from "@gossip-glomers/engine";
 import { readSettings } from "@gossip-glomers/engine/stored";
 import { LaunchError } from "@gossip-glomers/maelstrom";
 import { describeNarrowPass } from "@gossip-glomers/report/terminal";
 import { getTestArguments, listNodes } from "../challenges/challenge-options.ts";
-import { type ChallengeResult, createErrorResult, EMPTY_REPORT } from "../challenges/challenge-result.ts";
-import type { Overlap } from "../challenges/run/execute-plan.ts";
-import type { ProgressListener } from "../challenges/run/row-progress.ts";
+import {
+  type ChallengeResult,
+  createErrorResult,
+  type DecidedRow,
+  EMPTY_REPORT,
+} from "../challenges/challenge-result.ts";
+import { describeRepeatAlone, makeAttempts, type Repeat } from "../challenges/run/make-attempts.ts";
+import type { RowSlot } from "../challenges/run/schedule-rows.ts";
+import { describeShortfall, keepUnrepeated } from "../challenges/run/unrepeated-failures.ts";
 import { addWarning } from "../challenges/run/warnings.ts";
 import type { Context } from "../cli/context.ts";
 import { displayPath } from "../files.ts";
@@ -35,66 +46,109 @@ export interface MaelstromTask {
   readonly args: readonly string[];
 }
 
+/** An attempt at the official run. */
+interface MaelstromAttempt extends Attempt {
+  readonly result: MaelstromResult;
+  readonly rechecked: Recheck | null;
+  readonly evidence: Evidence;
+  /** The run's folder, as the user would write it. */
+  readonly store: string;
+}
+
 /** @param root - the absolute path of the folder that gets a subfolder for each challenge */
 export async function runChallengeOnMaelstrom(
   { row, file, args }: MaelstromTask,
   root: string,
   context: Context,
-  onProgress: ProgressListener,
-  overlapsWith: Overlap,
+  { onProgress, overlapsWith, waitUntilAlone }: RowSlot,
 ): Promise<ChallengeResult> {
+  const { directory, interruption } = context;
   const folder = join(root, row.id);
   mkdirSync(folder, { recursive: true });
   const outputFile = join(folder, "output.log");
-  try {
+
+  async function attemptRun(conditions: Conditions): Promise<MaelstromAttempt> {
     const result = await runMaelstrom({
       installation: await requireMaelstrom(getHostEnvironment(context)),
       line: { flags: [...getTestArguments(row), "--bin", file], rest: args },
       bin: file,
-      directory: context.directory,
+      directory,
       // Each challenge has its own store, or parallel runs would overwrite each other's `latest` link.
       store: join(folder, "store"),
       outputFile,
       env: context.env,
-      signal: context.interruption.signal,
+      signal: interruption.signal,
       onLine: () => {},
       onProgress: (text) => onProgress({ text }),
     });
-    const described = describeResult(row, result, outputFile, overlapsWith, context);
-    if (described.kind === "decided") onProgress({ decision: described, text: "" });
-    return described;
+    const runFolder = result.folders.at(-1);
+    const isComplete = runFolder !== undefined && interruption.cause === null;
+    const rechecked = isComplete ? recheck(runFolder, readSettings(getTestArguments(row))) : null;
+    const evidence = examineResult(row, result, rechecked);
+    const signs = { ...readSigns(row, evidence), hasOverlapped: overlapsWith === "other rows" };
+    return {
+      conditions,
+      signs,
+      result,
+      rechecked,
+      evidence,
+      store: displayPath(runFolder ?? outputFile, directory),
+    };
+  }
+
+  async function repeatAlone({ cause, conditions, failed }: Repeat<MaelstromAttempt>) {
+    onProgress({ notice: describeRepeatAlone("official", cause), text: "" });
+    await waitUntilAlone();
+    return interruption.cause === null ? attemptRun(conditions) : failed;
+  }
+
+  try {
+    const first = await attemptRun(getFirstConditions("real"));
+    const settlement = await makeAttempts(first, repeatAlone, interruption.signal);
+    if (interruption.cause !== null) return { kind: "interrupted", store: settlement.counted.store };
+    const decided = describeAttempt(row, settlement, outputFile, context);
+    onProgress({ decision: decided, text: "" });
+    return { ...decided, report: warnOfEarlierFailures(row, settlement).reduce(addWarning, decided.report) };
   } catch (error) {
     if (error instanceof LaunchError) return createErrorResult(error.message);
     throw error;
   }
 }
 
-function describeResult(
+function examineResult(
   row: Challenge,
-  result: MaelstromResult,
-  outputFile: string,
-  overlapsWith: Overlap,
-  { directory, interruption, output }: Context,
-): ChallengeResult {
-  const folder = result.folders.at(-1);
-  const store = displayPath(folder ?? outputFile, directory);
-  if (interruption.cause !== null) return { kind: "interrupted", store };
-
-  const rechecked = folder === undefined ? null : recheck(folder, readSettings(getTestArguments(row)));
+  { exit, machineLoad }: MaelstromResult,
+  rechecked: Recheck | null,
+): Evidence {
   const metrics =
     rechecked?.kind === "checked"
       ? collectMetrics(row, { ...rechecked.run, results: rechecked.run.stored ?? {} }, listNodes(row))
       : [];
-  const status = toStatus(readMaelstromVerdict(result.exit) ?? "unknown");
-  const hasOverlapped = overlapsWith === "other rows";
-  const { machineLoad } = result;
+  const status = toStatus(readMaelstromVerdict(exit) ?? "unknown");
   const problem = PROBLEMS_BY_STATUS[status];
   const load = problem === null || rechecked === null ? {} : examineFailure(rechecked, machineLoad);
-  const verdict = decide(row, [
-    { run: "official", status, problem, metrics, hasOverlapped, machineLoad, ...load },
-  ]);
+  return { run: "official", status, problem, metrics, machineLoad, ...load };
+}
+
+function warnOfEarlierFailures(row: Challenge, { counted, replaced }: Settlement<MaelstromAttempt>) {
+  const failures = replaced.map(({ failed, cause }) => ({
+    ...describeShortfall(row, failed.evidence),
+    run: "official",
+    cause,
+    keep: () => failed.store,
+  }));
+  return keepUnrepeated(failures, counted.signs.hasFailed ? describeShortfall(row, counted.evidence) : null);
+}
+
+function describeAttempt(
+  row: Challenge,
+  { counted: { result, rechecked, evidence, store }, interference }: Settlement<MaelstromAttempt>,
+  outputFile: string,
+  { directory, output }: Context,
+): DecidedRow {
+  const verdict = decide(row, [{ ...evidence, interference }]);
   const decided = { kind: "decided", verdict, falseStart: null } as const;
-  const report = { ...EMPTY_REPORT, status, store };
+  const report = { ...EMPTY_REPORT, status: evidence.status, store };
   if (verdict.outcome === "passed") {
     // Even a passing run may have had a node that Maelstrom stopped reading, or partitions without effect.
     const notes = rechecked === null ? [] : listRunWarnings(rechecked);

@@ -1,5 +1,5 @@
 /** Ends a run that is made only to see whether a node crashes, as soon as one has. */
-import type { OperationEvent, TraceEvent, TraceSink } from "@gossip-glomers/history";
+import { hasTimedOut, type TraceEvent, type TraceSink } from "@gossip-glomers/history";
 
 /**
  * Nodes that are not ready after this many samples with an idle core, or about 2 s, are waiting for something else
@@ -7,9 +7,13 @@ import type { OperationEvent, TraceEvent, TraceSink } from "@gossip-glomers/hist
  */
 const MAX_IDLE_SAMPLES_IN_SETUP = 10;
 
+const STALLED_SETUP = "stopped because a node did not start";
+
 export interface CrashWatch extends TraceSink {
   /** Is aborted when a node exits, does not start, or falls silent. */
   readonly signal: AbortSignal;
+  /** Whether it was aborted for a node that did not start, although a processor was idle. */
+  hasSetupStalled(): boolean;
   stop(): void;
 }
 
@@ -30,7 +34,7 @@ export function watchForCrash({ hasIdleCore, endsAtTimeout = false }: CrashWatch
     while (isInSetup && idleSamples < MAX_IDLE_SAMPLES_IN_SETUP) {
       if (await takeSample()) idleSamples += 1;
     }
-    if (isInSetup) controller.abort("stopped because a node did not start");
+    if (isInSetup) controller.abort(STALLED_SETUP);
   }
 
   function write(event: TraceEvent): void {
@@ -45,9 +49,6 @@ export function watchForCrash({ hasIdleCore, endsAtTimeout = false }: CrashWatch
   }
 
   if (hasIdleCore !== undefined) void watchSetup(hasIdleCore);
-  return { signal: controller.signal, write, stop };
-}
-
-export function hasTimedOut({ op, request, reply }: OperationEvent): boolean {
-  return op.type !== "invoke" && request !== undefined && reply === undefined;
+  const { signal } = controller;
+  return { signal, write, stop, hasSetupStalled: () => signal.reason === STALLED_SETUP };
 }

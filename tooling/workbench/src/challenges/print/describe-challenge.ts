@@ -37,13 +37,13 @@ export function describeChallenge(
       again: null,
     };
   }
-  const { shortfalls, doubt } = result.verdict;
+  const { shortfalls, interference } = result.verdict;
   const findings = [...result.report.findings];
   const isExplained = verdict === "passed" || findings.some(({ severity }) => severity === "error");
   if (!isExplained)
     findings.unshift({
       ...describeMessage("disqualified", shortfalls.join("; ")),
-      cause: doubt?.reason ?? "",
+      cause: interference?.reason ?? "",
     });
   const test = { ...toTestResult(name, result.report, graded.measures), verdict, findings };
   return result.movedRuns === undefined ? test : { ...test, movedRuns: result.movedRuns };

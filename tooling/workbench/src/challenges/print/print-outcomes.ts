@@ -187,7 +187,7 @@ function printResults(
 
 function isExcusedByLoad(row: RowOutcome): boolean {
   const verdict = findDecided(row)?.verdict;
-  return verdict?.outcome === "not judged" && verdict.doubt?.kind === "load";
+  return verdict?.outcome === "not judged" && verdict.interference?.cause === "load";
 }
 
 function notePartialPass({ testArguments }: Options, { output }: Context): void {

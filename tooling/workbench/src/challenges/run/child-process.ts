@@ -2,8 +2,8 @@
  * Runs a challenge in a child process. Challenges that run in parallel need one each: in a shared process,
  * they would wait for each other's checkers and garbage collections, which would inflate their latencies.
  *
- * The child is the hidden command `glomers row`. It sends its progress as notes. One note asks whether a failure is
- * worth shrinking, and the parent answers that with a second task.
+ * The child is the hidden command `glomers row`. It sends its progress as notes. Two notes are questions, which
+ * the parent answers with a further task.
  */
 
 import { fork } from "node:child_process";
@@ -25,12 +25,13 @@ interface ChildTask extends ChallengeTask {
   readonly mark: string;
 }
 
-type Note = RowProgress | "worth shrinking?";
+type Question = "worth shrinking?" | "alone?";
+type Note = RowProgress | Question;
 
 /** The parent's side. */
 export async function runChallengeInChild(
   task: ChallengeTask,
-  { entryPoint, interruption, directory, watch, isWorthShrinking }: Context & RowContext,
+  { entryPoint, interruption, directory, watch, isWorthShrinking, waitUntilAlone }: Context & RowContext,
   onProgress: ProgressListener,
 ): Promise<ChallengeResult> {
   const childTask: ChildTask = { ...task, mark: randomUUID() };
@@ -39,6 +40,7 @@ export async function runChallengeInChild(
   child.stderr?.setEncoding("utf8").on("data", (text: string) => stderrTail.add(text));
   function onNote(note: Note): void {
     if (note === "worth shrinking?") void isWorthShrinking().then((answer) => sendTask(child, answer));
+    else if (note === "alone?") void waitUntilAlone().then(() => sendTask(child, true));
     else onProgress(note);
   }
   const end = await requestOnlyTask<ChildTask, Note, ChallengeResult>(child, childTask, onNote, interruption);
@@ -67,13 +69,18 @@ export async function runChallengeForParent(context: Context): Promise<void> {
       "interrupted because the table has ended",
     );
     markNodes(task.mark);
-    async function isWorthShrinking(): Promise<boolean> {
-      notify("worth shrinking?");
+    async function ask(question: Question): Promise<boolean> {
+      notify(question);
       const answer = await receiveTask<boolean>(context.interruption.signal);
       return answer?.task === true;
     }
+    const rowContext = {
+      ...context,
+      isWorthShrinking: () => ask("worth shrinking?"),
+      waitUntilAlone: async () => void (await ask("alone?")),
+    };
     // The parent has run the build command.
     const program = createProgram(task.subject, context);
-    return runChallenge(task, program, { ...context, isWorthShrinking }, notify).finally(stopListening);
+    return runChallenge(task, program, rowContext, notify).finally(stopListening);
   });
 }

@@ -1,10 +1,11 @@
-/** Connects the runs of a plan to a program, the store and the line of progress. */
+/** Connects the runs of a plan to a program on one clock, to the store and to the line of progress. */
 import { tmpdir } from "node:os";
 import { dirname, resolve } from "node:path";
 import {
   buildRepeatCommand,
   type PlannedRun,
   parseTestArguments,
+  SHORT_RECOVERY_SECONDS,
   toSubjectArguments,
   toTestArguments,
 } from "@gossip-glomers/engine";
@@ -12,23 +13,54 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { getCliName } from "../../cli/cli-name.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
 import { listCandidateFiles } from "../../run/carried-files.ts";
+import type { CrashWatch } from "../../run/crash-watch.ts";
 import { listWrittenFiles, withHiddenFiles } from "../../run/folder-view.ts";
 import { hasIdleCore } from "../../run/machine-load.ts";
 import { renderEarlyHeadline } from "../../run/progress.ts";
-import { runInMemory, runIntoStore } from "../../run/run-and-store.ts";
+import { runInMemory, runIntoStore, type UnsavedRun } from "../../run/run-and-store.ts";
 import type { RunControls } from "../../run/run-test.ts";
 import { createBuiltInTest } from "../../run/test.ts";
 import { listNodes } from "../challenge-options.ts";
-import type { Conditions, ExecutedRun, Executor } from "./execute-plan.ts";
+import type { ExecutedRun } from "./execute-plan.ts";
 import { observeRun, type ProgressListener } from "./row-progress.ts";
+import type { BackgroundControls } from "./run-beside.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 
-const SHORT_RECOVERY = ["--recovery", "1"];
+const SHORT_RECOVERY = ["--recovery", String(SHORT_RECOVERY_SECONDS)];
+
+export interface StartOptions {
+  /** Whether the run ends early if real time would be faster. */
+  readonly hasBudget?: boolean;
+  readonly hasShortRecovery?: boolean;
+  /** Whether the run looks for a storm, and ends at a fatal mistake. */
+  readonly mayEndEarly?: boolean;
+  /** The files of the user's folder that the nodes must not see. */
+  readonly hiddenFiles?: readonly string[];
+  /** Set if the run starts beside the ones before it. */
+  readonly background?: BackgroundControls | undefined;
+  readonly crashWatch?: CrashWatch;
+}
+
+export interface Executor {
+  start(planned: PlannedRun, options: StartOptions): Promise<UnsavedRun>;
+  /** Makes the line of progress follow this run. */
+  follow(planned: PlannedRun, earlier: readonly ExecutedRun[]): void;
+  /** Whether the machine has room for another cluster. */
+  hasRoom(): Promise<boolean>;
+  listWrittenFiles(): readonly string[];
+  /** The files that may hold the nodes' state, wherever the nodes run. */
+  listCandidateFiles(isFirstRun: boolean): readonly string[];
+}
 
 export function createExecutor(
   task: ChallengeTask,
   subject: TestSubject,
-  { directory, interruption: { signal }, version, watch }: Omit<RowContext, "isWorthShrinking">,
+  {
+    directory,
+    interruption: { signal },
+    version,
+    watch,
+  }: Pick<RowContext, "directory" | "interruption" | "version" | "watch">,
   onProgress: ProgressListener,
 ): Executor {
   const { seed } = task;
@@ -38,7 +70,7 @@ export function createExecutor(
   let current: PlannedRun | null = null;
   let known: string | null = null;
 
-  function onTurn(planned: PlannedRun, earlier: readonly ExecutedRun[]): void {
+  function follow(planned: PlannedRun, earlier: readonly ExecutedRun[]): void {
     current = planned;
     known = planned.kind === "official" ? summarizeHardRuns(earlier, watch !== undefined) : null;
     onProgress({
@@ -49,10 +81,20 @@ export function createExecutor(
     });
   }
 
-  function start(planned: PlannedRun, conditions: Conditions) {
-    const { isHurried, runsToEnd = false, hiddenFiles, background, crashWatch, hasBudget } = conditions;
+  function start(planned: PlannedRun, given: StartOptions) {
+    const {
+      hasBudget,
+      hasShortRecovery,
+      mayEndEarly = false,
+      hiddenFiles = [],
+      background,
+      crashWatch,
+    } = given;
     const args = [...planned.args, ...toSubjectArguments(task.subject), ...task.testArguments];
-    const options = parseTestArguments(isHurried ? [...args, ...SHORT_RECOVERY] : args, task.subject.args);
+    const options = parseTestArguments(
+      hasShortRecovery ? [...args, ...SHORT_RECOVERY] : args,
+      task.subject.args,
+    );
     // The official arguments stay in the order of the challenge's page.
     const words = ["test", ...(planned.kind === "hard" ? toTestArguments(options) : args), ...storeArguments];
 
@@ -63,7 +105,7 @@ export function createExecutor(
       return {};
     }
     const { observer, trace: counter } = observeRun(planned, options, (progress) => {
-      if (planned === current) onProgress({ ...progress, known });
+      if (planned.name === current?.name) onProgress({ ...progress, known });
     });
     function write(event: TraceEvent): void {
       counter.write(event);
@@ -73,7 +115,7 @@ export function createExecutor(
     const controls = {
       again: buildRepeatCommand(words, task.subject.args, seed, getCliName()),
       signal: AbortSignal.any(signals),
-      endsAtFatalMistake: planned.endsAtFatalMistake === true && !runsToEnd,
+      endsAtFatalMistake: planned.endsAtFatalMistake === true && mayEndEarly,
       maxMessages: planned.budget?.maxMessages,
       budget: hasBudget && subject.kind === "guest" ? subject.runtime.budget : undefined,
       beforeJudging,
@@ -88,11 +130,8 @@ export function createExecutor(
   }
 
   return {
-    isRealTime: subject.kind === "bin",
-    overlapsWith: task.overlapsWith,
-    signal,
     start,
-    onTurn,
+    follow,
     hasRoom: hasIdleCore,
     listWrittenFiles: () => listWrittenFiles(subject, startedAtMs, storeConfig.root),
     listCandidateFiles: (isFirstRun) =>

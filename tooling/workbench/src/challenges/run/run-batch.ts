@@ -9,13 +9,11 @@ import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { type ChallengeResult, type ChallengeResults, createErrorResult } from "../challenge-result.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { runChallengeInChild } from "./child-process.ts";
-import type { Overlap } from "./execute-plan.ts";
 import { FailureOrder } from "./failure-order.ts";
 import { type ProgressListener, renderForTerminal } from "./row-progress.ts";
 import { type Explain, type LocalOptions, runChallenge } from "./run-challenge.ts";
-import { scheduleRows } from "./schedule-rows.ts";
+import { type RowSlot, scheduleRows } from "./schedule-rows.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
-import { addWarning } from "./warnings.ts";
 
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
@@ -68,11 +66,17 @@ export async function runBatch(
   };
   const postponed = new Map<string, Explain>();
 
-  async function runRow({ row, program }: RowJob, onProgress: ProgressListener, overlapsWith: Overlap) {
+  async function runRow({ row, program }: RowJob, slot: RowSlot) {
+    const { onProgress, overlapsWith } = slot;
     const { id } = row;
     const task = { ...describeTask(row, program, options, context), overlapsWith, storesPassingRuns };
-    const rowContext = { ...context, isWorthShrinking: () => isWorthShrinking(id) };
     const recordOutcome = failureOrder.start(id);
+    function waitUntilAlone(): Promise<void> {
+      // The later rows must end first, so they cannot wait for this one's outcome.
+      recordOutcome(false);
+      return slot.waitUntilAlone();
+    }
+    const rowContext = { ...context, isWorthShrinking: () => isWorthShrinking(id), waitUntilAlone };
     const listener: ProgressListener = (progress) => {
       if (progress.decision !== undefined) recordOutcome(progress.decision.verdict.outcome === "failed");
       onProgress(progress);
@@ -103,9 +107,7 @@ async function addReports(
       output.status(renderForTerminal(`${id}  `, progress, output.columns)),
     );
     const result = results.get(id);
-    if (result?.kind !== "decided") continue;
-    // The scheduler may have added warnings about an earlier attempt.
-    completed.set(id, { ...result, report: result.report.findings.reduce(addWarning, report) });
+    if (result?.kind === "decided") completed.set(id, { ...result, report });
   }
   output.status(null);
   return completed;

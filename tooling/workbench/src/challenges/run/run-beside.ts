@@ -1,5 +1,5 @@
 /**
- * Starts a run ahead of its turn. In real time, nodes mostly sleep, so several clusters fit on most machines.
+ * Starts a run beside the ones before it. In real time, nodes mostly sleep, so several clusters fit on most machines.
  *
  * The earlier runs go first: this one starts only once there is room, and is judged only after them, because
  * a checker blocks the thread that delivers their messages.

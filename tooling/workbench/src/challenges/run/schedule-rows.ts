@@ -1,7 +1,6 @@
 /**
- * Schedules challenges, shows their progress, and prints each verdict as soon as it is known. A challenge that has
- * not passed beside others, or on a busy machine, is run again alone. The caller supplies the function that runs a
- * challenge, on our simulator or on Maelstrom.
+ * Schedules challenges, shows their progress, and prints each verdict as soon as it is known. The caller supplies the
+ * function that runs a challenge, on our simulator or on Maelstrom.
  */
 import type { Challenge, Verdict } from "@gossip-glomers/engine";
 import {
@@ -12,7 +11,7 @@ import {
 } from "@gossip-glomers/report/terminal";
 import picocolors from "picocolors";
 import type { Context } from "../../cli/context.ts";
-import { forEachConcurrently } from "../../run/concurrency-limit.ts";
+import { Semaphore } from "../../run/semaphore.ts";
 import { listNodes } from "../challenge-options.ts";
 import type {
   ChallengeResult,
@@ -21,9 +20,8 @@ import type {
   Decision,
   TimedResult,
 } from "../challenge-result.ts";
-import type { Overlap } from "./execute-plan.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
-import { addWarning, type EarlierFailure, keepUnrepeated } from "./warnings.ts";
+import type { Overlap, RowContext } from "./task.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
 const ID_COLUMN_WIDTH = 6;
@@ -37,7 +35,11 @@ const LARGE_CLUSTER_NODES = 10;
 /** In a pipe every line of progress stays, so there are few. */
 const PIPE_INTERVAL_MS = 15_000;
 
-const OVERLAP_REASON = "other parts ran beside it";
+/** A challenge's share of the machine and of the screen. */
+export interface RowSlot extends Pick<RowContext, "waitUntilAlone"> {
+  readonly overlapsWith: Overlap;
+  readonly onProgress: ProgressListener;
+}
 
 interface SchedulingOptions {
   /** The maximum number of challenges that run in parallel. */
@@ -67,12 +69,11 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     isOverview = false,
   }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
-  run: (task: Task, onProgress: ProgressListener, overlapsWith: Overlap) => Promise<ChallengeResult>,
+  run: (task: Task, slot: RowSlot) => Promise<ChallengeResult>,
 ): Promise<ChallengeResults> {
   const results = new Map<string, TimedResult>();
   const { green, red, yellow } = picocolors.createColors(output.colours);
   const progressById = new Map<string, RowProgress>();
-  const isInterrupted = (): boolean => interruption.cause !== null;
 
   function showStatus(): void {
     const lines = [...progressById].map(([id, progress]) =>
@@ -82,10 +83,10 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     output.status(lines.join("\n"));
   }
 
-  async function runAttempt(task: Task, overlapsWith: Overlap): Promise<TimedResult> {
+  async function runRow(task: Task, overlapsWith: Overlap, takeAllJobs: () => Promise<void>): Promise<void> {
     const { row } = task;
     const label = row.id.padEnd(ID_COLUMN_WIDTH);
-    const start = performance.now();
+    let start = performance.now();
     let lastPrintedAt = start;
     let printedKnown: string | null = null;
     const isOnlyReport = defersFailures && tasks.length === 1 && !hasOtherRows;
@@ -123,11 +124,20 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
       output.print(renderForPipe(label, progress));
     }
 
+    async function waitUntilAlone(): Promise<void> {
+      const waitedFrom = performance.now();
+      onProgress({ text: "waiting for the other parts" });
+      await takeAllJobs();
+      // A row's time leaves that wait out.
+      start += performance.now() - waitedFrom;
+    }
+
     onProgress({ text: "starting nodes" });
     // A pipe shows no status, and half a minute without output would look like a hang.
     if (!output.interactive && isSlow && !isOverview)
       output.print(renderForPipe(label, { text: `testing ${row.what}` }));
-    const result = { ...(await run(task, onProgress, overlapsWith)), tookMs: performance.now() - start };
+    const slot = { overlapsWith, onProgress, waitUntilAlone };
+    const result = { ...(await run(task, slot)), tookMs: performance.now() - start };
     progressById.delete(row.id);
     results.set(row.id, result);
     if (result.kind === "error" && !isOnlyReport) printLine(red("✗"), result.error);
@@ -141,72 +151,53 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
           : describePass(row, result);
         printLine(green("✓"), text);
       }
-      if (!defersFailures && report.text !== "" && verdict.doubt?.kind !== "overlap")
-        output.print(`\n${report.text}\n`);
+      if (!defersFailures && report.text !== "") output.print(`\n${report.text}\n`);
     }
     showStatus();
-    return result;
   }
 
-  function runGroup(group: readonly Task[], concurrency: number): Promise<void> {
-    let overlapsWith: Overlap = mayOverlapRuns ? "own runs" : "none";
-    if (concurrency > 1 && group.length > 1) overlapsWith = "other rows";
-    return forEachConcurrently(group, concurrency, isInterrupted, async (task) => {
-      await runAttempt(task, overlapsWith);
-    });
+  const freeJobs = new Semaphore(jobs);
+
+  /** A row that must be alone gives its job back, and queues for all of them behind the rows that have not started. */
+  async function schedule(task: Task, jobCount: number, overlapsWith: Overlap): Promise<void> {
+    let lease = freeJobs.acquire(jobCount);
+    let hasAskedForAll = false;
+    async function takeAllJobs(): Promise<void> {
+      if (!hasAskedForAll) {
+        void lease.then((release) => release());
+        lease = freeJobs.acquire(jobs);
+        hasAskedForAll = true;
+      }
+      await lease;
+    }
+    await lease;
+    try {
+      if (interruption.cause === null) await runRow(task, overlapsWith, takeAllJobs);
+    } finally {
+      // An interrupted row may end while it is still in the queue.
+      void lease.then((release) => release());
+    }
   }
 
   if (isOverview) output.print(`\n${renderOverviewHeading(tasks.map(({ row }) => row))}`);
   const soloTasks = tasks.filter(({ row }) => isRealTime && listNodes(row).length >= LARGE_CLUSTER_NODES);
   const parallelTasks = tasks.filter((task) => !soloTasks.includes(task));
-  await runGroup(soloTasks, 1);
-  await runGroup(parallelTasks, jobs);
-
-  for (const task of tasks) {
-    const first = results.get(task.row.id);
-    if (first?.kind !== "decided" || isInterrupted()) continue;
-    const { doubt } = first.verdict;
-    if (doubt?.kind !== "overlap" && doubt?.kind !== "load") continue;
-    const reason = doubt.kind === "load" ? "the machine was too busy" : OVERLAP_REASON;
-    output.print(`↻ ${task.row.id}  ${reason}; running this part again alone`);
-    const second = await runAttempt(task, "none");
-    if (second.kind === "decided") results.set(task.row.id, withFirstAttempt(second, first, doubt.kind));
-  }
+  const ownOverlap = mayOverlapRuns ? "own runs" : "none";
+  const sharedOverlap = jobs > 1 && parallelTasks.length > 1 ? "other rows" : ownOverlap;
+  await Promise.all([
+    ...soloTasks.map((task) => schedule(task, jobs, ownOverlap)),
+    ...parallelTasks.map((task) => schedule(task, 1, sharedOverlap)),
+  ]);
   output.status(null);
   return results;
 }
 
-/** A repeat erases no failure of the first attempt, not even one that a repeat within that attempt has replaced. */
-function withFirstAttempt<Row extends DecidedRow>(
-  second: Row,
-  first: DecidedRow,
-  kind: "overlap" | "load",
-): Row {
-  const failure = {
-    run: first.verdict.run,
-    cause: { kind },
-    finding: getFailure(first),
-    keep: () => first.report.store,
-  };
-  const warnings = [
-    ...first.report.findings.filter((finding) => finding.kind === "unrepeated-failure"),
-    ...keepUnrepeated([failure], getFailure(second)),
-  ];
-  return { ...second, report: warnings.reduce(addWarning, second.report) };
-}
-
-/** A row on Maelstrom has no findings, only shortfalls. */
-function getFailure({ verdict, report }: DecidedRow): EarlierFailure["finding"] {
-  if (verdict.outcome === "passed") return undefined;
-  return report.findings[0] ?? { kind: "disqualified", headline: `${verdict.shortfalls.join("; ")}.` };
-}
-
-function describeShortfalls({ screenShortfalls, doubt }: Verdict): string {
+function describeShortfalls({ screenShortfalls, interference }: Verdict): string {
   const text = screenShortfalls.join("; ");
-  if (doubt === null) return text;
-  if (doubt.kind === "virtual time") return doubt.reason;
-  if (doubt.kind === "overlap") return `${text}, but ${OVERLAP_REASON}`;
-  return doubt.kind === "load" ? `${text}, on a busy machine` : `${text}, but ${doubt.reason}`;
+  if (interference === null) return text;
+  const { cause, reason } = interference;
+  if (cause === "unsupported feature" || cause === "budget") return reason;
+  return cause === "load" ? `${text}, on a busy machine` : `${text}; ${reason}`;
 }
 
 /** The notes follow when all rows have ended. The page's address names the run's folder, too. */

@@ -2,8 +2,8 @@
 import {
   CHALLENGE_IDS,
   type Challenge,
-  type Doubt,
   gradeRun,
+  type Interference,
   type LookUpMetrics,
   noOtherMetrics,
 } from "@gossip-glomers/engine";
@@ -45,11 +45,14 @@ function tabulateRow(row: Challenge, results: ChallengeResults, lookUpMetrics: L
   if (result.kind === "error") return { row, outcome: "failed", reason: result.error };
   if (result.kind === "interrupted") return { row, outcome: "not run", reason: "interrupted while running" };
 
-  const { outcome, shortfalls, screenShortfalls, metrics, doubt } = result.verdict;
+  const { outcome, shortfalls, screenShortfalls, metrics, interference } = result.verdict;
   const measures = new Map(metrics);
   // A comparison with another row fails nothing, so the verdict has not waited for that row.
   const { comparisons, screenComparisons, unjudged } = gradeRun(row, true, measures, lookUpMetrics);
-  const notes = [...(doubt === null ? [] : [describeDoubt(doubt)]), ...result.report.notes];
+  const notes = [
+    ...(interference === null ? [] : [describeInterference(interference)]),
+    ...result.report.notes,
+  ];
   return {
     row,
     outcome,
@@ -61,8 +64,8 @@ function tabulateRow(row: Challenge, results: ChallengeResults, lookUpMetrics: L
   };
 }
 
-function describeDoubt({ kind, reason }: Doubt): string {
-  return kind === "load" ? `the machine was too busy: ${reason}` : reason;
+function describeInterference({ cause, reason }: Interference): string {
+  return cause === "load" ? `the machine was too busy: ${reason}` : reason;
 }
 
 /**

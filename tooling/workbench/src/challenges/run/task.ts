@@ -1,7 +1,9 @@
 import type { Challenge, Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
-import type { Overlap } from "./execute-plan.ts";
 import type { Presentation } from "./render-failure.ts";
+
+/** The clusters that may run at the same time as one of a row. */
+export type Overlap = "none" | "own runs" | "other rows";
 
 /** A challenge to run. It must survive JSON, because a child process may run it. */
 export interface ChallengeTask {
@@ -25,4 +27,6 @@ export interface ChallengeTask {
 export interface RowContext extends Pick<Context, "directory" | "interruption" | "version" | "watch"> {
   /** Whether the report of the row's failure will be shown. That may depend on rows that still run. */
   isWorthShrinking(): Promise<boolean>;
+  /** Resolves once no other row runs. None starts until this one has ended. */
+  waitUntilAlone(): Promise<void>;
 }

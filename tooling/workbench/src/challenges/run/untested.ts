@@ -1,12 +1,11 @@
 /** Says what a pass has not tested. */
 import { extname } from "node:path";
 import type { Evidence } from "@gossip-glomers/engine";
+import { NS_PER_SECOND } from "@gossip-glomers/history";
 import type { CompletedRun } from "../../run/run-test.ts";
 
 /** JavaScript runs one handler at a time, so it has no races between threads. */
 const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];
-
-const NS_PER_SECOND = 1e9;
 
 /**
  * Returns one line, or null if the runs have left no gap that we know of.

@@ -112,12 +112,8 @@ Exit codes:
 
     output.print(describeSolutions(context));
     const scheduling = { jobs: options.jobs, isRealTime: true };
-    const attempts = await scheduleRows(
-      solutions,
-      scheduling,
-      context,
-      (solution, onProgress, overlapsWith) =>
-        runChallengeOnMaelstrom(solution, store, context, onProgress, overlapsWith),
+    const attempts = await scheduleRows(solutions, scheduling, context, (solution, slot) =>
+      runChallengeOnMaelstrom(solution, store, context, slot),
     );
     const results = addUnsolvedRows(
       listAssignments(table).flatMap((assignment) => tabulateRows(assignment.rows, attempts)),

@@ -1,0 +1,110 @@
+/** One attempt at a run of a challenge: how it is made, and what the table of attempts reads from it. All is plain data. */
+import type { RealTimeNeed } from "../../options/parsers.ts";
+
+/** A cause that is ours, and that can keep a correct node from passing. */
+export type Cause =
+  | "unsupported feature"
+  | "budget"
+  | "stand-in"
+  | "storm experiment"
+  | "short recovery"
+  | "old files"
+  | "overlap"
+  | "load";
+
+/** An experiment that only asks about a failure. The conditions of later attempts do not inherit it. */
+export type Control = "watch for real I/O" | "no faults" | "other seed" | "first run";
+
+export interface Conditions {
+  /** A run that is `real in full` has every wait of virtual time, and none of the shortcuts below. */
+  readonly clock: "virtual" | "real" | "real in full";
+  readonly control: Control | null;
+  /** False with `--virtual`. */
+  readonly mayMove: boolean;
+  /** Whether a run in virtual time ends early if real time would be faster. */
+  readonly hasBudget: boolean;
+  /** Whether a hard run in real time has one second of recovery. */
+  readonly hasShortRecovery: boolean;
+  /** Whether a run in real time may hold messages back to look for a storm, and ends at a fatal mistake. */
+  readonly looksForStorm: boolean;
+  /** Whether a command line finds the files that earlier runs wrote in its folder. */
+  readonly seesOldFiles: boolean;
+  /** Whether the run waits until no other cluster runs. */
+  readonly isAlone: boolean;
+}
+
+/** A sign that does not apply is absent. */
+export interface Signs {
+  /** Whether the attempt keeps its part from passing: by a problem, a missed limit or a late reply. */
+  readonly hasFailed: boolean;
+  /** Set if the attempt could not be made, because there is no process of the program. */
+  readonly isImpossible?: boolean;
+  /** Whether no delay can have caused the failure, as with a crash or a wrong answer. */
+  readonly isProven?: boolean;
+  /** The number of operations that clients began in the main phase. */
+  readonly operations?: number;
+  /** The number of those that had begun when a node crashed, or gave a wrong answer in the main phase. */
+  readonly failedAfter?: number | undefined;
+
+  /** Whether a node exited or did not start, or the run had to be stopped. */
+  readonly hasCrashed?: boolean;
+  readonly hasSetupFailed?: boolean;
+  /** Whether the run had to be stopped after its setup, as for an endless loop. */
+  readonly wasStopped?: boolean;
+  /** Whether it was stopped for its time, its memory or its output. */
+  readonly hasExceededLimit?: boolean;
+  /** Whether it was stopped in a storm. */
+  readonly isStorm?: boolean;
+  /** Whether a node that is stuck, or very slow, can have caused the failure. */
+  readonly mayBeStuck?: boolean;
+  /** Whether the run had a fault or a preemption. */
+  readonly hasFaults?: boolean;
+
+  readonly realTimeNeed?: RealTimeNeed | undefined;
+  /** Whether a node may be stuck on real I/O, which its runtime does not report by itself. */
+  readonly mayAwaitRealIo?: boolean;
+
+  /** Whether the experiment that looks for a storm has held messages back. */
+  readonly hasDelayedMessages?: boolean;
+  /** Whether the recovery was short, and more time can cure the failure. */
+  readonly mayNeedLongerRecovery?: boolean;
+  /** Whether a request was never answered. */
+  readonly hasMissingReply?: boolean;
+  /** Whether nodes still sent messages when a short recovery would have ended. */
+  readonly sendsLate?: boolean;
+  /** A file in the program's folder that was written during the part. */
+  readonly writtenFile?: string | undefined;
+  /** Whether a file that cannot be hidden was read and written during the part. */
+  readonly mayCarryFile?: boolean;
+  /** Such a file that a fresh cluster has read, written and failed with. */
+  readonly carriedFile?: string | undefined;
+  /** Whether another cluster ran at the same time, with which the nodes may have shared a file, a port or processors. */
+  readonly hasOverlapped?: boolean;
+  /** Describes a measured wait for a processor that is long enough to explain the failure. */
+  readonly wait?: string | undefined;
+}
+
+export interface Attempt {
+  readonly conditions: Conditions;
+  readonly signs: Signs;
+}
+
+/** A cause of ours that may account for a failure, and that no attempt could remove. Its part is not judged. */
+export interface Interference {
+  readonly cause: Cause;
+  readonly reason: string;
+}
+
+/** Returns the conditions of a part's first attempt. */
+export function getFirstConditions(clock: "virtual" | "real", mayMove = false): Conditions {
+  return {
+    clock,
+    control: null,
+    mayMove,
+    hasBudget: mayMove,
+    hasShortRecovery: true,
+    looksForStorm: true,
+    seesOldFiles: true,
+    isAlone: false,
+  };
+}

@@ -1,0 +1,30 @@
+import type { Attempt, Cause, Conditions, Signs } from "./attempt.ts";
+import { type Attempts, type Settlement, settle } from "./settle.ts";
+
+export interface Played extends Settlement<Attempt> {
+  readonly attempts: Attempts<Attempt>;
+  /** For each attempt but the first, its cause and the attempt that counted before it. */
+  readonly requests: readonly { readonly cause: Cause; readonly failed: Attempt }[];
+}
+
+/** More than the table has rows, so that a test of an endless sequence ends. */
+const MAX_ATTEMPTS = 100;
+
+/** Makes the attempts that the table asks for. */
+export function settleWith(
+  first: Conditions,
+  getSigns: (index: number, conditions: Conditions) => Signs,
+): Played {
+  let attempts: Attempts<Attempt> = [{ conditions: first, signs: getSigns(0, first) }];
+  const requests: Played["requests"][number][] = [];
+  for (;;) {
+    const settlement = settle(attempts);
+    const { next, counted } = settlement;
+    if (next === null || attempts.length === MAX_ATTEMPTS) return { ...settlement, attempts, requests };
+    requests.push({ cause: next.cause, failed: counted });
+    attempts = [
+      ...attempts,
+      { conditions: next.conditions, signs: getSigns(attempts.length, next.conditions) },
+    ];
+  }
+}

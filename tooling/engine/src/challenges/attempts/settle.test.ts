@@ -1,0 +1,316 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { type Conditions, getFirstConditions, type Signs } from "./attempt.ts";
+import { type Played, settleWith } from "./attempts.fixture.ts";
+import { getNextConditions } from "./settle.ts";
+import { TABLE } from "./table.ts";
+
+const VIRTUAL = getFirstConditions("virtual", true);
+const VIRTUAL_ONLY = getFirstConditions("virtual");
+const REAL = getFirstConditions("real");
+
+const pass: Signs = { hasFailed: false, operations: 100 };
+const failure: Signs = { hasFailed: true };
+const crash: Signs = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
+const endlessLoop: Signs = { ...crash, wasStopped: true, hasExceededLimit: true };
+const noStart: Signs = { ...crash, hasSetupFailed: true, failedAfter: 0 };
+const impossible: Signs = { ...failure, isImpossible: true };
+const delayed: Signs = { ...failure, mayBeStuck: true, wait: "900 ms" };
+const unsupported: Signs = {
+  ...failure,
+  hasCrashed: true,
+  realTimeNeed: { cause: "lack", reason: "a socket" },
+};
+const overBudget: Signs = {
+  ...failure,
+  hasCrashed: true,
+  realTimeNeed: { cause: "budget", reason: "too much" },
+};
+const lostValue: Signs = { ...failure, mayNeedLongerRecovery: true };
+
+/** Attempts beyond the given ones pass. */
+function play(first: Conditions, signs: readonly Signs[]): Played {
+  return settleWith(first, (index) => signs[index] ?? pass);
+}
+
+function describeEnd({ counted, interference, replaced }: Played): string {
+  if (interference !== null) return `not judged: ${interference.cause}`;
+  const isWarned = replaced.some(({ isExplained }) => !isExplained);
+  return `${counted.signs.hasFailed ? "failed" : "passed"} in ${counted.conditions.clock}${isWarned ? ", warned" : ""}`;
+}
+
+it.each<[string, Conditions, Signs[], string]>([
+  ["a failure with no sign stands", REAL, [failure], "failed in real"],
+  ["an unsupported feature moves its run", VIRTUAL, [unsupported, pass], "passed in real"],
+  ["a process that fails after a move counts", VIRTUAL, [unsupported, failure], "failed in real"],
+  [
+    "a run that cannot move has no verdict",
+    VIRTUAL_ONLY,
+    [unsupported, impossible],
+    "not judged: unsupported feature",
+  ],
+  [
+    "nor has one whose process does not start",
+    VIRTUAL,
+    [unsupported, noStart],
+    "not judged: unsupported feature",
+  ],
+  [
+    "a server that waits for real I/O moves",
+    VIRTUAL,
+    [{ ...failure, mayAwaitRealIo: true }, unsupported, pass],
+    "passed in real",
+  ],
+  [
+    "a server that is only stuck fails",
+    VIRTUAL,
+    [{ ...failure, mayAwaitRealIo: true }, failure],
+    "failed in virtual",
+  ],
+  ["a run over its budget moves", VIRTUAL, [overBudget, pass], "passed in real"],
+  ["without a process, it has no budget", VIRTUAL, [overBudget, impossible, pass], "passed in virtual"],
+  [
+    "but it keeps its limits",
+    VIRTUAL,
+    [{ ...overBudget, hasExceededLimit: true }, impossible],
+    "not judged: budget",
+  ],
+  ["a crash that a process avoids is ours", VIRTUAL, [crash, crash, pass], "passed in real in full"],
+  [
+    "not if the process got less far",
+    VIRTUAL,
+    [crash, crash, { ...pass, operations: 29 }],
+    "not judged: stand-in",
+  ],
+  [
+    "not even after a further repeat",
+    VIRTUAL,
+    [crash, crash, delayed, { ...pass, operations: 29 }],
+    "not judged: stand-in",
+  ],
+  ["a crash on both clocks keeps its report", VIRTUAL, [crash, crash, crash], "failed in virtual"],
+  [
+    "a crash that needs a fault is the node's",
+    VIRTUAL,
+    [{ ...crash, hasFaults: true }, pass],
+    "failed in virtual",
+  ],
+  ["so is one that needs its seed", VIRTUAL, [crash, pass], "failed in virtual"],
+  ["so is one in a storm", VIRTUAL, [{ ...crash, isStorm: true }], "failed in virtual"],
+  ["so is any under --virtual", VIRTUAL_ONLY, [crash], "failed in virtual"],
+  [
+    "an endless loop only silences a process",
+    VIRTUAL,
+    [endlessLoop, { ...failure, mayBeStuck: true }],
+    "failed in virtual",
+  ],
+  ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: stand-in"],
+  [
+    "a storm experiment may cause a failure",
+    REAL,
+    [{ ...failure, hasDelayedMessages: true }, pass],
+    "passed in real, warned",
+  ],
+  ["so may a short recovery", REAL, [lostValue, pass], "passed in real, warned"],
+  [
+    "nodes that still send needed the time",
+    REAL,
+    [lostValue, { ...pass, sendsLate: true }],
+    "passed in real",
+  ],
+  [
+    "a missing reply did not",
+    REAL,
+    [
+      { ...lostValue, hasMissingReply: true },
+      { ...pass, sendsLate: true },
+    ],
+    "passed in real, warned",
+  ],
+  ["an old file is hidden", REAL, [{ ...crash, writtenFile: "log" }, pass], "passed in real, warned"],
+  [
+    "unless the program needs its folder",
+    REAL,
+    [{ ...crash, writtenFile: "log" }, noStart],
+    "not judged: old files",
+  ],
+  [
+    "a carried file leaves no verdict",
+    REAL,
+    [
+      { ...crash, mayCarryFile: true },
+      { ...failure, carriedFile: "n0" },
+    ],
+    "not judged: old files",
+  ],
+  [
+    "a file that no cluster carries is no excuse",
+    REAL,
+    [{ ...crash, mayCarryFile: true }, pass],
+    "failed in real",
+  ],
+  [
+    "a crash beside another cluster is repeated",
+    REAL,
+    [{ ...noStart, hasOverlapped: true }, pass],
+    "passed in real, warned",
+  ],
+  ["a failure under load is repeated", REAL, [delayed, pass], "passed in real, warned"],
+  ["but only once", REAL, [delayed, delayed], "not judged: load"],
+  ["a crash under load is not", REAL, [{ ...crash, wait: "900 ms" }], "failed in real"],
+])("%s", (_, first, signs, end) => {
+  const played = play(first, signs);
+  expect([describeEnd(played), played.attempts.length]).toEqual([end, signs.length]);
+});
+
+it("a pass that got less far says by how much", () => {
+  const { interference } = play(VIRTUAL, [
+    { ...crash, failedAfter: 28_002 },
+    crash,
+    { ...pass, operations: 27_016 },
+  ]);
+  expect(interference?.reason).toBe(
+    "a run as a process passed, but began only 27,016 of the 28,002 operations that led to the failure",
+  );
+});
+
+describe("the next run of a part", () => {
+  it.each<[string, Signs[], boolean, Conditions["clock"]]>([
+    ["follows a first run that needs a feature", [unsupported], true, "real"],
+    ["follows a first run that crashes only in virtual time", [crash, crash], true, "real"],
+    ["does not follow a later run", [unsupported], false, "virtual"],
+    ["does not follow a run that is over its budget", [overBudget], true, "virtual"],
+  ])("%s", (_, signs, isFirstRun, clock) => {
+    expect(getNextConditions(VIRTUAL, play(VIRTUAL, signs), isFirstRun).clock).toBe(clock);
+  });
+
+  it("has a budget again, but no shortcut that a repeat has dropped", () => {
+    expect(getNextConditions(VIRTUAL, play(VIRTUAL, [overBudget, impossible]), true)).toEqual(VIRTUAL);
+    expect(getNextConditions(REAL, play(REAL, [lostValue]), true)).toEqual({
+      ...REAL,
+      hasShortRecovery: false,
+    });
+  });
+});
+
+describe("for any signs", () => {
+  /** Most flags are false, so that the later rows of the table are reached too. */
+  const flag = fc.nat(3).map((number) => number === 0);
+  const rarely = <Value>(value: fc.Arbitrary<Value>) =>
+    fc.tuple(flag, value).map(([isSet, given]) => (isSet ? given : undefined));
+  const anySigns = fc.record<Required<Signs>>({
+    hasFailed: flag.map((isSet) => !isSet),
+    isImpossible: flag,
+    isProven: fc.boolean(),
+    operations: fc.nat(3),
+    failedAfter: rarely(fc.nat(3)),
+    hasCrashed: fc.boolean(),
+    hasSetupFailed: flag,
+    wasStopped: flag,
+    hasExceededLimit: flag,
+    isStorm: flag,
+    mayBeStuck: flag,
+    hasFaults: flag,
+    realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
+    mayAwaitRealIo: flag,
+    hasDelayedMessages: flag,
+    mayNeedLongerRecovery: flag,
+    hasMissingReply: flag,
+    sendsLate: flag,
+    writtenFile: rarely(fc.constant("log")),
+    mayCarryFile: flag,
+    carriedFile: rarely(fc.constant("n0")),
+    hasOverlapped: flag,
+    wait: rarely(fc.constant("900 ms")),
+  });
+  const sequenceLength = TABLE.length + 1;
+  const sequences = fc.sample(
+    fc.tuple(
+      fc.constantFrom(VIRTUAL, VIRTUAL_ONLY, REAL),
+      fc.array(anySigns, { minLength: sequenceLength, maxLength: sequenceLength }),
+    ),
+    2_000,
+  );
+  const games = sequences.map(([first, signs]) => play(first, signs));
+
+  it("each row of the table is asked for in some sequence", () => {
+    for (const { cause, change } of TABLE) {
+      const isAskedFor = games.some(({ requests, attempts }) =>
+        requests.some(
+          (request, index) =>
+            request.cause === cause &&
+            Object.entries(change).every(
+              ([key, value]) => Reflect.get(attempts[index + 1]?.conditions ?? {}, key) === value,
+            ),
+        ),
+      );
+      expect(isAskedFor, `${cause}: ${JSON.stringify(change)}`).toBe(true);
+    }
+  });
+
+  it("attempts end, even if each fails as the first did", () => {
+    for (const [first, [signs = pass]] of sequences) {
+      expect(settleWith(first, () => signs).attempts.length).toBeLessThanOrEqual(sequenceLength);
+    }
+    for (const { next } of games) expect(next).toBeNull();
+  });
+
+  it("no failure disappears without a named cause of ours, or a warning", () => {
+    for (const { requests, counted, replaced, attempts } of games) {
+      const failures = [attempts[0], ...requests.map(({ failed }) => failed)].filter(
+        ({ signs }) => signs.hasFailed,
+      );
+      for (const failed of failures.filter((attempt) => attempt !== counted)) {
+        const replacement = replaced.find((each) => each.failed === failed);
+        expect(replacement).toBeDefined();
+        if (!replacement?.isExplained) continue;
+        // Only a limit of virtual time, or nodes that were seen to need more time, go without a warning.
+        const isMissingTime = replacement.cause === "short recovery" && !failed.signs.hasMissingReply;
+        expect(
+          isMissingTime || ["unsupported feature", "budget", "stand-in"].includes(replacement.cause),
+        ).toBe(true);
+      }
+    }
+  });
+
+  it("a pass excuses a failure only if it got at least as far", () => {
+    for (const { counted, requests } of games.filter((game) => !game.counted.signs.hasFailed)) {
+      for (const { failed } of requests) {
+        expect(counted.signs.operations).toBeGreaterThanOrEqual(failed.signs.failedAfter ?? 0);
+      }
+    }
+  });
+
+  it("load never excuses a crash or a wrong answer", () => {
+    for (const [index, [first, signs]] of sequences.entries()) {
+      const onIdleMachine = signs.map((each) => (each.isProven ? { ...each, wait: undefined } : each));
+      expect(describeEnd(play(first, onIdleMachine))).toBe(describeEnd(games[index] ?? play(first, [])));
+    }
+  });
+
+  it.each([crash, endlessLoop, unsupported, overBudget])(
+    "load never causes a failure, after %j",
+    (inVirtualTime) => {
+      for (const [first, signs] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {
+        const { counted, interference } = settleWith(first, (index, { clock }) =>
+          clock === "virtual"
+            ? inVirtualTime
+            : { ...pass, ...signs[index], isImpossible: false, isProven: false, wait: "900 ms" },
+        );
+        expect(!counted.signs.hasFailed || interference !== null).toBe(true);
+      }
+    },
+  );
+
+  it("an attempt changes one thing", () => {
+    for (const { requests, attempts } of games) {
+      for (const [index, { failed }] of requests.entries()) {
+        const before = { ...failed.conditions, control: null };
+        const after = Object.entries(attempts[index + 1]?.conditions ?? {});
+        expect(after.filter(([key, value]) => Reflect.get(before, key) !== value).length).toBeLessThanOrEqual(
+          1,
+        );
+      }
+    }
+  });
+});

@@ -1,0 +1,110 @@
+/**
+ * Applies the table of attempts to one run. While the attempt that counts has failed, the first unused row whose sign
+ * it shows asks for another attempt. These hold for any signs, and `settle.test.ts` checks them:
+ *
+ * 1. Attempts end, because a run uses each row at most once.
+ * 2. No failure disappears without a named cause of ours, or a warning.
+ * 3. A pass excuses a failure only if it got at least as far.
+ * 4. Load never excuses a crash or a wrong answer, and never causes a failure.
+ * 5. An attempt changes one thing.
+ */
+import type { Attempt, Cause, Conditions, Interference, Signs } from "./attempt.ts";
+import { applyRow, type Conclusion, type Row, TABLE } from "./table.ts";
+
+/** The attempts at a run, in order. Each but the first is the one that `settle` has asked for. */
+export type Attempts<A extends Attempt> = readonly [A, ...A[]];
+
+export interface Settlement<A extends Attempt> {
+  /** The attempt that counts. */
+  readonly counted: A;
+  /** The attempt to make next. The other fields are final once this is null. */
+  readonly next: { readonly cause: Cause; readonly conditions: Conditions } | null;
+  /** The failures that the counted attempt has replaced, in order. */
+  readonly replaced: readonly Replacement<A>[];
+  readonly interference: Interference | null;
+}
+
+export interface Replacement<A extends Attempt> {
+  readonly failed: A;
+  /** The cause that the next attempt did without. */
+  readonly cause: Cause;
+  /** False if the failure may be a bug that shows only at times. The user must then be warned of it. */
+  readonly isExplained: boolean;
+}
+
+/** The answer that a row has got. */
+interface Answer {
+  readonly repeat: Signs;
+  readonly conclusion: Conclusion;
+}
+
+export function settle<A extends Attempt>([first, ...repeats]: Attempts<A>): Settlement<A> {
+  const answers = new Map<Row, Answer>();
+  const replaced: Replacement<A>[] = [];
+  let counted = first;
+  for (const repeat of repeats) {
+    const row = findNextRow(counted, answers);
+    if (row === undefined) throw new Error("settle: no row has asked for this attempt");
+    const conclusion = row.conclude(repeat.signs, counted.signs);
+    answers.set(row, { repeat: repeat.signs, conclusion });
+    if (conclusion !== "replaces") continue;
+    const isExplained = row.isExplained?.(repeat.signs, counted.signs) === true;
+    replaced.push({ failed: counted, cause: row.cause, isExplained });
+    counted = repeat;
+  }
+
+  const row = findNextRow(counted, answers);
+  const next = row === undefined ? null : { cause: row.cause, conditions: applyRow(row, counted) };
+  if (!counted.signs.hasFailed) return settlePass(counted, replaced);
+  return { counted, next, replaced, interference: findInterference(counted, answers) };
+}
+
+function findNextRow(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Row | undefined {
+  return listSuspectRows(counted, answers).find((row) => !answers.has(row));
+}
+
+function listSuspectRows({ signs, conditions }: Attempt, answers: ReadonlyMap<Row, Answer>): readonly Row[] {
+  const isConfirmed = [...answers.values()].some(({ conclusion }) => conclusion === "confirms");
+  return signs.hasFailed && !isConfirmed ? TABLE.filter((row) => row.hasSign(signs, conditions)) : [];
+}
+
+function findInterference(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Interference | null {
+  for (const row of listSuspectRows(counted, answers)) {
+    const answer = answers.get(row);
+    if (answer === undefined || answer.conclusion === "rules out" || row.describe === undefined) continue;
+    return { cause: row.cause, reason: row.describe(counted.signs, answer.repeat) };
+  }
+  return null;
+}
+
+/** A failure that the pass has not reached counts again, but its part is not judged. */
+function settlePass<A extends Attempt>(pass: A, replaced: readonly Replacement<A>[]): Settlement<A> {
+  const { operations = 0 } = pass.signs;
+  const index = replaced.findLastIndex(({ failed }) => (failed.signs.failedAfter ?? 0) > operations);
+  const unreached = replaced[index];
+  if (unreached === undefined) return { counted: pass, next: null, replaced, interference: null };
+  const { failed, cause } = unreached;
+  const repeat = cause === "stand-in" ? "a run as a process" : "a repeat";
+  const counts = `${operations.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
+  const reason = `${repeat} passed, but began only ${counts} operations that led to the failure`;
+  // The later failures belong to the repeat, and still need their warnings.
+  const others = replaced.filter((other) => other !== unreached);
+  return { counted: failed, next: null, replaced: others, interference: { cause, reason } };
+}
+
+/**
+ * Returns the conditions in which the next run of a part begins. It keeps doing without each shortcut that a repeat has
+ * dropped. The first run is the simplest, so if that needs real time for more than its size, the others do too.
+ *
+ * @param start - the conditions in which the settled run began
+ */
+export function getNextConditions(
+  start: Conditions,
+  { counted, replaced }: Settlement<Attempt>,
+  isFirstRun: boolean,
+): Conditions {
+  const hasMoved = counted.conditions.clock !== start.clock;
+  const isOverBudget = replaced.some(({ cause }) => cause === "budget");
+  const clock = isFirstRun && hasMoved && !isOverBudget ? "real" : start.clock;
+  return { ...counted.conditions, clock, control: null, hasBudget: start.hasBudget };
+}

@@ -1,0 +1,114 @@
+/** Reads the signs of an attempt from its evidence and its trace. Only its executor knows the others. */
+import { getTraits } from "@gossip-glomers/diagnostics";
+import {
+  hasTimedOut,
+  involvesClient,
+  type Nanoseconds,
+  type OperationEvent,
+  type Run,
+  type TraceEvent,
+} from "@gossip-glomers/history";
+import { seconds } from "@gossip-glomers/simulator/vocabulary";
+import type { RunOutcome } from "../../run/outcome.ts";
+import type { Challenge } from "../challenges.ts";
+import { gradeFigures } from "../decide.ts";
+import { type Evidence, provesBug } from "../evidence.ts";
+import { hasAnsweredRequest } from "../judge-hard-run.ts";
+import { describeWait, excuseMisses } from "../machine-load.ts";
+import type { Signs } from "./attempt.ts";
+
+export const SHORT_RECOVERY_SECONDS = 1;
+
+/** Returns the signs that need no trace, which are all that a run on Maelstrom has. */
+export function readSigns(challenge: Challenge, evidence: Evidence): Signs {
+  const { run, status, problem, metrics, excusingWait = null, machineLoad = null } = evidence;
+  // A run with a problem has no figures that count, so only that problem needs an explanation.
+  if (problem !== null) {
+    // A valid run has a problem only if a node has broken a rule.
+    const isProven = evidence.isProven === true || status === "valid";
+    return {
+      hasFailed: true,
+      isProven,
+      wait: excusingWait === null ? undefined : describeWait(excusingWait),
+    };
+  }
+  const limits = run === "official" ? gradeFigures(challenge, evidence) : null;
+  if (limits !== null && limits.shortfalls.length > 0) {
+    const wait = excuseMisses(machineLoad, limits.missed, new Map(metrics));
+    return { hasFailed: true, wait: wait === null ? undefined : describeWait(wait) };
+  }
+  // Maelstrom ignores a node after a late reply, and only an idle machine can tell whose fault that was.
+  if (evidence.hasExcusedDelay && machineLoad !== null)
+    return { hasFailed: true, wait: `timers were up to ${Math.ceil(machineLoad.latestMs)} ms late` };
+  return { hasFailed: false };
+}
+
+/** Returns the signs that a run has on either clock. */
+export function readTraceSigns(challenge: Challenge, evidence: Evidence, outcome: RunOutcome): Signs {
+  const { status, problem, stoppedBy, isProven } = evidence;
+  const signs = {
+    ...readSigns(challenge, evidence),
+    operations: listMainRequests(outcome.events).length,
+    hasCrashed: status === "crashed",
+    hasSetupFailed: stoppedBy === "failed setup",
+    wasStopped: stoppedBy === "other error",
+  };
+  if (problem === null) return signs;
+  const failedAfter = countOperationsToFailure(outcome);
+  if (outcome.kind === "crashed") {
+    const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
+    const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
+    // A run that has met a limit of virtual time shows no failure of the node that a repeat would have to reach.
+    return realTimeNeed === undefined ? { ...crash, failedAfter } : { ...crash, realTimeNeed };
+  }
+  const { run, findings } = outcome.judged;
+  return {
+    ...signs,
+    failedAfter,
+    mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
+    hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
+  };
+}
+
+/** Whether a longer recovery may cure a failure. A run that has crashed has not come as far as that. */
+export function mayTimeCure({ problem, isProven, hasFallenSilent }: Evidence, outcome: RunOutcome): boolean {
+  if (problem === null || isProven || hasFallenSilent || outcome.kind === "crashed") return false;
+  return hasAnsweredRequest(outcome.judged.run);
+}
+
+/** Whether a node sent a message to a node or service after a short recovery, and before the final operations. */
+export function sendsLate({ operationEvents, messages }: Run): boolean {
+  const operations = [...operationEvents.values()].filter(({ op }) => op.process !== "nemesis");
+  const finalIndex = operations.findIndex(isFinal);
+  const from = (operations[finalIndex - 1]?.at ?? 0) + seconds(SHORT_RECOVERY_SECONDS);
+  const until = operations[finalIndex]?.at ?? 0;
+  return [...messages.values()].some(
+    (message) => !involvesClient(message) && from < message.at && message.at < until,
+  );
+}
+
+/** Every pass makes the final operations, so it reaches a wrong answer among those. That has no number. */
+function countOperationsToFailure(outcome: RunOutcome): number | undefined {
+  const requests = listMainRequests(outcome.events);
+  const countUntil = (time: Nanoseconds): number => requests.filter(({ at }) => at <= time).length;
+  const exit = outcome.events.find((event) => event.kind === "fault" && event.fault.fault === "exited");
+  if (exit !== undefined) return countUntil(exit.at);
+  if (outcome.kind === "crashed") return requests.length;
+  const times = outcome.judged.findings.filter(provesBug).map(({ at = Number.POSITIVE_INFINITY }) => at);
+  const count = countUntil(Math.min(...times));
+  return count < requests.length ? count : undefined;
+}
+
+function listMainRequests(events: readonly TraceEvent[]): readonly OperationEvent[] {
+  const requests: OperationEvent[] = [];
+  for (const event of events) {
+    if (event.kind !== "op" || event.op.type !== "invoke" || event.op.process === "nemesis") continue;
+    if (isFinal(event)) break;
+    requests.push(event);
+  }
+  return requests;
+}
+
+function isFinal({ op }: OperationEvent): boolean {
+  return op.final === true || op.seekToBeginning === true;
+}

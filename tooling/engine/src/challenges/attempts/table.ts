@@ -1,0 +1,178 @@
+/**
+ * The table of attempts: every reason to repeat a run, to move it to real time, or to withhold its verdict.
+ * "Second attempts" in docs/reference/challenges.md has the same rows, and `settle.ts` applies them.
+ *
+ * A new row needs a correct, public program that fails without it.
+ */
+import type { Attempt, Cause, Conditions, Signs } from "./attempt.ts";
+
+/**
+ * The meaning of a repeat for the failure that it has asked about.
+ *
+ * - `replaces`: the repeat counts instead.
+ * - `confirms`: the failure is the node's own, and no further row applies.
+ * - `rules out`: this row does not explain the failure, but a later one may.
+ * - `leaves open`: the row may explain it. Unless a later repeat replaces the failure, the part is not judged.
+ */
+export type Conclusion = "replaces" | "confirms" | "rules out" | "leaves open";
+
+export interface Row {
+  readonly cause: Cause;
+  /** Whether the cause shows in a failed attempt. */
+  hasSign(failed: Signs, conditions: Conditions): boolean;
+  /** The one condition in which the next attempt differs. */
+  readonly change: Partial<Conditions>;
+  conclude(repeat: Signs, failed: Signs): Conclusion;
+  /** Says why the part is not judged while the sign remains. A row whose repeat always settles the matter has none. */
+  describe?(failed: Signs, repeat: Signs): string;
+  /** Whether a failure that the repeat has replaced needs no warning. By default it gets one. */
+  isExplained?(repeat: Signs, failed: Signs): boolean;
+}
+
+const always = (): boolean => true;
+const replace = (): Conclusion => "replaces";
+
+export const TABLE: readonly Row[] = [
+  {
+    cause: "unsupported feature",
+    hasSign: ({ mayAwaitRealIo }) => mayAwaitRealIo === true,
+    change: { control: "watch for real I/O" },
+    conclude: ({ realTimeNeed }) => (realTimeNeed === undefined ? "rules out" : "replaces"),
+    isExplained: always,
+  },
+  {
+    cause: "unsupported feature",
+    hasSign: ({ realTimeNeed }) => realTimeNeed?.cause === "lack",
+    change: { clock: "real" },
+    conclude: concludeFromMove,
+    describe: describeNeed,
+    isExplained: always,
+  },
+  {
+    cause: "budget",
+    hasSign: ({ realTimeNeed }) => realTimeNeed?.cause === "budget",
+    change: { clock: "real" },
+    conclude: concludeFromMove,
+    describe: describeNeed,
+    isExplained: always,
+  },
+  {
+    // The budget only saves time, so virtual time may still finish a run that could not move.
+    cause: "budget",
+    hasSign: ({ realTimeNeed, hasExceededLimit }, { hasBudget }) =>
+      realTimeNeed?.cause === "budget" && hasBudget && !hasExceededLimit,
+    change: { hasBudget: false },
+    conclude: replace,
+    isExplained: always,
+  },
+  {
+    // Real time cannot repeat a fault or a preemption exactly, so a pass there would only hide the bug.
+    cause: "stand-in",
+    hasSign: (failed, conditions) => isSuspectCrash(failed, conditions) && failed.hasFaults === true,
+    change: { control: "no faults" },
+    conclude: concludeFromCrashControl,
+  },
+  {
+    // To exceed a limit a second time would take as long as the first.
+    cause: "stand-in",
+    hasSign: (failed, conditions) => isSuspectCrash(failed, conditions) && !failed.hasExceededLimit,
+    change: { control: "other seed" },
+    conclude: concludeFromCrashControl,
+  },
+  {
+    cause: "stand-in",
+    hasSign: isSuspectCrash,
+    change: { clock: "real in full" },
+    conclude: concludeFromProcess,
+    describe: (_, { wait }) => `the machine was too busy to check the crash with a process: ${wait}`,
+    // The line that announces the move quotes the crash.
+    isExplained: always,
+  },
+  {
+    cause: "storm experiment",
+    hasSign: ({ hasDelayedMessages }, { looksForStorm }) => hasDelayedMessages === true && looksForStorm,
+    change: { looksForStorm: false },
+    conclude: replace,
+  },
+  {
+    cause: "short recovery",
+    hasSign: ({ mayNeedLongerRecovery }, { hasShortRecovery }) =>
+      mayNeedLongerRecovery === true && hasShortRecovery,
+    change: { hasShortRecovery: false },
+    conclude: replace,
+    isExplained: ({ sendsLate }, { hasMissingReply }) => sendsLate === true && !hasMissingReply,
+  },
+  {
+    cause: "old files",
+    hasSign: ({ writtenFile }, { seesOldFiles }) => writtenFile !== undefined && seesOldFiles,
+    change: { seesOldFiles: false },
+    // A program that starts only in its own folder cannot be kept from the files there.
+    conclude: concludeFromMove,
+    describe: ({ writtenFile }) => describeOldFile(writtenFile),
+  },
+  {
+    cause: "overlap",
+    hasSign: ({ hasOverlapped }, { isAlone }) => hasOverlapped === true && !isAlone,
+    change: { isAlone: true },
+    conclude: replace,
+  },
+  {
+    // The part's first run is the shortest and the easiest.
+    cause: "old files",
+    hasSign: ({ mayCarryFile }) => mayCarryFile === true,
+    change: { control: "first run" },
+    conclude: ({ carriedFile }) => (carriedFile === undefined ? "rules out" : "leaves open"),
+    describe: (_, { carriedFile }) => describeOldFile(carriedFile),
+  },
+  {
+    cause: "load",
+    hasSign: isDueToLoad,
+    change: { isAlone: true },
+    conclude: replace,
+    describe: ({ wait }) => `${wait}`,
+  },
+];
+
+/** Returns the conditions of the attempt that a row asks for. */
+export function applyRow({ change }: Row, failed: Attempt): Conditions {
+  return { ...failed.conditions, control: null, ...change };
+}
+
+/** A program that has started before, and does not start now, says nothing about the failure. */
+function concludeFromMove(repeat: Signs, failed: Signs): Conclusion {
+  const cannotStart = repeat.isImpossible || (repeat.hasSetupFailed && !failed.hasSetupFailed);
+  return cannotStart ? "leaves open" : "replaces";
+}
+
+/** Whether a crash may be due to a stand-in of virtual time, which differs from the real thing in a way unknown to us. */
+function isSuspectCrash(
+  { hasCrashed, isStorm, realTimeNeed }: Signs,
+  { clock, mayMove }: Conditions,
+): boolean {
+  return clock === "virtual" && mayMove && hasCrashed === true && !isStorm && realTimeNeed === undefined;
+}
+
+function concludeFromCrashControl({ hasCrashed }: Signs): Conclusion {
+  return hasCrashed ? "rules out" : "confirms";
+}
+
+/** If the process breaks down too, virtual time has the better report. A process in an endless loop only falls silent. */
+function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
+  if (repeat.isImpossible) return "confirms";
+  const hasBrokenDown = repeat.hasCrashed || (failed.wasStopped && repeat.mayBeStuck);
+  if (!hasBrokenDown) return "replaces";
+  return isDueToLoad(repeat) ? "leaves open" : "confirms";
+}
+
+/** Load only delays, so it never explains a crash or a wrong answer. */
+function isDueToLoad({ wait, isProven }: Signs): boolean {
+  return wait !== undefined && !isProven;
+}
+
+function describeNeed({ realTimeNeed }: Signs): string {
+  return `${realTimeNeed?.reason}`;
+}
+
+function describeOldFile(file: string | undefined): string {
+  return `an earlier run may have left ${file}; keep a node's files in GLOMERS_DATA_DIR`;
+}

@@ -1,0 +1,47 @@
+/** Starts the long runs of a row in real time before the short ones have ended, and knows which have overlapped. */
+import type { PlannedRun } from "@gossip-glomers/engine";
+import type { UnsavedRun } from "../../run/run-and-store.ts";
+import type { Executor, StartOptions } from "./create-executor.ts";
+import { type BackgroundRun, runBeside } from "./run-beside.ts";
+
+export class EarlyRuns {
+  readonly #executor: Executor;
+  readonly #early = new Map<PlannedRun, BackgroundRun<UnsavedRun>>();
+  readonly #running = new Set<PlannedRun>();
+  readonly #overlapped = new Set<PlannedRun>();
+
+  constructor(executor: Executor) {
+    this.#executor = executor;
+  }
+
+  /** Starts a run in the background, once the machine has room for it. */
+  startEarly(planned: PlannedRun, options: StartOptions): void {
+    if (this.#early.has(planned)) return;
+    const run = runBeside(
+      (background) => this.#start(planned, { ...options, background }),
+      this.#executor.hasRoom,
+    );
+    this.#early.set(planned, run);
+  }
+
+  /** Finishes a run that has started early, or else makes it now. */
+  async finish(planned: PlannedRun, options: StartOptions): Promise<UnsavedRun> {
+    return (await this.#early.get(planned)?.claim()) ?? this.#start(planned, options);
+  }
+
+  hasOverlapped(planned: PlannedRun): boolean {
+    return this.#overlapped.has(planned);
+  }
+
+  async cancel(): Promise<void> {
+    await Promise.all([...this.#early.values()].map((run) => run.cancel()));
+    this.#early.clear();
+  }
+
+  #start(planned: PlannedRun, options: StartOptions): Promise<UnsavedRun> {
+    this.#overlapped.delete(planned);
+    this.#running.add(planned);
+    if (this.#running.size > 1) for (const run of this.#running) this.#overlapped.add(run);
+    return this.#executor.start(planned, options).finally(() => this.#running.delete(planned));
+  }
+}

@@ -1,0 +1,78 @@
+/** Loads a row's program, and executes the row's plan with a runner for each clock that it comes to need. */
+import {
+  type Conditions,
+  findRealTimeNeed,
+  getFirstConditions,
+  OptionError,
+  planRuns,
+} from "@gossip-glomers/engine";
+import type { LoadedProcess, Program } from "../../program/program.ts";
+import { createExecutor } from "./create-executor.ts";
+import { type Execution, executePlan, type Row, type Runner } from "./execute-plan.ts";
+import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
+import type { ProgressListener } from "./row-progress.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+import { createVirtualRunner } from "./virtual-runner.ts";
+
+/** @throws {OptionError} if the program or module cannot be started */
+export async function executeRow(
+  task: ChallengeTask,
+  program: Program,
+  context: RowContext,
+  onProgress: ProgressListener,
+): Promise<Execution> {
+  const { row: challenge, isOfficialOnly, overlapsWith } = task;
+  const { directory, waitUntilAlone } = context;
+  const { signal } = context.interruption;
+  const notify = (notice: string) => onProgress({ notice, text: "" });
+  const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
+  const runners: { virtual?: Runner; real?: ProcessRunner } = {};
+
+  function openProcess({ subject, resolved }: LoadedProcess): void {
+    const plan = planRuns(challenge, { isOfficialOnly, isRealTime: true });
+    const executor = createExecutor({ ...task, subject }, resolved, context, onProgress);
+    runners.real = createProcessRunner(
+      { challenge, plan, overlapsWith, waitUntilAlone, signal, notify },
+      executor,
+    );
+  }
+
+  async function load(): Promise<Pick<Row, "conditions" | "moved">> {
+    try {
+      const resolved = await program.load();
+      if (resolved.kind === "bin") openProcess({ subject: task.subject, resolved });
+      else
+        runners.virtual = createVirtualRunner(
+          challenge,
+          createExecutor(task, resolved, context, onProgress),
+          signal,
+        );
+      return { conditions: getFirstConditions(resolved.kind === "bin" ? "real" : "virtual", mayMove) };
+    } catch (error) {
+      const need = findRealTimeNeed(error);
+      if (!mayMove || need === undefined) throw error;
+      openProcess(await program.loadProcess());
+      return { conditions: getFirstConditions("real"), moved: need };
+    }
+  }
+
+  async function openRunner({ clock }: Conditions): Promise<Runner | null> {
+    if (clock === "virtual") return runners.virtual ?? null;
+    if (mayMove && runners.real === undefined)
+      await program.loadProcess().then(openProcess, ignoreFailedBuild);
+    return runners.real ?? null;
+  }
+
+  const plan = planRuns(challenge, { isOfficialOnly });
+  const start = await load();
+  try {
+    return await executePlan({ ...start, plan, openRunner, directory, signal, notify });
+  } finally {
+    await runners.real?.close();
+  }
+}
+
+/** Some programs build only for virtual time, such as Go code that imports `syscall/js`. */
+function ignoreFailedBuild(error: unknown): void {
+  if (!(error instanceof OptionError)) throw error;
+}

@@ -1,0 +1,38 @@
+/** The one loop of second attempts, on our simulator and on Maelstrom: ask the engine's table, run, examine. */
+import {
+  type Attempt,
+  type Attempts,
+  type Cause,
+  type Conditions,
+  type Settlement,
+  settle,
+} from "@gossip-glomers/engine";
+
+/** A second attempt that the table asks for. */
+export interface Repeat<A extends Attempt> {
+  readonly cause: Cause;
+  readonly conditions: Conditions;
+  /** The attempt that counts so far. */
+  readonly failed: A;
+}
+
+/** After an interruption, the attempt that counts may be incomplete. */
+export async function makeAttempts<A extends Attempt>(
+  first: A,
+  repeat: (request: Repeat<A>) => Promise<A>,
+  signal: AbortSignal,
+): Promise<Settlement<A>> {
+  let attempts: Attempts<A> = [first];
+  for (;;) {
+    const settlement = settle(attempts);
+    const { next, counted } = settlement;
+    if (next === null || signal.aborted) return settlement;
+    attempts = [...attempts, await repeat({ ...next, failed: counted })];
+  }
+}
+
+/** Returns the line that announces a repeat for which the other parts must end first. */
+export function describeRepeatAlone(run: string, cause: Cause): string {
+  const circumstance = cause === "load" ? "The machine was too busy for" : "Other parts ran beside";
+  return `${circumstance} the ${run} run, so that is repeated alone.`;
+}

@@ -1,0 +1,159 @@
+/**
+ * Makes attempts in real time. One after another, a row's runs would take minutes, most of them asleep. So hard runs
+ * get a short recovery, and long runs start early. The engine's table repeats a failure that this may have caused.
+ */
+import {
+  type Challenge,
+  type Conditions,
+  examineRun,
+  listRequirements,
+  mayTimeCure,
+  type PlannedRun,
+  readTraceSigns,
+  sendsLate,
+  withLoad,
+} from "@gossip-glomers/engine";
+import { findCarriedFile } from "../../run/carried-files.ts";
+import { watchForCrash } from "../../run/crash-watch.ts";
+import { listFaultNames } from "../../run/fault-options.ts";
+import type { UnsavedRun } from "../../run/run-and-store.ts";
+import type { Executor, StartOptions } from "./create-executor.ts";
+import { EarlyRuns } from "./early-runs.ts";
+import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
+import { describeRepeatAlone } from "./make-attempts.ts";
+import type { Overlap, RowContext } from "./task.ts";
+
+interface ProcessRow extends Pick<RowContext, "waitUntilAlone"> {
+  readonly challenge: Challenge;
+  /** The plan for real time. */
+  readonly plan: readonly PlannedRun[];
+  readonly overlapsWith: Overlap;
+  readonly signal: AbortSignal;
+  /** Prints a line for the user. */
+  notify(line: string): void;
+}
+
+export interface ProcessRunner extends Runner {
+  /** Cancels the runs that have started early. */
+  close(): Promise<void>;
+}
+
+export function createProcessRunner(row: ProcessRow, executor: Executor): ProcessRunner {
+  const { challenge, plan, overlapsWith, signal } = row;
+  const runs = new EarlyRuns(executor);
+  /** Is fixed once it is needed. A file that changes later may be a source that the user has edited. */
+  let hiddenFiles: readonly string[] = [];
+
+  /** A run comes from the plan for virtual time, which has other waits and allows another number of messages. */
+  function adapt(planned: PlannedRun, { clock }: Conditions): PlannedRun {
+    const adapted = plan.find(({ name }) => name === planned.name) ?? planned;
+    return clock === "real in full" ? { ...planned, budget: adapted.budget } : adapted;
+  }
+
+  function toStartOptions({ kind }: PlannedRun, conditions: Conditions): StartOptions {
+    const takesShortcuts = conditions.clock === "real";
+    return {
+      hasShortRecovery: takesShortcuts && conditions.hasShortRecovery && kind === "hard",
+      mayEndEarly: takesShortcuts && conditions.looksForStorm,
+      hiddenFiles: conditions.seesOldFiles ? [] : hiddenFiles,
+    };
+  }
+
+  function startLaterRuns(current: PlannedRun, conditions: Conditions): void {
+    if (overlapsWith === "none" || conditions.isAlone || !conditions.seesOldFiles) return;
+    // Other runs on the machine would distort the figures that a limit applies to.
+    const isSuited = {
+      hard: !conditions.hasShortRecovery,
+      official: listRequirements(challenge).length === 0,
+      "follow-up": false,
+    };
+    for (const later of plan.slice(plan.indexOf(current) + 1)) {
+      if (isSuited[later.kind]) runs.startEarly(later, toStartOptions(later, conditions));
+    }
+  }
+
+  async function attemptRun(position: Position, conditions: Conditions, extra: StartOptions = {}) {
+    const planned = adapt(position.planned, conditions);
+    const unsaved = await runs.finish(planned, { ...toStartOptions(planned, conditions), ...extra });
+    return examine(unsaved, { ...position, planned }, conditions);
+  }
+
+  function examine(unsaved: UnsavedRun, { planned, earlier }: Position, conditions: Conditions): MadeAttempt {
+    const { outcome, machineLoad } = unsaved.run;
+    const evidence = withLoad(examineRun(challenge, planned, unsaved.run), outcome, machineLoad);
+    const isBesideRows = overlapsWith === "other rows" && !conditions.isAlone;
+    const isShort = toStartOptions(planned, conditions).hasShortRecovery === true;
+    const signs = {
+      ...readTraceSigns(challenge, evidence, outcome),
+      hasOverlapped: isBesideRows || runs.hasOverlapped(planned),
+      sendsLate:
+        planned.kind === "hard" && !isShort && outcome.kind === "judged" && sendsLate(outcome.judged.run),
+    };
+    const attempt = { ...unsaved, planned, evidence, conditions, signs };
+    if (evidence.problem === null) return attempt;
+
+    const [writtenFile] = executor.listWrittenFiles();
+    const hasCandidates = (isFirstRun: boolean): boolean =>
+      executor.listCandidateFiles(isFirstRun).length > 0;
+    // A port in use keeps a node from starting. Once it has started, only a shared file can silence it.
+    const isOwnSilence =
+      evidence.hasFallenSilent === true && writtenFile === undefined && !hasCandidates(false);
+    const signsOfProblem = {
+      hasDelayedMessages: outcome.kind === "judged" && outcome.hasDelayedMessages === true,
+      mayNeedLongerRecovery: isShort && mayTimeCure(evidence, outcome),
+      // Other rows keep writing files, so those can be hidden only once the row is alone.
+      writtenFile: isBesideRows ? undefined : writtenFile,
+      hasOverlapped: signs.hasOverlapped && !isOwnSilence,
+      mayCarryFile: plan[0]?.kind === "hard" && hasCandidates(earlier.length === 0),
+    };
+    return { ...attempt, signs: { ...signs, ...signsOfProblem } };
+  }
+
+  /** Ends at the first sign of a crash. */
+  async function checkCrash(position: Position, conditions: Conditions, failed: MadeAttempt) {
+    // Under a fault, a correct node may leave a request unanswered too.
+    const endsAtTimeout = failed.signs.wasStopped === true && listFaultNames(failed.run.options).length === 0;
+    const crashWatch = watchForCrash({ hasIdleCore: executor.hasRoom, endsAtTimeout });
+    const attempt = await attemptRun(position, conditions, { crashWatch }).finally(crashWatch.stop);
+    if (!crashWatch.signal.aborted) return attempt;
+    const isProven = attempt.signs.isProven === true || crashWatch.hasSetupStalled();
+    return { ...attempt, signs: { ...attempt.signs, hasCrashed: true, isProven } };
+  }
+
+  async function lookForCarriedFile({ earlier }: Position, conditions: Conditions, failed: MadeAttempt) {
+    const [planned = failed.planned] = plan;
+    const carriedFile = await findCarriedFile(executor.listCandidateFiles(earlier.length === 0), async () => {
+      const probe = await attemptRun({ planned, earlier }, { ...conditions, clock: "real" });
+      probe.close();
+      return probe.evidence.problem !== null && !signal.aborted;
+    });
+    return {
+      ...failed,
+      conditions,
+      signs: { hasFailed: carriedFile !== null, carriedFile: carriedFile ?? undefined },
+    };
+  }
+
+  return {
+    begin(position, conditions) {
+      executor.follow(position.planned, position.earlier);
+      // Most failures show in the first run, which stays alone so that they need no repeat.
+      if (position.earlier.length > 0) startLaterRuns(adapt(position.planned, conditions), conditions);
+      return attemptRun(position, conditions);
+    },
+    async repeat(position, { cause, conditions, failed }) {
+      await runs.cancel();
+      if (cause === "load" || (cause === "overlap" && overlapsWith === "other rows")) {
+        row.notify(describeRepeatAlone(position.planned.name, cause));
+        await row.waitUntilAlone();
+        if (signal.aborted) return { ...failed, conditions };
+      }
+      executor.follow(position.planned, position.earlier);
+      if (conditions.control === "first run") return lookForCarriedFile(position, conditions, failed);
+      if (cause === "stand-in") return checkCrash(position, conditions, failed);
+      if (cause === "old files") hiddenFiles = executor.listWrittenFiles();
+      return attemptRun(position, conditions);
+    },
+    close: () => runs.cancel(),
+  };
+}

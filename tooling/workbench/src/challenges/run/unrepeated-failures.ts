@@ -1,0 +1,117 @@
+/** A repeat erases no failure. One that does not recur is stored, and gets a warning. */
+import { type Cause, type Challenge, decide, type Evidence } from "@gossip-glomers/engine";
+import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
+import { displayPath } from "../../files.ts";
+import { describeRun } from "../../result/describe-run.ts";
+import type { ExecutedRun, MadeAttempt } from "./execute-plan.ts";
+
+const DATA_DIR_ADVICE = "GLOMERS_DATA_DIR is a folder that no other run uses.";
+
+type Failure = Pick<ResultFinding, "kind" | "headline">;
+
+/** A failed attempt that a repeat has replaced. */
+interface EarlierFailure extends Failure {
+  readonly run: string;
+  readonly cause: Cause;
+  /** An old file that the repeat did not see, as the user would write it. */
+  readonly file?: string | undefined;
+  /** Stores the attempt unless that is done, and returns its folder as the user would write it. */
+  readonly keep: () => string | null;
+}
+
+/** Stores the attempts whose failures the shown run does not have, and returns their warnings. */
+export function keepReplacedRuns(
+  challenge: Challenge,
+  runs: readonly ExecutedRun[],
+  shown: ExecutedRun,
+  directory: string,
+): readonly ResultFinding[] {
+  const replaced = runs.flatMap((run) => run.unexplained);
+  if (replaced.length === 0) return [];
+  function describeFailure({ run, evidence }: MadeAttempt): Failure {
+    const isOwnFinding = evidence.problem !== null && evidence.breach === undefined;
+    const finding = isOwnFinding ? describeRun(run, null, directory).findings[0] : undefined;
+    return finding ?? describeShortfall(challenge, evidence);
+  }
+  const failures = replaced.map(({ failed, cause }) => ({
+    ...describeFailure(failed),
+    run: failed.planned.name,
+    cause,
+    file: failed.signs.writtenFile && displayPath(failed.signs.writtenFile, directory),
+    keep: () => displayPath(failed.save(), directory),
+  }));
+  return keepUnrepeated(failures, shown.signs.hasFailed ? describeFailure(shown) : null);
+}
+
+/** Describes a failure that has no finding, such as a missed limit, or any failure on Maelstrom. */
+export function describeShortfall(challenge: Challenge, evidence: Evidence): Failure {
+  const { run, problem, breach } = evidence;
+  const shortfalls = run === "official" ? decide(challenge, [evidence]).shortfalls : [];
+  const text = shortfalls.join("; ") || (problem ?? "a late reply");
+  return { kind: "disqualified", headline: breach?.headline ?? `${text}.` };
+}
+
+/**
+ * Keeps the run of each failure that has not recurred, and returns a warning for it.
+ *
+ * @param final - the failure that counts, or null if the row has passed
+ */
+export function keepUnrepeated(
+  failures: readonly EarlierFailure[],
+  final: Failure | null,
+): readonly ResultFinding[] {
+  const unrepeated = failures.filter(({ run, kind }, index) => {
+    const repeats = failures.slice(index + 1).filter((later) => later.run === run);
+    return [...repeats, final].every((later) => later?.kind !== kind);
+  });
+  return unrepeated.map((failure) => {
+    const { run, cause, keep } = failure;
+    const { circumstance, explanation } = describeCause(failure);
+    // A repeat that fails may end before it reaches the earlier failure, so it says nothing about that.
+    const headline =
+      final === null
+        ? `The ${run} run had a failure that did not recur ${circumstance}.`
+        : `An earlier attempt failed too, in the ${run} run.`;
+    const store = keep();
+    const sentences = [
+      `The failure: ${failure.headline}`,
+      ...(final === null ? [`Either ${explanation}, or a bug shows only at times.`] : []),
+      ...(cause === "overlap" || cause === "old files" ? [DATA_DIR_ADVICE] : []),
+      ...(store === null ? [] : [`The run is in ${store}`]),
+    ];
+    return {
+      ...describeMessage("unrepeated-failure", headline),
+      severity: "warning",
+      cause: sentences.join(" "),
+    };
+  });
+}
+
+function describeCause({ cause, file }: EarlierFailure): {
+  readonly circumstance: string;
+  readonly explanation: string;
+} {
+  switch (cause) {
+    case "short recovery":
+      return {
+        circumstance: "with the full recovery",
+        explanation: "the nodes need more than a second to recover, as Maelstrom allows",
+      };
+    case "storm experiment":
+      return {
+        circumstance: "on an undisturbed network",
+        explanation: "glomers caused it, by holding back repeated messages to look for a storm",
+      };
+    case "overlap":
+      return {
+        circumstance: "when it ran alone",
+        explanation: "runs share a file, a port or the processors",
+      };
+    case "old files":
+      return { circumstance: `without ${file}`, explanation: "runs share a file" };
+    case "load":
+      return { circumstance: "in a repeat", explanation: "the busy machine delayed the nodes" };
+    default:
+      return { circumstance: "in real time", explanation: "virtual time caused it" };
+  }
+}

@@ -1,0 +1,88 @@
+/** Makes attempts in virtual time, and the controls that ask whether virtual time itself has caused a failure. */
+import {
+  type Challenge,
+  type Conditions,
+  examineRun,
+  getStatus,
+  readTraceSigns,
+  type Signs,
+} from "@gossip-glomers/engine";
+import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
+import { watchForCrash } from "../../run/crash-watch.ts";
+import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
+import { type CompletedRun, type RunControls, runForVerdict } from "../../run/run-test.ts";
+import { type Test, vary } from "../../run/test.ts";
+import type { Executor } from "./create-executor.ts";
+import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
+
+export function createVirtualRunner(challenge: Challenge, executor: Executor, signal: AbortSignal): Runner {
+  async function begin({ planned, earlier }: Position, conditions: Conditions): Promise<MadeAttempt> {
+    executor.follow(planned, earlier);
+    const unsaved = await executor.start(planned, { hasBudget: conditions.hasBudget });
+    const { subject, options, outcome } = unsaved.run;
+    const evidence = examineRun(challenge, planned, unsaved.run);
+    const signs = readTraceSigns(challenge, evidence, outcome);
+    const attempt = { ...unsaved, planned, evidence, conditions, signs };
+    if (!signs.hasFailed) return attempt;
+
+    const hasFaults =
+      listFaultNames(options).length > 0 || outcome.events.some(({ kind }) => kind === "preempt");
+    const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;
+    const mayHideRealIo = subject.kind === "guest" && subject.runtime.mayHideRealIo;
+    const mayAwaitRealIo = mayHideRealIo && isComplete && signs.mayBeStuck === true;
+    return { ...attempt, signs: { ...signs, hasFaults, mayAwaitRealIo } };
+  }
+
+  return {
+    begin,
+    async repeat(position, { conditions, failed }) {
+      if (conditions.control === null) return begin(position, conditions);
+      return { ...failed, conditions, signs: await runControl(conditions, failed, signal) };
+    },
+  };
+}
+
+async function runControl(
+  { control }: Conditions,
+  { run, signs }: MadeAttempt,
+  signal: AbortSignal,
+): Promise<Signs> {
+  if (control === "watch for real I/O") {
+    const { outcome } = await runForVerdict(vary(run, {}), {
+      signal,
+      stopsAtRealIo: true,
+      mutesOutput: true,
+    });
+    const realTimeNeed = outcome.kind === "crashed" ? outcome.realTimeNeed : undefined;
+    return { ...signs, realTimeNeed, failedAfter: undefined };
+  }
+  const calmTest = withoutFaultsOrPreemption(run);
+  if (control === "other seed")
+    return checkForCrash(vary(calmTest, { seed: run.seed === 1 ? 2 : 1 }), signal);
+  // With the baseline, messages keep their latencies and clients their order, so the control cannot pass by luck.
+  const { events } = run.outcome;
+  const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
+  return checkForCrash(calmTest, signal, { baseline });
+}
+
+function withoutFaultsOrPreemption(run: CompletedRun): Test {
+  const { options } = run;
+  return vary(run, { options: { ...withoutFaults(options, listFaultNames(options)), preemptMs: 0 } });
+}
+
+async function checkForCrash(
+  test: Test,
+  interruption: AbortSignal,
+  controls: RunControls = {},
+): Promise<Signs> {
+  const crashWatch = watchForCrash();
+  const signal = AbortSignal.any([interruption, crashWatch.signal]);
+  const { outcome } = await runForVerdict(test, {
+    ...controls,
+    signal,
+    trace: crashWatch,
+    mutesOutput: true,
+  });
+  const hasCrashed = getStatus(outcome) === "crashed";
+  return { hasFailed: hasCrashed, hasCrashed };
+}

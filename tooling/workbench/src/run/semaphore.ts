@@ -1,0 +1,31 @@
+/** Returns the permits that were acquired. */
+type Release = () => void;
+
+/** A counting semaphore that is first in, first out, so that small requests cannot starve a large one. */
+export class Semaphore {
+  #free: number;
+  readonly #queue: { readonly count: number; readonly grant: (release: Release) => void }[] = [];
+
+  constructor(permits: number) {
+    this.#free = permits;
+  }
+
+  acquire(count: number): Promise<Release> {
+    return new Promise((grant) => {
+      this.#queue.push({ count, grant });
+      this.#serveQueue();
+    });
+  }
+
+  #serveQueue(): void {
+    for (let next = this.#queue[0]; next !== undefined && next.count <= this.#free; next = this.#queue[0]) {
+      const { count, grant } = next;
+      this.#queue.shift();
+      this.#free -= count;
+      grant(() => {
+        this.#free += count;
+        this.#serveQueue();
+      });
+    }
+  }
+}
