@@ -9,7 +9,6 @@ export {
   type Attempt,
   type Cause,
   type Conditions,
-  type Control,
   getFirstConditions,
   type Interference,
   type Signs,
@@ -22,6 +21,7 @@ export {
   SHORT_RECOVERY_SECONDS,
   sendsLate,
 } from "./challenges/attempts/signs.ts";
+export { ATTEMPT_TABLE } from "./challenges/attempts/table.ts";
 export { type Breach, findBreach } from "./challenges/breach.ts";
 export * from "./challenges/challenges.ts";
 export { decide, findNextRun, type Verdict } from "./challenges/decide.ts";

@@ -1,10 +1,19 @@
-/** This test is not quick only so that an edit of the page does not repeat the quick tests. */
+/** These tests are not quick only so that an edit of the page does not repeat the quick tests. */
 import { readFileSync } from "node:fs";
-import { CHALLENGES } from "@gossip-glomers/engine/data";
+import { ATTEMPT_TABLE, CHALLENGES } from "@gossip-glomers/engine/data";
 import { expect, it } from "vitest";
 
+const page = readFileSync(new URL("../../../docs/reference/challenges.md", import.meta.url), "utf8");
+
 it("docs/reference/challenges.md has the options of every official run", () => {
-  const page = readFileSync(new URL("../../../docs/reference/challenges.md", import.meta.url), "utf8");
   const official = CHALLENGES.filter(({ limit }) => limit !== null);
   expect(page).toContain(official.map(({ id, args }) => `| ${id} | \`${args}\` |`).join("\n"));
+});
+
+it("docs/reference/challenges.md has the rows of the table of attempts, in their order", () => {
+  const [, section = ""] = page.split("## Second attempts");
+  const rows = [...section.matchAll(/^\| (\d+) \| (.+?) \|/gm)].map(
+    ([, number, cause]) => `${number} ${cause}`,
+  );
+  expect(rows).toEqual(ATTEMPT_TABLE.map(({ cause }, index) => `${index + 1} ${cause}`));
 });

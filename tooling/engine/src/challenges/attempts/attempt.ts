@@ -13,7 +13,7 @@ export type Cause =
   | "load";
 
 /** An experiment that only asks about a failure. The conditions of later attempts do not inherit it. */
-export type Control = "watch for real I/O" | "no faults" | "other seed" | "first run";
+type Control = "watch for real I/O" | "no faults" | "other seed" | "first run";
 
 export interface Conditions {
   /** A run that is `real in full` has every wait of virtual time, and none of the shortcuts below. */

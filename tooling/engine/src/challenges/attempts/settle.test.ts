@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { type Conditions, getFirstConditions, type Signs } from "./attempt.ts";
 import { type Played, settleWith } from "./attempts.fixture.ts";
 import { getNextConditions } from "./settle.ts";
-import { TABLE } from "./table.ts";
+import { ATTEMPT_TABLE } from "./table.ts";
 
 const VIRTUAL = getFirstConditions("virtual", true);
 const VIRTUAL_ONLY = getFirstConditions("virtual");
@@ -223,7 +223,7 @@ describe("for any signs", () => {
     hasOverlapped: flag,
     wait: rarely(fc.constant("900 ms")),
   });
-  const sequenceLength = TABLE.length + 1;
+  const sequenceLength = ATTEMPT_TABLE.length + 1;
   const sequences = fc.sample(
     fc.tuple(
       fc.constantFrom(VIRTUAL, VIRTUAL_ONLY, REAL),
@@ -234,7 +234,7 @@ describe("for any signs", () => {
   const games = sequences.map(([first, signs]) => play(first, signs));
 
   it("each row of the table is asked for in some sequence", () => {
-    for (const { cause, change } of TABLE) {
+    for (const { cause, change } of ATTEMPT_TABLE) {
       const isAskedFor = games.some(({ requests, attempts }) =>
         requests.some(
           (request, index) =>

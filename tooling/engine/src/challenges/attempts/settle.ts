@@ -9,7 +9,7 @@
  * 5. An attempt changes one thing.
  */
 import type { Attempt, Cause, Conditions, Interference, Signs } from "./attempt.ts";
-import { applyRow, type Conclusion, type Row, TABLE } from "./table.ts";
+import { ATTEMPT_TABLE, applyRow, type Conclusion, type Row } from "./table.ts";
 
 /** The attempts at a run, in order. Each but the first is the one that `settle` has asked for. */
 export type Attempts<A extends Attempt> = readonly [A, ...A[]];
@@ -65,7 +65,7 @@ function findNextRow(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Row |
 
 function listSuspectRows({ signs, conditions }: Attempt, answers: ReadonlyMap<Row, Answer>): readonly Row[] {
   const isConfirmed = [...answers.values()].some(({ conclusion }) => conclusion === "confirms");
-  return signs.hasFailed && !isConfirmed ? TABLE.filter((row) => row.hasSign(signs, conditions)) : [];
+  return signs.hasFailed && !isConfirmed ? ATTEMPT_TABLE.filter((row) => row.hasSign(signs, conditions)) : [];
 }
 
 function findInterference(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Interference | null {

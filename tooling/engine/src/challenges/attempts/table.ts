@@ -1,5 +1,5 @@
 /**
- * The table of attempts: every reason to repeat a run, to move it to real time, or to withhold its verdict.
+ * The table of attempts: every reason to repeat a run, to move it to real time, or to leave it not judged.
  * "Second attempts" in docs/reference/challenges.md has the same rows, and `settle.ts` applies them.
  *
  * A new row needs a correct, public program that fails without it.
@@ -32,7 +32,7 @@ export interface Row {
 const always = (): boolean => true;
 const replace = (): Conclusion => "replaces";
 
-export const TABLE: readonly Row[] = [
+export const ATTEMPT_TABLE: readonly Row[] = [
   {
     cause: "unsupported feature",
     hasSign: ({ mayAwaitRealIo }) => mayAwaitRealIo === true,

@@ -16,10 +16,10 @@ function result(last?: ChallengeResult): RowResult {
 }
 
 const invalid: Partial<Evidence> = { status: "invalid", problem: "invalid" };
-const excusingWait = { waitedMs: 900, withinMs: 5000 };
+const interference = { cause: "load", reason: "the run waited for a processor for 900 of 5000 ms" } as const;
 const passed = result(createResult(row, {}));
 const failed = result(createResult(row, invalid));
-const inconclusive = result(createResult(row, { ...invalid, excusingWait }));
+const inconclusive = result(createResult(row, { ...invalid, interference }));
 const notRun = result();
 const open: RowResult = { outcome: "not solved", row: getChallenge("1"), reason: "no packages/echo" };
 
