@@ -11,7 +11,7 @@ it("docs/reference/challenges.md has the options of every official run", () => {
 });
 
 it("docs/reference/challenges.md has the rows of the table of attempts, in their order", () => {
-  const [, section = ""] = page.split("## Second attempts");
+  const section = page.slice(page.indexOf("## Second attempts"), page.indexOf("### Busy machines"));
   const rows = [...section.matchAll(/^\| (\d+) \| (.+?) \|/gm)].map(
     ([, number, cause]) => `${number} ${cause}`,
   );
