@@ -56,7 +56,7 @@ export function listProjectFiles(
       const kind = entry.name.startsWith(".") ? "other" : classifyEntry(entry, path, root);
       if (kind === "other" || (!withIgnored && isIgnored(path, kind, ignoreFiles) && !isTracked(path)))
         continue;
-      if (kind === "file") files.push(relative(root, path));
+      if (kind === "file") files.push(toRelativePath(root, path));
       else if (folders.length < MAX_FOLDERS) folders.push({ path, inherited: ignoreFiles });
       else onSkipped?.();
     }
@@ -92,10 +92,17 @@ function classifyEntry(entry: Dirent, path: string, root: string): "file" | "fol
 /** @param ignoreFiles - the nearest first, because it overrides the others */
 function isIgnored(path: string, kind: "file" | "folder", ignoreFiles: readonly IgnoreFile[]): boolean {
   for (const { folder, patterns } of ignoreFiles) {
-    const { ignored, unignored } = patterns.test(relative(folder, path) + (kind === "folder" ? "/" : ""));
+    const { ignored, unignored } = patterns.test(
+      toRelativePath(folder, path) + (kind === "folder" ? "/" : ""),
+    );
     if (ignored || unignored) return ignored;
   }
   return false;
+}
+
+/** Node's `relative` normalises both paths, which is slow in a scan of thousands of files. */
+function toRelativePath(folder: string, path: string): string {
+  return path.startsWith(`${folder}/`) ? path.slice(folder.length + 1) : relative(folder, path);
 }
 
 /** Returns those above `root` in its repository. If they ignore `root` itself, it is a project of its own. */

@@ -1,8 +1,7 @@
 /** Asks Git which files it tracks. A pattern in `.gitignore` does not apply to those. */
 import { spawnSync } from "node:child_process";
 import { statSync } from "node:fs";
-import { join } from "node:path";
-import { listAncestors } from "../../files.ts";
+import { dirname, join } from "node:path";
 
 const TIMEOUT_MS = 10_000;
 
@@ -22,7 +21,10 @@ export function listTrackedPaths(folder: string, repository: string): ReadonlySe
     maxBuffer: Number.POSITIVE_INFINITY,
   });
   const files = status === 0 ? stdout.split("\0") : [];
-  const paths = new Set(files.flatMap((file) => listAncestors(join(folder, file))));
+  const paths = new Set<string>();
+  for (const file of files) {
+    for (let path = join(folder, file); !paths.has(path); path = dirname(path)) paths.add(path);
+  }
   cache.set(folder, { indexTimeMs, paths });
   return paths;
 }

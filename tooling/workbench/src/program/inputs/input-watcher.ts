@@ -81,7 +81,7 @@ export class InputWatcher {
       }
       const folders = own.folders.flatMap((folder) => disk.listFiles(folder).folders);
       for (const folder of folders.filter((path) => !isWithin(path, scope.store))) sentinels.add(folder);
-      for (const file of own.data) data.add(file);
+      for (const file of own.listData()) data.add(file);
     }
     this.#sentinels = [...sentinels];
     this.#dataFiles = [...data];

@@ -29,7 +29,7 @@ export interface OwnInputs {
   /** The sources of other nodes in the same folders. */
   readonly neighbours: readonly string[];
   /** The other files that Git does not ignore. A build or a command line writes such files, so it has only those that it names. */
-  readonly data: readonly string[];
+  listData(): readonly string[];
   /** The folders in which a new file would count too. A compiled executable has none. */
   readonly folders: readonly string[];
 }
@@ -61,12 +61,14 @@ export function selectOwnInputs(inputs: Inputs, scope: InputScope, disk: DiskCac
   if (!isCommand && statIfPresent(path)?.isDirectory() !== true) code.add(path);
 
   const folders = inputs.folders.includes(codeRoot) ? [codeRoot, ...dependencies] : dependencies;
-  const workspaceFiles = isGo ? inputs.files.filter((file) => file.endsWith("/go.work")) : [];
-  const others = isCommand ? commandFiles : folders.flatMap((folder) => [...disk.listUnignored(folder)]);
   const isData = (file: string): boolean =>
     !code.has(file) && !neighbours.includes(file) && !isWithin(file, store) && !BY_PRODUCTS.test(file);
-  const data = [...workspaceFiles, ...others].filter(isData).slice(0, MAX_DATA_FILES);
-  return { code: [...code], neighbours, data, folders };
+  function listData(): readonly string[] {
+    const workspaceFiles = isGo ? inputs.files.filter((file) => file.endsWith("/go.work")) : [];
+    const others = isCommand ? commandFiles : folders.flatMap((folder) => [...disk.listUnignored(folder)]);
+    return [...workspaceFiles, ...others].filter(isData).slice(0, MAX_DATA_FILES);
+  }
+  return { code: [...code], neighbours, listData, folders };
 }
 
 /** Returns the entries of other nodes that no code imports, and the rest of their Go packages. */
