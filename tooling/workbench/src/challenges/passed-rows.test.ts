@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { CHALLENGES, gradeRun, type MetricName } from "@gossip-glomers/engine";
 import type { RowResult } from "@gossip-glomers/report/terminal";
@@ -6,7 +6,14 @@ import { afterEach, beforeEach, describe, expect, it } from "vitest";
 import { createTempDirectory } from "../../test/glomers.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
-import { addOlderDigests, classifyPasses, listFailures, listPasses, recordResults } from "./passed-rows.ts";
+import {
+  addOlderDigests,
+  classifyPasses,
+  listFailures,
+  listPasses,
+  listUnchangedRows,
+  recordResults,
+} from "./passed-rows.ts";
 import { createStoredLookup } from "./stored-baseline.ts";
 
 let root: ReturnType<typeof createTempDirectory>;
@@ -84,6 +91,38 @@ describe("a pass", () => {
     const later = await edit("old");
     expect(later.olderDigests.size).toBe(0);
     expect(listPassedRows(later).current).toEqual(["3a", "3b"]);
+  });
+
+  it("of release a22059f72 counts until a named file changes, before and after a run has replaced its digests", async () => {
+    const { store, edit } = createFolder("broadcast");
+    const write = (name: string, text: string) => writeFileSync(join(store, "..", name), text);
+    // That release also searched a script that the program does not load.
+    write("tool.py", 'open("tool.csv")');
+    write("tool.csv", "");
+    write("table.csv", "");
+    const read = () => edit('open("table.csv")');
+    const old = (await read()).digestAllCode();
+    expect(old.namedDigest).not.toBe((await read()).namedDigest);
+    const pass = {
+      row: "3a",
+      code: old.codeDigest,
+      digestMethod: "inputs",
+      inputs: old.digest,
+      namedInputs: old.namedDigest,
+    };
+    writeFileSync(join(store, "passed.json"), JSON.stringify({ "../node.py": [pass] }));
+
+    for (const method of ["inputs", "reachable-inputs"]) {
+      expect(listPasses((await read()).scope)[0]?.digestMethod).toBe(method);
+      expect(listUnchangedRows(await read())).toContain("3a");
+      write("report.html", "");
+      expect(listPassedRows(await read()).current).toContain("3a");
+      write("table.csv", "edited");
+      expect(listPassedRows(await read()).outdated).toContain("3a");
+      write("table.csv", "");
+      rmSync(join(store, "../report.html"));
+      recordResults(await read(), [createResult("3b", "passed")]);
+    }
   });
 
   it("of an older release still counts, until the code changes after the next run", async () => {

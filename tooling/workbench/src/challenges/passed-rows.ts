@@ -14,7 +14,7 @@ import type { RowResult } from "@gossip-glomers/report/terminal";
 import { writeOutputFile } from "../files.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
-import type { InputSnapshot } from "../program/inputs/snapshot.ts";
+import type { Digests, InputSnapshot } from "../program/inputs/snapshot.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
 
 const FILE_NAME = "passed.json";
@@ -23,7 +23,10 @@ const FILE_NAME = "passed.json";
 const FAILURES_KEY = "/failed";
 
 /** Marks a pass whose `code` is the `codeDigest` of a snapshot. */
-const DIGEST_METHOD = "inputs";
+const DIGEST_METHOD = "reachable-inputs";
+
+/** Marks a pass of release a22059f72, whose digests are those of `digestAllCode`. */
+const ALL_CODE_METHOD = "inputs";
 
 export interface Pass {
   readonly row: string;
@@ -71,9 +74,7 @@ export async function addOlderDigests(
   snapshot: InputSnapshot,
   passes: readonly Pass[],
 ): Promise<InputSnapshot> {
-  const hasOlderPass = passes.some(
-    ({ code, digestMethod }) => code !== null && digestMethod !== DIGEST_METHOD,
-  );
+  const hasOlderPass = passes.some((pass) => pass.code !== null && !isFromSnapshot(pass));
   return hasOlderPass ? { ...snapshot, olderDigests: await computeOlderDigests(snapshot.scope) } : snapshot;
 }
 
@@ -89,8 +90,9 @@ export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot 
  */
 function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
   if (hasSameInputs(pass, snapshot)) return true;
-  const knowsInputs = pass.inputs !== undefined && snapshot.digest !== null;
-  if (knowsInputs && pass.namedInputs !== snapshot.namedDigest) return false;
+  const { digest, namedDigest } = selectDigests(pass, snapshot);
+  const knowsInputs = pass.inputs !== undefined && digest !== null;
+  if (knowsInputs && pass.namedInputs !== namedDigest) return false;
   return pass.code === null || hasSameCode(pass, snapshot);
 }
 
@@ -105,10 +107,7 @@ export function recordResults(snapshot: InputSnapshot, results: readonly RowResu
   const passesByProgram = new Map(readPasses(scope.store));
   const stored = passesByProgram.get(getKey(scope)) ?? [];
   const digest = { code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
-  // An older pass of this code gets the new digest. So does one of unknown code, which counts until the next change.
-  let passes = stored.map((pass) =>
-    pass.code === null || hasSameCode(pass, snapshot) ? { ...pass, ...digest } : pass,
-  );
+  let passes = stored.map((pass) => upgradePass(pass, snapshot));
   const isReplaced = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
   for (const result of results) {
     const row = result.row.id;
@@ -138,6 +137,16 @@ export function recordResults(snapshot: InputSnapshot, results: readonly RowResu
   writeOutputFile({ flag: "--store", path: join(scope.store, FILE_NAME) }, `${JSON.stringify(record)}\n`);
 }
 
+/** An older pass of this code gets the new digests. So does one of unknown code, which counts until the next change. */
+function upgradePass(pass: Pass, snapshot: InputSnapshot): Pass {
+  if (pass.code !== null && !hasSameCode(pass, snapshot)) return pass;
+  const upgraded = { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
+  if (pass.digestMethod !== ALL_CODE_METHOD || pass.inputs === undefined) return upgraded;
+  if (!isCurrent(pass, snapshot)) return pass;
+  const inputs = hasSameInputs(pass, snapshot) ? snapshot.processDigest : pass.inputs;
+  return { ...upgraded, inputs: inputs ?? undefined, namedInputs: snapshot.namedDigest ?? undefined };
+}
+
 function updateFailures(
   stored: readonly Failure[],
   { scope, codeDigest }: InputSnapshot,
@@ -165,15 +174,25 @@ function hasSameSettings(result: Pass | Failure, { args, env }: Subject): boolea
   return isDeepStrictEqual([result.args, result.env], [args, env]);
 }
 
-function hasSameInputs({ inputs }: Pass, { digest, processDigest }: InputSnapshot): boolean {
-  return digest !== null && (inputs === digest || inputs === processDigest);
+function isFromSnapshot({ digestMethod }: Pass | Failure): boolean {
+  return digestMethod === DIGEST_METHOD || digestMethod === ALL_CODE_METHOD;
 }
 
-function hasSameCode(
-  { code, digestMethod }: Pass | Failure,
-  { codeDigest, olderDigests }: InputSnapshot,
-): boolean {
-  if (digestMethod === DIGEST_METHOD) return code === codeDigest;
+/** Returns the digests by the method that made those of a result. */
+function selectDigests({ digestMethod }: Pass | Failure, snapshot: InputSnapshot): Digests {
+  return digestMethod === ALL_CODE_METHOD ? snapshot.digestAllCode() : snapshot;
+}
+
+function hasSameInputs(pass: Pass, snapshot: InputSnapshot): boolean {
+  if (snapshot.digest === null || pass.inputs === undefined) return false;
+  const { digest, processDigest } = selectDigests(pass, snapshot);
+  return pass.inputs === digest || pass.inputs === processDigest;
+}
+
+function hasSameCode(result: Pass | Failure, snapshot: InputSnapshot): boolean {
+  const { code, digestMethod } = result;
+  if (isFromSnapshot(result)) return code === selectDigests(result, snapshot).codeDigest;
+  const { olderDigests } = snapshot;
   if (digestMethod === null) return [...olderDigests.values()].some((digest) => digest === code);
   return code === olderDigests.get(digestMethod);
 }

@@ -5,6 +5,9 @@
  * A file too many costs a run, and a file too few keeps a stale pass. So the list begins with the program's whole
  * project, and grows by whatever its command and its code name, be that ignored, hidden or outside. Only notes,
  * the products of its build and the entries of other nodes are left out.
+ *
+ * Only code that the program may load is searched for names. A project's tests and scripts name other packages,
+ * whose tests name more, so a search of all code would reach the whole repository.
  */
 import { homedir } from "node:os";
 import { basename, dirname, extname, join, relative, resolve } from "node:path";
@@ -27,6 +30,7 @@ import {
   TOOL_FOLDERS,
   VENDORED,
 } from "./file-kinds.ts";
+import { LANGUAGES, type Language, LoadableCode, listStartLanguages } from "./loadable-code.ts";
 import { findMentions, type Mentions } from "./mentions.ts";
 import { getImportSigns, type ImportSigns, listOtherEntries, mayImport } from "./other-entries.ts";
 import { findReferences } from "./references.ts";
@@ -52,7 +56,12 @@ export interface Inputs {
 }
 
 export function listInputs(scope: InputScope, disk: DiskCache): Inputs {
-  return new InputSearch(scope, disk).run();
+  return new InputSearch(scope, disk, listStartLanguages(scope)).run();
+}
+
+/** Searches all code, as release a22059f72 did. Its passes count only as long as this returns what it did then. */
+export function listInputsOfAllCode(scope: InputScope, disk: DiskCache): Inputs {
+  return new InputSearch(scope, disk, LANGUAGES).run();
 }
 
 function isTooLarge(root: string, disk: DiskCache): boolean {
@@ -65,6 +74,7 @@ function isTooLarge(root: string, disk: DiskCache): boolean {
 class InputSearch {
   readonly #scope: InputScope;
   readonly #disk: DiskCache;
+  readonly #loadable: LoadableCode;
   /** A build remakes its products from the sources. Without one, such files are the program, even if ignored. */
   readonly #hasBuild: boolean;
   /** The entries that nothing has named so far. */
@@ -76,9 +86,10 @@ class InputSearch {
   readonly #folders = new Set<string>();
   #isComplete: boolean;
 
-  constructor(scope: InputScope, disk: DiskCache) {
+  constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[]) {
     this.#scope = scope;
     this.#disk = disk;
+    this.#loadable = new LoadableCode(scope, disk, languages);
     this.#hasBuild = scope.subject.build !== undefined;
     this.#isComplete = !isTooLarge(scope.root, disk);
     const entries = this.#isComplete ? listOtherEntries(scope, disk) : [];
@@ -112,6 +123,7 @@ class InputSearch {
     for (const text of this.#texts) {
       if (mentions.length > MAX_SOURCES) break;
       mentions.push(this.#followMentions(text));
+      this.#followImports(text);
     }
     const files = [...this.#files].sort();
     return {
@@ -128,7 +140,7 @@ class InputSearch {
     // Cargo's folder in the user's home also holds every crate that it has downloaded.
     if (basename(path) === ".cargo") this.#addFile(join(path, "config.toml"), false);
     else if (basename(path) === ".mvn") this.#addFolder(path);
-    else this.#addFile(path, /\/(go\.(mod|work)|Cargo\.toml|tsconfig\.json)$/.test(path));
+    else this.#addUnnamed(path, /\/(go\.(mod|work)|Cargo\.toml|tsconfig\.json)$/.test(path));
   }
 
   #addFolder(folder: string): void {
@@ -148,8 +160,12 @@ class InputSearch {
       const isCode = isSource(path) || MANIFESTS.test(path);
       const isRelevant = TASK_FILES.test(path) ? this.#hasBuild : isCode;
       const followsCode = this.#isComplete && isInProject(path, this.#scope);
-      this.#addFile(path, followsCode ? isRelevant : PACKAGE_MANIFESTS.test(name));
+      this.#addUnnamed(path, followsCode ? isRelevant : PACKAGE_MANIFESTS.test(name));
     }
+  }
+
+  #addUnnamed(path: string, isCode: boolean): void {
+    this.#addFile(path, isCode && this.#loadable.offer(path));
   }
 
   #addFile(path: string, isFollowed: boolean): void {
@@ -193,7 +209,7 @@ class InputSearch {
     for (const [entry, signs] of isSource(file) ? this.#otherEntries : []) {
       if (signs === null || !mayImport(file, mentions, signs)) continue;
       this.#otherEntries.delete(entry);
-      this.#addFile(entry, true);
+      this.#addUnnamed(entry, true);
     }
     for (const { kind, path } of findReferences(file, this.#scope, this.#disk)) {
       if (kind === "project") this.#addFolder(path);
@@ -201,5 +217,15 @@ class InputSearch {
       else this.#addNamed(path);
     }
     return mentions;
+  }
+
+  #followImports(file: string): void {
+    const { imported, offered } = this.#loadable.follow(file);
+    for (const path of offered) this.#addFile(path, true);
+    for (const path of imported) {
+      this.#otherEntries.delete(path);
+      this.#namedPaths.add(path);
+      this.#addFile(path, true);
+    }
   }
 }

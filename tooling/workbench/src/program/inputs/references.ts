@@ -4,7 +4,8 @@ import { listAncestors } from "../../files.ts";
 import { findRepository, isWithin } from "../files/project-files.ts";
 import { statIfPresent } from "../files/stat.ts";
 import type { DiskCache } from "./disk-cache.ts";
-import { getStem, NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { NOTES, PACKAGE_MANIFESTS, SETTINGS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { findModuleFiles } from "./javascript-imports.ts";
 import { type InputScope, isInProject } from "./scope.ts";
 
 export interface Reference {
@@ -30,7 +31,8 @@ export function* findReferences(file: string, scope: InputScope, disk: DiskCache
       if (SETTINGS.test(basename(file)) && isLocalPackage(path, disk)) yield { kind: "project", path };
       if (!mayBeRead(path, mention, file, scope)) continue;
       yield { kind: "named", path };
-      if (/^\.\.?\/.*\w/.test(mention)) yield* findModuleFiles(path, disk);
+      if (!/^\.\.?\/.*\w/.test(mention)) continue;
+      for (const moduleFile of findModuleFiles(path, disk)) yield { kind: "named", path: moduleFile };
     }
     if (/^[@\w]/.test(mention)) yield* findPackage(mention, packageFolders, disk);
   }
@@ -47,13 +49,6 @@ function mayBeRead(path: string, mention: string, file: string, scope: InputScop
   if (statIfPresent(path)?.isDirectory())
     return !isSystemPath && !isWithin(file, path) && isInProject(file, scope);
   return !isSystemPath || (extname(path) !== "" && !NOTES.test(path));
-}
-
-/** An import may omit the extension, or say `.js` for `.ts`. */
-function* findModuleFiles(path: string, disk: DiskCache): Iterable<Reference> {
-  for (const name of disk.listNames(dirname(path))) {
-    if (getStem(name) === getStem(path)) yield { kind: "named", path: join(dirname(path), name) };
-  }
 }
 
 /** A workspace links its own packages into `node_modules`. */

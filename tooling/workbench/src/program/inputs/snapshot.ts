@@ -8,7 +8,7 @@ import { OptionError, type Subject } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { isWithin } from "../files/project-files.ts";
 import { DiskCache, hashFile } from "./disk-cache.ts";
-import { type Inputs, listInputs } from "./list-inputs.ts";
+import { type Inputs, listInputs, listInputsOfAllCode } from "./list-inputs.ts";
 import { findInputScope, type InputScope } from "./scope.ts";
 import { selectOwnInputs } from "./select-inputs.ts";
 
@@ -19,9 +19,8 @@ const SHELL_VARIABLES: ReadonlySet<string> = new Set(["_", "PWD", "OLDPWD", "SHL
 const TOOL_VARIABLES =
   /^(GO(FLAGS|MAXPROCS|EXPERIMENT)|RUSTFLAGS|C(XX)?FLAGS|NODE_OPTIONS|PYTHON(PATH|UNBUFFERED)|RUBY(LIB|OPT)|CLASSPATH)$/;
 
-/** One version of a program. Its digests survive a move of the folder. */
-export interface InputSnapshot {
-  readonly scope: InputScope;
+/** Identifies one version of a program, also after a move of its folder. */
+export interface Digests {
   /** Covers everything, and decides whether `--changed` skips a part. Null if not all inputs are known. */
   readonly digest: string | null;
   /** The `digest` of `scope.subject`. A pass of a program in Python or Rust as a process also counts for it as a guest. */
@@ -30,11 +29,19 @@ export interface InputSnapshot {
   readonly codeDigest: string;
   /** Covers the files that the code or the command names. Null if not all inputs are known. */
   readonly namedDigest: string | null;
-  /** The code's digests by the methods of earlier releases. Empty unless a stored pass needs them. */
-  readonly olderDigests: ReadonlyMap<string, string>;
   /** By absolute path. */
   readonly hashes: ReadonlyMap<string, string>;
 }
+
+export interface InputSnapshot extends Digests {
+  readonly scope: InputScope;
+  /** Returns the digests that release a22059f72 stored. The first call may take seconds in a large repository. */
+  readonly digestAllCode: () => Digests;
+  /** The code's digests by the methods of still earlier releases. Empty unless a stored pass needs them. */
+  readonly olderDigests: ReadonlyMap<string, string>;
+}
+
+type Place = Pick<Context, "directory" | "env" | "version">;
 
 /**
  * Returns null if the program does not exist.
@@ -44,7 +51,7 @@ export interface InputSnapshot {
 export async function snapshotInputs(
   subject: Subject,
   store: string,
-  context: Pick<Context, "directory" | "env" | "version">,
+  context: Place,
   disk: DiskCache = new DiskCache(),
 ): Promise<InputSnapshot | null> {
   const scope = await findInputScope(subject, store, context.directory).catch((error: unknown) => {
@@ -52,14 +59,29 @@ export async function snapshotInputs(
     throw error;
   });
   if (scope === null) return null;
-  const inputs = listInputs(scope, disk);
+  const digests = digestInputs(listInputs(scope, disk), subject, scope, context, disk);
+  let ofAllCode: Digests | undefined;
+  const digestAllCode = (): Digests => {
+    ofAllCode ??= digestInputs(listInputsOfAllCode(scope, disk), subject, scope, context, disk);
+    return ofAllCode;
+  };
+  return { ...digests, scope, digestAllCode, olderDigests: new Map() };
+}
+
+function digestInputs(
+  inputs: Inputs,
+  subject: Subject,
+  scope: InputScope,
+  context: Place,
+  disk: DiskCache,
+): Digests {
   // Without their folders in the digest, a copy of the code is recognised.
   const code = selectOwnInputs(inputs, scope, disk).code.map(
     (path) => `${basename(path)} ${disk.hashFile(path)}`,
   );
-  const snapshot = { scope, codeDigest: hashJson(code.sort()), olderDigests: new Map() };
+  const codeDigest = hashJson(code.sort());
   if (!inputs.isComplete)
-    return { ...snapshot, digest: null, processDigest: null, namedDigest: null, hashes: new Map() };
+    return { codeDigest, digest: null, processDigest: null, namedDigest: null, hashes: new Map() };
 
   const hashes = new Map(inputs.files.map((path) => [path, disk.hashFile(path)]));
   const { root } = scope;
@@ -78,7 +100,7 @@ export async function snapshotInputs(
   ];
   const namedHashes = inputs.namedFiles.map((path) => hashes.get(path));
   return {
-    ...snapshot,
+    codeDigest,
     digest: hashJson(listFacts(subject)),
     processDigest: hashJson(listFacts(scope.subject)),
     namedDigest: hashJson(namedHashes),

@@ -1,0 +1,109 @@
+/** Resolves the imports of a JavaScript or TypeScript file to the files that they load. */
+import { isBuiltin } from "node:module";
+import { dirname, join, resolve } from "node:path";
+import { initSync, parse } from "es-module-lexer";
+import { listAncestors } from "../../files.ts";
+import { statIfPresent } from "../files/stat.ts";
+import type { DiskCache } from "./disk-cache.ts";
+import { getStem, TOOL_FOLDERS } from "./file-kinds.ts";
+
+/** The specifier is missing if the argument is computed. */
+const REQUIRE = /\brequire\s*\(\s*(?:["']([^"'\n]+)["']\s*\))?/g;
+
+/** With these modules, a program can run a file that it does not import. */
+const LOADERS = /^(node:)?(child_process|cluster|module|vm|worker_threads)$/;
+
+/** `glomers` supplies its libraries to a project that has not installed them. */
+const OUR_LIBRARIES = /^@gossip-glomers\//;
+
+const DECLARATIONS = /\.d\.[cm]?ts$/;
+
+/** The lexer lists `import.meta` among the imports, and marks it with this position. */
+const IMPORT_META = -2;
+
+/**
+ * Returns absolute paths, without those of installed packages. Returns null if the file may load others too, as it
+ * does with a computed import or with an alias from a `tsconfig.json`.
+ */
+export function resolveImports(file: string, disk: DiskCache): readonly string[] | null {
+  const folder = dirname(disk.resolveLinks(file));
+  const imported: string[] = [];
+  for (const specifier of listSpecifiers(disk.readText(file))) {
+    const files = specifier === undefined ? null : resolveSpecifier(specifier, folder, disk);
+    if (files === null) return null;
+    imported.push(...files);
+  }
+  return imported;
+}
+
+/** An undefined specifier stands for an import that cannot be read from the text. */
+function listSpecifiers(text: string): readonly (string | undefined)[] {
+  initSync();
+  try {
+    const [imports] = parse(text);
+    const specifiers = imports.filter(({ d: position }) => position !== IMPORT_META).map(({ n }) => n);
+    return [...specifiers, ...Array.from(text.matchAll(REQUIRE), ([, specifier]) => specifier)];
+  } catch {
+    return [undefined];
+  }
+}
+
+function resolveSpecifier(specifier: string, folder: string, disk: DiskCache): readonly string[] | null {
+  if (isBuiltin(specifier)) return LOADERS.test(specifier) ? null : [];
+  if (/^[./]/.test(specifier)) return resolvePath(resolve(folder, specifier), disk);
+
+  const [, name = "", subpath = ""] = /^((?:@[^/]+\/)?[^/]+)(.*)/.exec(specifier) ?? [];
+  const ancestors = listAncestors(folder);
+  const links = ancestors.map((ancestor) => join(ancestor, "node_modules", name));
+  const link = links.find((path) => statIfPresent(path) !== undefined);
+  if (link === undefined) return OUR_LIBRARIES.test(name) ? [] : null;
+  const target = disk.resolveLinks(link);
+  if (!TOOL_FOLDERS.test(target)) return resolvePackage(target, `.${subpath}`, disk);
+  // pnpm installs a `file:` dependency as hard links, so an edit of the original changes it.
+  const manifests = ancestors.map((ancestor) => disk.readText(join(ancestor, "package.json")));
+  return manifests.some((text) => text.includes('"file:')) ? null : [];
+}
+
+function resolvePath(path: string, disk: DiskCache): readonly string[] | null {
+  const stats = statIfPresent(path);
+  if (stats?.isFile()) return [path];
+  // In `./raft.log`, the last part may be no extension.
+  const matches = [...findModuleFiles(path, disk), ...findModuleFiles(`${path}.js`, disk)];
+  const files = matches.filter((file) => statIfPresent(file)?.isFile());
+  if (files.length > 0) return files;
+  return stats?.isDirectory() ? resolvePackage(path, ".", disk) : null;
+}
+
+/** An import may omit the extension, or say `.js` for `.ts`. */
+export function findModuleFiles(path: string, disk: DiskCache): readonly string[] {
+  const folder = dirname(path);
+  const stem = getStem(path);
+  const names = [...disk.listNames(folder)].filter((name) => name.startsWith(stem) && getStem(name) === stem);
+  return names.map((name) => join(folder, name));
+}
+
+/** Returns the files for all conditions of an export, because runtimes differ in which they take. */
+function resolvePackage(folder: string, subpath: string, disk: DiskCache): readonly string[] | null {
+  const { exports, main, module } = readManifest(folder, disk);
+  if (exports === undefined && subpath !== ".") return resolvePath(join(folder, subpath), disk);
+  const entries = exports === undefined ? [main ?? "index", module] : (Object(exports)[subpath] ?? exports);
+  const paths = listStrings(entries)
+    .filter((entry) => !DECLARATIONS.test(entry))
+    .map((entry) => join(folder, entry));
+  if (paths.some((path) => path.includes("*"))) return null;
+  const files = paths.flatMap((path) => findModuleFiles(path, disk));
+  return files.length > 0 && files.every((file) => statIfPresent(file)?.isFile()) ? files : null;
+}
+
+function readManifest(folder: string, disk: DiskCache): Readonly<Record<string, unknown>> {
+  try {
+    return Object(JSON.parse(disk.readText(join(folder, "package.json"))));
+  } catch {
+    return {};
+  }
+}
+
+function listStrings(value: unknown): readonly string[] {
+  if (typeof value === "string") return [value];
+  return Object.values(Object(value)).flatMap(listStrings);
+}

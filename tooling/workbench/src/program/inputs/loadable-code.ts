@@ -1,0 +1,101 @@
+/**
+ * Tracks which of a project's sources a program may load, as the search reads its code.
+ *
+ * JavaScript imports by path, and Python by a module's name. If an import is computed, or is in another language,
+ * any source in that language may be loaded. A build, a shell script or an executable may load any source at all.
+ */
+import { basename, dirname, resolve } from "node:path";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { isGoProgram } from "@gossip-glomers/guests/node";
+import { getOrAdd } from "@gossip-glomers/history";
+import { hasExecuteBit, isSource } from "../files/source-tree.ts";
+import { statIfPresent } from "../files/stat.ts";
+import type { DiskCache } from "./disk-cache.ts";
+import { getStem } from "./file-kinds.ts";
+import { resolveImports } from "./javascript-imports.ts";
+import { type InputScope, isInProject } from "./scope.ts";
+
+export const LANGUAGES = ["go", "javascript", "python", "ruby", "other"] as const;
+export type Language = (typeof LANGUAGES)[number];
+
+/** The files that are loadable together: those of a language, or the Python modules or manifests with one name. */
+type Group = Language | `module ${string}` | "pyproject.toml";
+
+const PYTHON_IMPORT = /\b(?:from|import)\b(?:\([^)]*\)|\\\r?\n|.)*/g;
+const PYTHON_LOADERS = /\b(importlib|__import__|pkgutil|runpy|subprocess|exec)\b/;
+
+/** Returns the language of a source, or the language whose tools read a manifest. */
+function getLanguage(path: string): Language {
+  if (/(\.go|\/go\.(mod|work))$/.test(path)) return "go";
+  if (/(\.[cm]?[jt]sx?|\/(package|tsconfig)\.json)$/.test(path)) return "javascript";
+  if (/(\.py|\/pyproject\.toml)$/.test(path)) return "python";
+  return path.endsWith(".rb") ? "ruby" : "other";
+}
+
+function getPythonModuleName(path: string): string {
+  return basename(path) === "__init__.py" ? basename(dirname(path)) : getStem(path);
+}
+
+/** Returns the languages that are loadable before any code is read. A command such as `npm start` may run anything. */
+export function listStartLanguages({ subject, directory, path }: InputScope): readonly Language[] {
+  if (subject.build !== undefined) return LANGUAGES;
+  if (subject.kind === "module" && statIfPresent(path) !== undefined && isGoProgram(path)) return ["go"];
+  const named = [path, ...splitShellWords(subject.file).map((word) => resolve(directory, word))];
+  const namesScript = named.some((file) => getLanguage(file) !== "other" && statIfPresent(file)?.isFile());
+  return namesScript ? [] : LANGUAGES;
+}
+
+export class LoadableCode {
+  readonly #scope: InputScope;
+  readonly #disk: DiskCache;
+  readonly #loadableGroups: Set<Group>;
+  /** The files that nothing loads so far. */
+  readonly #dormantFiles = new Map<Group, string[]>();
+
+  constructor(scope: InputScope, disk: DiskCache, languages: readonly Language[]) {
+    this.#scope = scope;
+    this.#disk = disk;
+    this.#loadableGroups = new Set(languages);
+  }
+
+  /** Whether the code that was read so far may load a file. If not, `follow` returns the file once that changes. */
+  offer(file: string): boolean {
+    const groups: Group[] = [getLanguage(file)];
+    if (file.endsWith(".py")) groups.push(`module ${getPythonModuleName(file)}`);
+    if (basename(file) === "pyproject.toml") groups.push("pyproject.toml");
+    if (groups.some((group) => this.#loadableGroups.has(group))) return true;
+    for (const group of groups) getOrAdd(this.#dormantFiles, group, () => []).push(file);
+    return false;
+  }
+
+  /** Returns the files that one file imports by their paths, and the offered ones that it makes loadable. */
+  follow(file: string): { readonly imported: readonly string[]; readonly offered: readonly string[] } {
+    const imported = this.#resolveImports(file);
+    const groups = imported === null ? this.#listGroupsLoadedBy(file) : [];
+    const newGroups = [...new Set(groups)].filter((group) => !this.#loadableGroups.has(group));
+    for (const group of newGroups) this.#loadableGroups.add(group);
+    const offered = newGroups.flatMap((group) => this.#dormantFiles.get(group) ?? []);
+    return { imported: imported ?? [], offered };
+  }
+
+  #resolveImports(file: string): readonly string[] | null {
+    if (!isSource(file) || getLanguage(file) !== "javascript" || this.#loadableGroups.has("javascript"))
+      return null;
+    // A tool that runs TypeScript as a process also reads the files that `tsconfig.json` names.
+    if (this.#scope.subject.kind === "bin" && /\.[cm]?tsx?$/.test(file)) return null;
+    return resolveImports(file, this.#disk);
+  }
+
+  #listGroupsLoadedBy(file: string): readonly Group[] {
+    // An executable outside the project is an interpreter, whose script the command names.
+    if (!isSource(file)) return hasExecuteBit(file) && isInProject(file, this.#scope) ? LANGUAGES : [];
+    const language = getLanguage(file);
+    if (language === "other") return LANGUAGES;
+    const text = this.#disk.readText(file);
+    if (language !== "python" || PYTHON_LOADERS.test(text)) return [language];
+    const statements = text.match(PYTHON_IMPORT) ?? [];
+    const names = statements.join(" ").match(/[\p{L}\d_]+/gu) ?? [];
+    // A manifest may install a package from a folder outside the project.
+    return ["pyproject.toml", ...names.map((name): Group => `module ${name}`)];
+  }
+}
