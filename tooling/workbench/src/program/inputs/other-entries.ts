@@ -1,8 +1,8 @@
 /** Tells which other nodes of a project are no part of a program, so that an edit of one leaves its passes valid. */
 import { basename, dirname, join, resolve } from "node:path";
 import { splitShellWords } from "@gossip-glomers/engine";
-import { isGoProgram } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
+import { detectLanguage } from "../runtimes/detect.ts";
 import type { DiskCache } from "./disk-cache.ts";
 import { getStem, isFolderModule } from "./file-kinds.ts";
 import type { Mentions } from "./mentions.ts";
@@ -13,7 +13,9 @@ export function listOtherEntries({ subject, root, path }: InputScope, disk: Disk
   const nodes = disk.listNodes(root);
   const own = nodes.find(({ entry, launch: { start, build } }) => {
     if (subject.build !== undefined) return build !== null && start.file === subject.file;
-    return join(root, entry) === path || (resolve(root, start.file) === path && isGoProgram(path));
+    return (
+      join(root, entry) === path || (resolve(root, start.file) === path && detectLanguage(path).isPackage)
+    );
   });
   if (own === undefined) return [];
   const entries = nodes.filter((node) => node !== own).map(({ entry }) => join(root, entry));

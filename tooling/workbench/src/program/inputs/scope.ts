@@ -2,13 +2,13 @@
 import { statSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
-import { findProgramFolder, isGoProgram } from "@gossip-glomers/guests/node";
+import { findProgramFolder } from "@gossip-glomers/guests/node";
 import { readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
 import { isWithin } from "../files/project-files.ts";
 import { identifyTemplate } from "../find/discovery/template.ts";
 import { resolveSubjectPath } from "../resolve-subject.ts";
-import { detectRuntime, findLanguage, toProcess } from "../runtimes/detect.ts";
+import { detectLanguage, detectRuntime, findLanguage, toProcess } from "../runtimes/detect.ts";
 
 /** A program, and the place where it runs. All paths are absolute. */
 export interface InputScope {
@@ -43,8 +43,8 @@ export async function findInputScope(given: Subject, store: string, directory: s
 }
 
 function findProjectRoot({ kind }: Subject, path: string, codeRoot: string, directory: string): string {
-  // A project from `glomers new` is self-contained, and often lies in our clone. For Go, its module decides.
-  const template = isGoProgram(path) ? null : identifyTemplate("/", path.slice(1));
+  // A project from `glomers new` is self-contained, and often lies in our clone. For a package, its module decides.
+  const template = detectLanguage(path).isPackage ? null : identifyTemplate("/", path.slice(1));
   if (template !== null) return resolve("/", template.folder);
   // Only a guest is confined to its package.
   if (kind === "bin" && isWithin(path, directory)) return directory;

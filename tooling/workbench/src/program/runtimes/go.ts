@@ -27,6 +27,7 @@ const BUILD_ID = /Go build ID: |Go\0\0[\w-]{20}\//;
 export const GO: Runtime = {
   compilation: "slow",
   keepsWorker: true,
+  isPackage: true,
   failsRowsOfBrokenTemplate: false,
   offersSweep: true,
   budget: BUDGETS.go,

@@ -24,6 +24,7 @@ const SHEBANG_BYTES = 256;
 export const JAVASCRIPT_LANGUAGE: Language = {
   compilation: "quick",
   keepsWorker: false,
+  isPackage: false,
   failsRowsOfBrokenTemplate: false,
   offersSweep: false,
   findEntry,

@@ -16,6 +16,7 @@ import type { BuildOptions, LocatedGuest, Runtime } from "./runtime.ts";
 export const PYTHON: Runtime = {
   compilation: "quick",
   keepsWorker: true,
+  isPackage: false,
   failsRowsOfBrokenTemplate: true,
   offersSweep: false,
   budget: BUDGETS.python,

@@ -22,6 +22,8 @@ export interface Language {
   readonly compilation: "quick" | "slow" | "project";
   /** Whether a watch can keep its process and its worker. It cannot once the user's modules are loaded into them. */
   readonly keepsWorker: boolean;
+  /** Whether a program is a package within a module, which a folder can name, and not an entry file. */
+  readonly isPackage: boolean;
   /** Whether a node from `glomers new` that does not load fails its rows (exit code 1), and is no bad argument. */
   readonly failsRowsOfBrokenTemplate: boolean;
   /** Whether a pass is followed by the offer of a sweep, which looks for races and deadlocks. */

@@ -14,6 +14,7 @@ import type { BuildOptions, LocatedGuest, Runtime, Unsupported } from "./runtime
 export const RUST: Runtime = {
   compilation: "project",
   keepsWorker: true,
+  isPackage: false,
   failsRowsOfBrokenTemplate: false,
   offersSweep: true,
   budget: BUDGETS.rust,
