@@ -1,5 +1,5 @@
 /** End-to-end tests of a bundled executable in a child process. */
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { type Bundle, bundle } from "./bundle.ts";
 import { type Child, start } from "./child.ts";
 
@@ -215,6 +215,14 @@ describe("options", () => {
       /^misbehaving-node: the node could not be started: Error: setup failed on purpose\n/,
     );
   });
+});
+
+test("an async setup exits with 1, and the reason follows the program's name", async () => {
+  const asyncBin = await bundle("test/nodes/async-node.ts");
+  onTestFinished(() => asyncBin.remove());
+  const { code, stderr } = await start(asyncBin.path).end();
+  expect(stderr).toMatch(/^async-node: the node could not be started: TypeError: .* must not be async/);
+  expect(code).toBe(1);
 });
 
 describe.each([

@@ -60,8 +60,8 @@ export function runNode<const O extends Options = Record<never, never>>(
   // A caller in JavaScript may leave `program` out. The type cannot allow that: an optional parameter or an
   // overload would break code that wraps `runNode` or stands in for it.
   const described: Program<O> = program ?? describeUnnamedProgram();
-  const { name } = described;
   main(setup, described).catch((error: unknown) => {
+    const { name } = described;
     // If stderr is closed too, the exit code must still report the original error.
     process.stderr.on("error", () => {});
     if (error instanceof UsageError) {
@@ -119,7 +119,8 @@ async function main<O extends Options>(
     (node) => {
       // These bypass the log level, which must not hide that a misspelt value was ignored.
       for (const warning of warnings) node.runtime.log("warn", warning);
-      setup(node, values);
+      // `serveStreams` needs the result to detect an async setup.
+      return setup(node, values);
     },
     { stdin, stdout, stderr: () => process.stderr },
     { logLevel },
