@@ -180,11 +180,25 @@ describe("a script", () => {
     (call) => {
       const files = {
         "server.ts": 'import { echo } from "@gossip-glomers/protocol";\nexport function server(node) {}',
-        "bin.ts": `import { server } from "./server.ts";\n${call};`,
+        "bin.ts": [
+          'import { runNode, runServer } from "@gossip-glomers/protocol/stdio";',
+          'import { server } from "./server.ts";',
+          call,
+        ].join("\n"),
       };
       expect(listNames(files)).toEqual(["server.ts"]);
     },
   );
+
+  it("that calls its owner's runServer is a program", () => {
+    const files = {
+      "loop.js": `export function runServer(handler) { ${REPLIES} }`,
+      "server.js": "export function server(request) {}",
+      "main.js":
+        'import { runServer } from "./loop.js";\nimport { server } from "./server.js";\nrunServer(server);',
+    };
+    expect(listNames(files)).toEqual(["main.js"]);
+  });
 
   it("is no node if it tests one, is a demo of Maelstrom, or knows nothing of the protocol", () => {
     const files = {

@@ -24,7 +24,9 @@ const TESTS_A_NODE = /(glomers|workbench)\/(workload|simulate)["']|^#!.*sh\b[\s\
 const MAIN_GUARD =
   /__name__\s*==\s*["']__main__|__FILE__\s*==|==\s*__FILE__|require\.main\s*===?|import\.meta\.main|process\.argv\[1\]/;
 
-const SERVER_START = /\b(runNode|runServer)\(\s*server\b/;
+const RUN_NODE_CALL = /\brunNode\(\s*server\b/;
+const RUN_SERVER_CALL = /\brunServer\(\s*server\b/;
+const RUN_SERVER_IMPORT = /\brunServer\b[\w\s,]*\}\s*from\s*["']@gossip-glomers\/protocol\/stdio["']/;
 
 /** A template's node starts itself, whichever script imports it. */
 const TEMPLATE_START = /^(await )?(maelstrom\.)?serve\b/m;
@@ -38,7 +40,7 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
     if (TEMPLATE_START.test(script.text) && identifyTemplate(tree.root, script.path) !== null) return true;
     // The server itself runs faster than the program that only starts it.
     const startsServer =
-      SERVER_START.test(script.text) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
+      passesServerToLibrary(script) && imports.get(script)?.some(({ text }) => SERVER_EXPORT.test(text));
     if (startsServer || basename(script.path) === "__init__.py") return false;
     return !libraries.has(script) || MAIN_GUARD.test(script.text);
   }
@@ -54,6 +56,12 @@ export function findScripts(tree: SourceTree): readonly Candidate[] {
       binaryNames: [removeExtension(basename(script.path))],
     };
   });
+}
+
+function passesServerToLibrary({ text }: SourceText): boolean {
+  if (RUN_NODE_CALL.test(text)) return true;
+  // `runServer` is a common name. A user's own function may expect another kind of server than ours.
+  return RUN_SERVER_CALL.test(text) && RUN_SERVER_IMPORT.test(text);
 }
 
 /** Nothing shows whether these are nodes, or were built from the current sources. */
