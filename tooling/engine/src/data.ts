@@ -13,7 +13,13 @@ export {
   type Interference,
   type Signs,
 } from "./challenges/attempts/attempt.ts";
-export { type Attempts, getNextConditions, type Settlement, settle } from "./challenges/attempts/settle.ts";
+export {
+  type Attempts,
+  describeInterference,
+  getNextConditions,
+  type Settlement,
+  settle,
+} from "./challenges/attempts/settle.ts";
 export {
   mayTimeCure,
   readSigns,
@@ -60,7 +66,7 @@ export { MessageCounter } from "./challenges/message-budget.ts";
 export * from "./challenges/metrics.ts";
 export { findNarrowPass, type NarrowPass } from "./challenges/narrow-pass.ts";
 export { getOfficialOptions } from "./challenges/official-options.ts";
-export { type PlannedRun, planRuns } from "./challenges/plan.ts";
+export { type PlannedRun, planProcessRun, planRuns } from "./challenges/plan.ts";
 export { getTask, type Task } from "./challenges/tasks.ts";
 export * from "./options/command-line.ts";
 export { noteOtherWorkloadsOptions, usesRecovery } from "./options/ineffective-options.ts";

@@ -26,6 +26,7 @@ export type { JavaScriptProgram } from "./javascript/run/program.ts";
 export { createLackError } from "./lack.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
+export type { RustProgram } from "./rust/program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
 export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";

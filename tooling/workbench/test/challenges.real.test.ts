@@ -20,6 +20,16 @@ it("a part that moves to real time still fails for a wrong reply, and --json nam
   expect(code).toBe(1);
 });
 
+it("a guess that passes in virtual time fails if its process crashes, and leaves no report of a wrong guess", async () => {
+  const folder = createProject({
+    "echo.mjs": writeEcho('if (process.env.PATH) echo.no.such; /* "init_ok" */'),
+  });
+  const { code, out } = await glomers(folder, "challenges", "1", "--json");
+  const [test] = JSON.parse(out).tests;
+  expect([code, test.verdict, test.movedRuns]).toEqual([1, "failed", undefined]);
+  expect(test.again).toContain("--bin");
+});
+
 it("challenges runs a row on the user's program, with the arguments after --", async () => {
   const project = createProject({});
   writeFileSync(join(project, "node.sh"), '#!/bin/sh\necho "told $*" >&2\nexit 3\n', { mode: 0o755 });

@@ -45,9 +45,12 @@ export async function execute(
   const asProcess = createProcessRunner({ ...row, overlapsWith, waitUntilAlone: async () => {} }, executor);
   const runner = isRealTime ? asProcess : createVirtualRunner(challenge, executor, signal);
   const conditions = getFirstConditions(isRealTime ? "real" : "virtual");
-  const { runs } = await executePlan({ ...row, conditions, openRunner: async () => runner }).finally(
-    asProcess.close,
-  );
+  const { runs } = await executePlan({
+    ...row,
+    conditions,
+    begin: runner.begin,
+    openRunner: async () => runner,
+  }).finally(asProcess.close);
   return runs;
 }
 

@@ -1,5 +1,5 @@
 /** When a run of a challenge moves from virtual to real time, and what it reports then. */
-import { copyFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { withoutTargets } from "@gossip-glomers/engine";
@@ -139,6 +139,46 @@ describe("a node that crashes in virtual time", () => {
     const { report, ...result } = await runEcho(folder, "node.mjs", { isOfficialOnly: true });
     expect(result).toEqual({ outcome: "failed", moves: [], notices: [] });
     expect(report.text).toContain("node.mjs:5");
+  });
+});
+
+describe("a pass in virtual time", () => {
+  const asProcess = (statement: string): string => `if (process.env.PATH) ${statement}`;
+
+  it.each([
+    ["does not start", writeEcho("", asProcess("process.exit(1);"))],
+    ["prints a malformed line", writeEcho(asProcess('console.log("debug");'))],
+    ["gives a wrong answer", writeEcho(asProcess('echo = "wrong";'))],
+    ["never answers", writeEcho(asProcess("return;"))],
+  ])("is overturned by a process that %s", async (_, node) => {
+    const { outcome, moves, report } = await runEcho(createProject({ "node.mjs": node }));
+    expect([outcome, moves, report.again]).toEqual(["failed", [], expect.stringContaining("--bin")]);
+  });
+
+  it("stands if its process is merely slow", async () => {
+    const node = writeEcho(asProcess("await new Promise((resolve) => setTimeout(resolve, 700));"));
+    expect(await runEcho(createProject({ "node.mjs": node }))).toMatchObject({
+      outcome: "passed",
+      report: { notes: [] },
+    });
+  });
+
+  it("stands, with a note, if it is our launcher that may have failed", async () => {
+    const folder = createProject({ "node.ts": writeEcho("", asProcess("process.exit(1);")) });
+    expect(await runEcho(folder, "node.ts")).toMatchObject({
+      outcome: "passed",
+      report: { notes: [expect.stringMatching(/^not tested: /)] },
+    });
+  });
+
+  it("gets no process that would write in the owner's folder", async () => {
+    const node = writeEcho('appendFileSync("log", "x");', 'import { appendFileSync } from "node:fs";');
+    const folder = createProject({ "node.mjs": node });
+    expect(await runEcho(folder)).toMatchObject({
+      outcome: "passed",
+      report: { notes: [expect.stringMatching(/^not tested: /)] },
+    });
+    expect(readdirSync(folder)).toEqual(["node.mjs"]);
   });
 });
 

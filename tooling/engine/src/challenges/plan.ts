@@ -14,7 +14,7 @@ import { type HardRun, type HardRunName, listHardRuns } from "./hard-runs.ts";
 import { type MessageBudget, planMessageBudget } from "./message-budget.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-export type RunName = HardRunName | "official" | "healthy cluster";
+export type RunName = HardRunName | "official" | "healthy cluster" | "process";
 
 export interface PlannedRun extends Omit<HardRun, "name" | "changes"> {
   readonly name: RunName;
@@ -68,6 +68,21 @@ export function planRuns(
   };
   const runs = isHealthy ? [...hardRuns, official] : [...hardRuns, official, followUp];
   return isRealTime ? runs.map((run) => withoutNeedlessWaits(run, challenge)) : runs;
+}
+
+/** Returns the short run in which a process confirms a pass in virtual time. A burst shows the most in a second. */
+export function planProcessRun(challenge: Challenge): PlannedRun {
+  const hardRuns = listHardRuns(challenge);
+  const model = hardRuns.find(({ name }) => name === "contention") ?? hardRuns[0];
+  if (model === undefined) throw new Error(`planProcessRun: ${challenge.id} has no hard run`);
+  return {
+    name: "process",
+    kind: "hard",
+    difference: "The same program passed in virtual time, so only the real runtime shows this.",
+    askedBy: null,
+    args: model.args,
+    endsAtFatalMistake: true,
+  };
 }
 
 /** In virtual time a wait costs nothing, and a whole run can be repeated and shrunk. */

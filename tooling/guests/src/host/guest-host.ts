@@ -71,6 +71,7 @@ export class GuestHost implements Host {
   readonly #machine: Machine;
   readonly #startCounts = new Map<string, number>();
   readonly #disks = new Map<string, MemoryDisk>();
+  #hasWrittenFiles = false;
 
   constructor(options: GuestHostOptions) {
     const { clock, random, onStep = () => {} } = options;
@@ -91,6 +92,7 @@ export class GuestHost implements Host {
     this.#startCounts.set(name, startCount);
     const disk = this.#getDisk(name);
     const reportDiskCall: DiskWatcher = (when, call) => {
+      this.#hasWrittenFiles = true;
       if (this.#disks.get(name) === disk) events.diskCall?.(name, when, call);
     };
     const context: NodeContext = {
@@ -117,6 +119,11 @@ export class GuestHost implements Host {
 
   skewClock(node: string, skew: ClockSkew | null): void {
     this.#machine.wallClocks.skew(node, skew, this.#machine.clock.now());
+  }
+
+  /** Whether any node has changed its disk. */
+  get hasWrittenFiles(): boolean {
+    return this.#hasWrittenFiles;
   }
 
   /** Copies the nodes' data directories. Each path begins with the folder of its node. */

@@ -26,6 +26,8 @@ export interface Nodes {
   readonly environment: CreateEnvironment;
   /** Lists the files that the nodes have written, by their paths in the run's folder. */
   listFiles(): readonly SavedFile[];
+  /** Whether a node has changed its simulated disk, in any folder. */
+  hasWrittenFiles(): boolean;
 }
 
 /** @param onStep - is called whenever a node is about to run */
@@ -117,12 +119,17 @@ function asProcesses(createGuest: CreateGuest): CreateNodes {
         hosts
           .flatMap((host) => host.listDataFiles())
           .map(({ path, content }) => ({ path: `data/${path}`, content })),
+      hasWrittenFiles: () => hosts.some((host) => host.hasWrittenFiles),
     };
   };
 }
 
 function withoutFiles(createEnvironment: (onStep: (node: string) => void) => CreateEnvironment): CreateNodes {
-  return (onStep) => ({ environment: createEnvironment(onStep), listFiles: () => [] });
+  return (onStep) => ({
+    environment: createEnvironment(onStep),
+    listFiles: () => [],
+    hasWrittenFiles: () => false,
+  });
 }
 
 /** Lists the Go functions on the stack. V8's frames for WebAssembly have their names, but no source lines. */

@@ -148,7 +148,7 @@ async function runGuests<End>(
   config: SimulationConfig,
   run: (config: RunConfig) => Promise<End>,
   recordedNodes?: CreateNodes,
-): Promise<End & TestCase & Pick<RunEnd, "files">> {
+): Promise<End & TestCase & Pick<RunEnd, "files" | "hasWrittenFiles">> {
   if (loaded === null) throw new Error("runGuests: the worker has no program");
   const { options, seed } = config;
   const { status }: WorkerData = workerData;
@@ -161,14 +161,14 @@ async function runGuests<End>(
     Atomics.add(status, SLOT.step, 1);
   };
   const createNodes = recordedNodes ?? loaded.prepareRun(options, config.omitsSourceLines);
-  const { environment, listFiles } = createNodes(noteStep);
+  const { environment, listFiles, hasWrittenFiles } = createNodes(noteStep);
   unsentEvents = [];
   // Explaining the crash of a long run takes seconds, which the watchdog would blame on the last node.
   const onCrash = (): void => void Atomics.store(status, SLOT.run, 0);
   const end = await whileWatched(() =>
     run({ ...config, environment, limitsStorms: true, onCrash, countSteps }),
   );
-  return { ...end, options, seed, files: listFiles() };
+  return { ...end, options, seed, files: listFiles(), hasWrittenFiles: hasWrittenFiles() };
 }
 
 /** The watchdog's limits apply only during such work. */
@@ -243,9 +243,9 @@ async function record(config: SimulationConfig, request: RecordingRequest): Prom
   );
 }
 
-function endRun({ options, seed, crash, files, stopReason }: RunEnd): RunEnd {
+function endRun({ options, seed, crash, files, hasWrittenFiles = false, stopReason }: RunEnd): RunEnd {
   sendEvents();
-  return encodeTestCase({ options, seed, crash, files, stopReason });
+  return encodeTestCase({ options, seed, crash, files, hasWrittenFiles, stopReason });
 }
 
 /** The inspector calls this on top of whatever the thread is doing, so the stack shows where a guest is stuck. */

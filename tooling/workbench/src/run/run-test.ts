@@ -56,13 +56,15 @@ export interface CompletedRun extends Test {
   readonly machineLoad: MachineLoad | null;
   /** The files that the nodes left, with their paths in the run's folder. */
   readonly files: readonly SavedFile[];
+  /** Whether a node in virtual time has changed its simulated disk. */
+  readonly hasWrittenFiles?: boolean;
   /** The logs that the trace has only in part. */
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
   readonly omitsSourceLines?: boolean;
 }
 
-export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files">;
+export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files" | "hasWrittenFiles">;
 
 /** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {
@@ -163,10 +165,14 @@ async function execute({ subject, ...test }: Test, controls: RunControls): Promi
   }
 }
 
+/** Our tests that run under load forbid real time, so that none comes to depend on the machine's speed unnoticed. */
+export function isRealTimeForbidden(): boolean {
+  return process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1";
+}
+
 /** The machine's load is measured, because a busy machine delays the nodes and distorts their metrics. */
 async function runProcesses(program: Executable, config: BaseRunConfig): Promise<Execution> {
-  // Our tests that run under load set this, so that none comes to depend on the machine's speed unnoticed.
-  if (process.env.GLOMERS_TEST_FORBID_REAL_TIME === "1") {
+  if (isRealTimeForbidden()) {
     throw new Error("This test runs in real time. Move it to a *.real.test.ts or a *.nightly.test.ts.");
   }
   const folders = new RunFolders();

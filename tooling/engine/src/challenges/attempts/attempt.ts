@@ -16,8 +16,11 @@ export type Cause =
 type Control = "watch for real I/O" | "no faults" | "other seed" | "first run";
 
 export interface Conditions {
-  /** A run that is `real in full` has every wait of virtual time, and none of the shortcuts below. */
-  readonly clock: "virtual" | "real" | "real in full";
+  /**
+   * A run that is `real in full` has every wait of virtual time, and none of the shortcuts below. For `real in brief`,
+   * the short run of `planProcessRun` takes its place.
+   */
+  readonly clock: "virtual" | "real" | "real in full" | "real in brief";
   readonly control: Control | null;
   /** False with `--virtual`. */
   readonly mayMove: boolean;
@@ -37,8 +40,10 @@ export interface Conditions {
 export interface Signs {
   /** Whether the attempt keeps its part from passing: by a problem, a missed limit or a late reply. */
   readonly hasFailed: boolean;
-  /** Set if the attempt could not be made, because there is no process of the program. */
-  readonly isImpossible?: boolean;
+  /** Why the attempt could not be made, as when there is no process of the program. */
+  readonly obstacle?: string | undefined;
+  /** Whether it is an official run in virtual time, whose program runs as a process too and has not yet done so. */
+  readonly isConfirmable?: boolean;
   /** Whether no delay can have caused the failure, as with a crash or a wrong answer. */
   readonly isProven?: boolean;
   /** The number of operations that clients began in the main phase. */
@@ -59,6 +64,9 @@ export interface Signs {
   readonly mayBeStuck?: boolean;
   /** Whether the run had a fault or a preemption. */
   readonly hasFaults?: boolean;
+
+  /** Whether a node has logged a stack trace. */
+  readonly hasLoggedException?: boolean;
 
   readonly realTimeNeed?: RealTimeNeed | undefined;
   /** Whether a node may be stuck on real I/O, which its runtime does not report by itself. */

@@ -14,7 +14,7 @@ const failure: Signs = { hasFailed: true };
 const crash: Signs = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
 const endlessLoop: Signs = { ...crash, wasStopped: true, hasExceededLimit: true };
 const noStart: Signs = { ...crash, hasSetupFailed: true, failedAfter: 0 };
-const impossible: Signs = { ...failure, isImpossible: true };
+const impossible: Signs = { ...failure, obstacle: "no process" };
 const delayed: Signs = { ...failure, mayBeStuck: true, wait: "900 ms" };
 const unsupported: Signs = {
   ...failure,
@@ -26,6 +26,7 @@ const overBudget: Signs = {
   hasCrashed: true,
   realTimeNeed: { cause: "budget", reason: "too much" },
 };
+const officialPass: Signs = { ...pass, isConfirmable: true };
 const lostValue: Signs = { ...failure, mayNeedLongerRecovery: true };
 
 /** Attempts beyond the given ones pass. */
@@ -33,10 +34,12 @@ function play(first: Conditions, signs: readonly Signs[]): Played {
   return settleWith(first, (index) => signs[index] ?? pass);
 }
 
-function describeEnd({ counted, interference, replaced }: Played): string {
+function describeEnd({ counted, interference, replaced, unconfirmed }: Played): string {
   if (interference !== null) return `not judged: ${interference.cause}`;
-  const isWarned = replaced.some(({ isExplained }) => !isExplained);
-  return `${counted.signs.hasFailed ? "failed" : "passed"} in ${counted.conditions.clock}${isWarned ? ", warned" : ""}`;
+  const words = [`${counted.signs.hasFailed ? "failed" : "passed"} in ${counted.conditions.clock}`];
+  if (replaced.some(({ isExplained }) => !isExplained)) words.push("warned");
+  if (unconfirmed !== null) words.push("unconfirmed");
+  return words.join(", ");
 }
 
 it.each<[string, Conditions, Signs[], string]>([
@@ -105,6 +108,33 @@ it.each<[string, Conditions, Signs[], string]>([
     "failed in virtual",
   ],
   ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: stand-in"],
+  ["a process confirms a pass", VIRTUAL, [officialPass, pass], "passed in virtual"],
+  ["or overturns it", VIRTUAL, [officialPass, crash], "failed in real in brief"],
+  ["but not by needing more time", VIRTUAL, [officialPass, lostValue], "passed in virtual"],
+  [
+    "unless it has thrown",
+    VIRTUAL,
+    [officialPass, { ...lostValue, hasLoggedException: true }, failure],
+    "failed in real in brief, warned",
+  ],
+  [
+    "nor by a failure that does not recur alone",
+    VIRTUAL,
+    [officialPass, { ...crash, hasOverlapped: true }, pass],
+    "passed in virtual, warned",
+  ],
+  [
+    "nor on a busy machine",
+    VIRTUAL,
+    [officialPass, delayed, delayed],
+    "passed in virtual, warned, unconfirmed",
+  ],
+  [
+    "a pass without a process says so",
+    VIRTUAL_ONLY,
+    [officialPass, impossible],
+    "passed in virtual, unconfirmed",
+  ],
   [
     "a storm experiment may cause a failure",
     REAL,
@@ -200,7 +230,9 @@ describe("for any signs", () => {
     fc.tuple(flag, value).map(([isSet, given]) => (isSet ? given : undefined));
   const anySigns = fc.record<Required<Signs>>({
     hasFailed: flag.map((isSet) => !isSet),
-    isImpossible: flag,
+    obstacle: rarely(fc.constant("no process")),
+    isConfirmable: fc.boolean(),
+    hasLoggedException: flag,
     isProven: fc.boolean(),
     operations: fc.nat(3),
     failedAfter: rarely(fc.nat(3)),
@@ -256,13 +288,13 @@ describe("for any signs", () => {
   });
 
   it("no failure disappears without a named cause of ours, or a warning", () => {
-    for (const { requests, counted, replaced, attempts } of games) {
+    for (const { requests, counted, replaced, attempts, unconfirmed } of games) {
       const failures = [attempts[0], ...requests.map(({ failed }) => failed)].filter(
         ({ signs }) => signs.hasFailed,
       );
       for (const failed of failures.filter((attempt) => attempt !== counted)) {
         const replacement = replaced.find((each) => each.failed === failed);
-        expect(replacement).toBeDefined();
+        expect(replacement ?? unconfirmed).not.toBeNull();
         if (!replacement?.isExplained) continue;
         // Only a limit of virtual time, or nodes that were seen to need more time, go without a warning.
         const isMissingTime = replacement.cause === "short recovery" && !failed.signs.hasMissingReply;
@@ -275,7 +307,9 @@ describe("for any signs", () => {
 
   it("a pass excuses a failure only if it got at least as far", () => {
     for (const { counted, requests } of games.filter((game) => !game.counted.signs.hasFailed)) {
-      for (const { failed } of requests) {
+      // The pass that a process has contested is that of the whole official run.
+      for (const { failed } of requests.filter((each) => each.failed.conditions.clock !== "real in brief")) {
+        if (!failed.signs.hasFailed) continue;
         expect(counted.signs.operations).toBeGreaterThanOrEqual(failed.signs.failedAfter ?? 0);
       }
     }
@@ -288,19 +322,24 @@ describe("for any signs", () => {
     }
   });
 
-  it.each([crash, endlessLoop, unsupported, overBudget])(
+  it.each([crash, endlessLoop, unsupported, overBudget, officialPass])(
     "load never causes a failure, after %j",
     (inVirtualTime) => {
       for (const [first, signs] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {
         const { counted, interference } = settleWith(first, (index, { clock }) =>
           clock === "virtual"
             ? inVirtualTime
-            : { ...pass, ...signs[index], isImpossible: false, isProven: false, wait: "900 ms" },
+            : { ...pass, ...signs[index], obstacle: undefined, isProven: false, wait: "900 ms" },
         );
         expect(!counted.signs.hasFailed || interference !== null).toBe(true);
       }
     },
   );
+
+  it("a process that checks a pass never leaves its part not judged", () => {
+    for (const [, signs] of sequences)
+      expect(play(VIRTUAL, [officialPass, ...signs]).interference).toBeNull();
+  });
 
   it("an attempt changes one thing", () => {
     for (const { requests, attempts } of games) {

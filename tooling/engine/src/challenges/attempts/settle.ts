@@ -1,6 +1,6 @@
 /**
- * Applies the table of attempts to one run. While the attempt that counts has failed, the first unused row whose sign
- * it shows asks for another attempt. These hold for any signs, and `settle.test.ts` checks them:
+ * Applies the table of attempts to one run. The first unused row whose sign shows in the attempt that counts
+ * asks for another attempt. These hold for any signs, and `settle.test.ts` checks them:
  *
  * 1. Attempts end, because a run uses each row at most once.
  * 2. No failure disappears without a named cause of ours, or a warning.
@@ -22,6 +22,8 @@ export interface Settlement<A extends Attempt> {
   /** The failures that the counted attempt has replaced, in order. */
   readonly replaced: readonly Replacement<A>[];
   readonly interference: Interference | null;
+  /** Why no process has confirmed a pass in virtual time, although one should have. */
+  readonly unconfirmed: string | null;
 }
 
 export interface Replacement<A extends Attempt> {
@@ -42,6 +44,8 @@ export function settle<A extends Attempt>([first, ...repeats]: Attempts<A>): Set
   const answers = new Map<Row, Answer>();
   const replaced: Replacement<A>[] = [];
   let counted = first;
+  /** A pass in virtual time that the failure of a process has replaced. */
+  let contestedPass: A | null = null;
   for (const repeat of repeats) {
     const row = findNextRow(counted, answers);
     if (row === undefined) throw new Error("settle: no row has asked for this attempt");
@@ -49,14 +53,26 @@ export function settle<A extends Attempt>([first, ...repeats]: Attempts<A>): Set
     answers.set(row, { repeat: repeat.signs, conclusion });
     if (conclusion !== "replaces") continue;
     const isExplained = row.isExplained?.(repeat.signs, counted.signs) === true;
-    replaced.push({ failed: counted, cause: row.cause, isExplained });
+    if (row.isForPass) contestedPass = counted;
+    else replaced.push({ failed: counted, cause: row.cause, isExplained });
     counted = repeat;
   }
 
   const row = findNextRow(counted, answers);
-  const next = row === undefined ? null : { cause: row.cause, conditions: applyRow(row, counted) };
-  if (!counted.signs.hasFailed) return settlePass(counted, replaced);
-  return { counted, next, replaced, interference: findInterference(counted, answers) };
+  const settled = { counted, next: null, replaced, interference: null, unconfirmed: null };
+  if (row !== undefined)
+    return { ...settled, next: { cause: row.cause, conditions: applyRow(row, counted) } };
+  const interference = findInterference(counted, answers);
+  if (counted.signs.hasFailed && (interference === null || contestedPass === null))
+    return { ...settled, interference };
+
+  // A process overturns a pass only by a failure that no cause of ours can account for.
+  const unconfirmed = interference && describeInterference(interference);
+  return checkReach({ ...settled, counted: contestedPass ?? counted, unconfirmed });
+}
+
+export function describeInterference({ cause, reason }: Interference): string {
+  return cause === "load" ? `the machine was too busy: ${reason}` : reason;
 }
 
 function findNextRow(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Row | undefined {
@@ -65,7 +81,10 @@ function findNextRow(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Row |
 
 function listSuspectRows({ signs, conditions }: Attempt, answers: ReadonlyMap<Row, Answer>): readonly Row[] {
   const isConfirmed = [...answers.values()].some(({ conclusion }) => conclusion === "confirms");
-  return signs.hasFailed && !isConfirmed ? ATTEMPT_TABLE.filter((row) => row.hasSign(signs, conditions)) : [];
+  if (isConfirmed) return [];
+  return ATTEMPT_TABLE.filter(
+    (row) => (row.isForPass ?? false) !== signs.hasFailed && row.hasSign(signs, conditions),
+  );
 }
 
 function findInterference(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Interference | null {
@@ -78,18 +97,28 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Row, Answer>): 
 }
 
 /** A failure that the pass has not reached counts again, but its part is not judged. */
-function settlePass<A extends Attempt>(pass: A, replaced: readonly Replacement<A>[]): Settlement<A> {
+function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A> {
+  const { counted: pass, replaced } = settlement;
   const { operations = 0 } = pass.signs;
-  const index = replaced.findLastIndex(({ failed }) => (failed.signs.failedAfter ?? 0) > operations);
-  const unreached = replaced[index];
-  if (unreached === undefined) return { counted: pass, next: null, replaced, interference: null };
+  // The short run of a process is another run than the one that has passed, so its operations do not compare.
+  const unreached = replaced.findLast(
+    ({ failed }) =>
+      failed.conditions.clock !== "real in brief" && (failed.signs.failedAfter ?? 0) > operations,
+  );
+  if (unreached === undefined) return settlement;
   const { failed, cause } = unreached;
   const repeat = cause === "stand-in" ? "a run as a process" : "a repeat";
   const counts = `${operations.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
   const reason = `${repeat} passed, but began only ${counts} operations that led to the failure`;
   // The later failures belong to the repeat, and still need their warnings.
   const others = replaced.filter((other) => other !== unreached);
-  return { counted: failed, next: null, replaced: others, interference: { cause, reason } };
+  return {
+    ...settlement,
+    counted: failed,
+    replaced: others,
+    interference: { cause, reason },
+    unconfirmed: null,
+  };
 }
 
 /**

@@ -1,5 +1,5 @@
 /** Reads the signs of an attempt from its evidence and its trace. Only its executor knows the others. */
-import { getTraits } from "@gossip-glomers/diagnostics";
+import { getTraits, hasLoggedException } from "@gossip-glomers/diagnostics";
 import {
   hasTimedOut,
   involvesClient,
@@ -66,6 +66,7 @@ export function readTraceSigns(challenge: Challenge, evidence: Evidence, outcome
     ...signs,
     failedAfter,
     mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
+    hasLoggedException: hasLoggedException(run),
     hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
   };
 }

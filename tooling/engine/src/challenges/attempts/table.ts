@@ -18,7 +18,9 @@ export type Conclusion = "replaces" | "confirms" | "rules out" | "leaves open";
 
 export interface Row {
   readonly cause: Cause;
-  /** Whether the cause shows in a failed attempt. */
+  /** Whether the row asks about a pass. All others ask about a failure. */
+  readonly isForPass?: true;
+  /** Whether the cause shows in the attempt that counts. */
   hasSign(failed: Signs, conditions: Conditions): boolean;
   /** The one condition in which the next attempt differs. */
   readonly change: Partial<Conditions>;
@@ -89,6 +91,15 @@ export const ATTEMPT_TABLE: readonly Row[] = [
     isExplained: always,
   },
   {
+    // A stand-in may also accept what the real thing refuses.
+    cause: "stand-in",
+    isForPass: true,
+    hasSign: ({ isConfirmable }, { clock }) => isConfirmable === true && clock === "virtual",
+    change: { clock: "real in brief" },
+    conclude: concludeFromConfirmation,
+    describe: (_, { obstacle }) => `${obstacle}`,
+  },
+  {
     cause: "storm experiment",
     hasSign: ({ hasDelayedMessages }, { looksForStorm }) => hasDelayedMessages === true && looksForStorm,
     change: { looksForStorm: false },
@@ -140,7 +151,7 @@ export function applyRow({ change }: Row, failed: Attempt): Conditions {
 
 /** A program that has started before, and does not start now, says nothing about the failure. */
 function concludeFromMove(repeat: Signs, failed: Signs): Conclusion {
-  const cannotStart = repeat.isImpossible || (repeat.hasSetupFailed && !failed.hasSetupFailed);
+  const cannotStart = repeat.obstacle !== undefined || (repeat.hasSetupFailed && !failed.hasSetupFailed);
   return cannotStart ? "leaves open" : "replaces";
 }
 
@@ -158,10 +169,17 @@ function concludeFromCrashControl({ hasCrashed }: Signs): Conclusion {
 
 /** If the process breaks down too, virtual time has the better report. A process in an endless loop only falls silent. */
 function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
-  if (repeat.isImpossible) return "confirms";
+  if (repeat.obstacle !== undefined) return "confirms";
   const hasBrokenDown = repeat.hasCrashed || (failed.wasStopped && repeat.mayBeStuck);
   if (!hasBrokenDown) return "replaces";
   return isDueToLoad(repeat) ? "leaves open" : "confirms";
+}
+
+/** A correct node may need more than the short recovery. Only one that has also thrown is worth the wait for the full one. */
+function concludeFromConfirmation(repeat: Signs): Conclusion {
+  if (repeat.obstacle !== undefined) return "leaves open";
+  const mayBeSlow = repeat.mayNeedLongerRecovery && !repeat.hasLoggedException;
+  return repeat.hasFailed && !mayBeSlow ? "replaces" : "rules out";
 }
 
 /** Load only delays, so it never explains a crash or a wrong answer. */

@@ -168,6 +168,7 @@ export async function concludeFailure(
 
 export function stateVerdict(id: string, run: DecidedRow["verdict"]["run"]): string {
   if (run === "official") return `Challenge ${id} failed.`;
+  if (run === "process") return `Challenge ${id} failed in a short run as a process.`;
   const when = run === "healthy cluster" ? "a test after" : "a short test before";
   return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official one.`;
 }

@@ -27,6 +27,7 @@ export interface ExecutedRun extends MadeAttempt {
   readonly unexplained: Settlement<MadeAttempt>["replaced"];
   /** Why it was made in real time, although the program was to run in virtual time. */
   readonly moved: MoveReason | null;
+  readonly unconfirmed: Settlement<MadeAttempt>["unconfirmed"];
 }
 
 /** The place of a run in its row. */
@@ -46,8 +47,10 @@ export interface Row {
   readonly conditions: Conditions;
   /** Set if the program does not even build for virtual time. */
   readonly moved?: MoveReason;
+  /** Makes the first attempt at a run. */
+  begin: Runner["begin"];
   /** Returns null if the program cannot run on that clock. */
-  openRunner(conditions: Conditions): Promise<Runner | null>;
+  openRunner(conditions: Conditions): Promise<Pick<Runner, "repeat"> | null>;
   readonly directory: string;
   readonly signal: AbortSignal;
   /** Prints a line for the user. */
@@ -68,7 +71,7 @@ export async function executePlan(row: Row): Promise<Execution> {
   let planned = findNextRun(plan, []);
   while (planned !== null) {
     const settlement = await executeRun(row, { planned, earlier: runs }, conditions);
-    const { counted, replaced, interference } = settlement;
+    const { counted, replaced, interference, unconfirmed } = settlement;
     const runMove =
       counted.conditions.clock === conditions.clock ? null : findMove(settlement, row.directory);
     const next = getNextConditions(conditions, settlement, runs.length === 0);
@@ -81,6 +84,7 @@ export async function executePlan(row: Row): Promise<Execution> {
       evidence: { ...counted.evidence, interference },
       unexplained: replaced.filter(({ isExplained }) => !isExplained),
       moved: runMove ?? rowMove,
+      unconfirmed,
     });
     if (isRowMove) rowMove = runMove;
     conditions = next;
@@ -94,9 +98,7 @@ async function executeRun(
   position: Position,
   conditions: Conditions,
 ): Promise<Settlement<MadeAttempt>> {
-  const runner = await row.openRunner(conditions);
-  if (runner === null) throw new Error(`executeRun: the program cannot run in ${conditions.clock} time`);
-  const first = await runner.begin(position, conditions);
+  const first = await row.begin(position, conditions);
   const attempts = [first];
   async function repeat(request: Repeat<MadeAttempt>): Promise<MadeAttempt> {
     const attempt = await repeatRun(row, position, request);
@@ -111,7 +113,12 @@ async function executeRun(
 async function repeatRun(row: Row, position: Position, request: Repeat<MadeAttempt>): Promise<MadeAttempt> {
   const { conditions, failed } = request;
   const runner = await row.openRunner(conditions);
-  if (runner === null) return { ...failed, conditions, signs: { hasFailed: true, isImpossible: true } };
+  if (runner === null)
+    return {
+      ...failed,
+      conditions,
+      signs: { hasFailed: true, obstacle: "it cannot be started as a process" },
+    };
   const need = conditions.clock === "real" ? failed.signs.realTimeNeed : undefined;
   if (need === undefined) return runner.repeat(position, request);
 

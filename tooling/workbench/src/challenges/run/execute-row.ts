@@ -7,6 +7,8 @@ import {
   planRuns,
 } from "@gossip-glomers/engine";
 import type { LoadedProcess, Program } from "../../program/program.ts";
+import type { ResolvedGuest } from "../../program/resolved-subject.ts";
+import { addConfirmation, type GuestRunners } from "./confirm-pass.ts";
 import { createExecutor } from "./create-executor.ts";
 import { type Execution, executePlan, type Row, type Runner } from "./execute-plan.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
@@ -26,7 +28,7 @@ export async function executeRow(
   const { signal } = context.interruption;
   const notify = (notice: string) => onProgress({ notice, text: "" });
   const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
-  const runners: { virtual?: Runner; real?: ProcessRunner } = {};
+  const runners: { guest?: GuestRunners; real?: ProcessRunner } = {};
 
   function openProcess({ subject, resolved }: LoadedProcess): void {
     const plan = planRuns(challenge, { isOfficialOnly, isRealTime: true });
@@ -37,16 +39,16 @@ export async function executeRow(
     );
   }
 
+  function openGuest(guest: ResolvedGuest): void {
+    const virtual = createVirtualRunner(challenge, createExecutor(task, guest, context, onProgress), signal);
+    runners.guest = addConfirmation(virtual, guest, task, context, onProgress);
+  }
+
   async function load(): Promise<Pick<Row, "conditions" | "moved">> {
     try {
       const resolved = await program.load();
       if (resolved.kind === "bin") openProcess({ subject: task.subject, resolved });
-      else
-        runners.virtual = createVirtualRunner(
-          challenge,
-          createExecutor(task, resolved, context, onProgress),
-          signal,
-        );
+      else openGuest(resolved);
       return { conditions: getFirstConditions(resolved.kind === "bin" ? "real" : "virtual", mayMove) };
     } catch (error) {
       const need = findRealTimeNeed(error);
@@ -56,19 +58,27 @@ export async function executeRow(
     }
   }
 
-  async function openRunner({ clock }: Conditions): Promise<Runner | null> {
-    if (clock === "virtual") return runners.virtual ?? null;
+  async function openRunner({ clock }: Conditions): Promise<Pick<Runner, "repeat"> | null> {
+    if (clock === "virtual") return runners.guest?.virtual ?? null;
+    if (clock === "real in brief") return runners.guest?.process ?? null;
     if (mayMove && runners.real === undefined)
       await program.loadProcess().then(openProcess, ignoreFailedBuild);
     return runners.real ?? null;
   }
 
+  const begin: Runner["begin"] = (position, conditions) => {
+    const runner = conditions.clock === "virtual" ? runners.guest?.virtual : runners.real;
+    if (runner === undefined)
+      throw new Error(`executeRow: the program cannot run in ${conditions.clock} time`);
+    return runner.begin(position, conditions);
+  };
+
   const plan = planRuns(challenge, { isOfficialOnly });
   const start = await load();
   try {
-    return await executePlan({ ...start, plan, openRunner, directory, signal, notify });
+    return await executePlan({ ...start, plan, begin, openRunner, directory, signal, notify });
   } finally {
-    await runners.real?.close();
+    await Promise.all([runners.real?.close(), runners.guest?.close()]);
   }
 }
 

@@ -178,6 +178,7 @@ async function describeValidRuns(
   const untested = describeUntested(
     run,
     others.map(({ evidence }) => evidence),
+    official.unconfirmed,
   );
   const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
   const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };

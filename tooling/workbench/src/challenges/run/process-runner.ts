@@ -23,7 +23,7 @@ import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
 import { describeRepeatAlone } from "./make-attempts.ts";
 import type { Overlap, RowContext } from "./task.ts";
 
-interface ProcessRow extends Pick<RowContext, "waitUntilAlone"> {
+export interface ProcessRow extends Pick<RowContext, "waitUntilAlone"> {
   readonly challenge: Challenge;
   /** The plan for real time. */
   readonly plan: readonly PlannedRun[];
@@ -34,6 +34,8 @@ interface ProcessRow extends Pick<RowContext, "waitUntilAlone"> {
 }
 
 export interface ProcessRunner extends Runner {
+  /** Starts a run in the background, which `begin` finishes. */
+  startEarly(planned: PlannedRun, conditions: Conditions): void;
   /** Cancels the runs that have started early. */
   close(): Promise<void>;
 }
@@ -51,7 +53,7 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
   }
 
   function toStartOptions({ kind }: PlannedRun, conditions: Conditions): StartOptions {
-    const takesShortcuts = conditions.clock === "real";
+    const takesShortcuts = conditions.clock !== "real in full";
     return {
       hasShortRecovery: takesShortcuts && conditions.hasShortRecovery && kind === "hard",
       mayEndEarly: takesShortcuts && conditions.looksForStorm,
@@ -154,6 +156,7 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
       if (cause === "old files") hiddenFiles = executor.listWrittenFiles();
       return attemptRun(position, conditions);
     },
+    startEarly: (planned, conditions) => runs.startEarly(planned, toStartOptions(planned, conditions)),
     close: () => runs.cancel(),
   };
 }

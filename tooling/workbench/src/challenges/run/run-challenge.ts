@@ -40,7 +40,9 @@ export async function runChallenge(
   }
 
   const verdict = decide(row, listEvidence(runs));
-  const falseStart = task.isGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
+  // A program that has passed in virtual time is a node, even if its process does not start.
+  const mayBeWrongGuess = task.isGuess && verdict.run !== "process";
+  const falseStart = mayBeWrongGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });
 
   const warnings = keepReplacedRuns(row, runs, getShownRun(verdict, runs), context.directory);

@@ -2,8 +2,8 @@
 import {
   CHALLENGE_IDS,
   type Challenge,
+  describeInterference,
   gradeRun,
-  type Interference,
   type LookUpMetrics,
   noOtherMetrics,
 } from "@gossip-glomers/engine";
@@ -62,10 +62,6 @@ function tabulateRow(row: Challenge, results: ChallengeResults, lookUpMetrics: L
     notes: [...comparisons, ...notes],
     screen: { shortfalls: screenShortfalls, notes: [...screenComparisons, ...notes] },
   };
-}
-
-function describeInterference({ cause, reason }: Interference): string {
-  return cause === "load" ? `the machine was too busy: ${reason}` : reason;
 }
 
 /**

@@ -5,7 +5,7 @@ import { createBuiltInTest } from "../../run/test.ts";
 import { describeUntested } from "./untested.ts";
 
 /** Describes a pass of echo. Its runs have no trace, which only the remark on the load would need. */
-function describePass(...subjectArgs: readonly string[]): string | null {
+function describePass(subjectArgs: readonly string[], unconfirmed: string | null = null): string | null {
   const options = parseTestArguments(["-w", "echo", ...subjectArgs]);
   const run: CompletedRun = {
     ...createBuiltInTest({ kind: "function", server() {} }, options, 1),
@@ -14,16 +14,22 @@ function describePass(...subjectArgs: readonly string[]): string | null {
     machineLoad: null,
     files: [],
   };
-  return describeUntested(run, [{ run: "smoke", status: "valid", problem: null, metrics: [] }]);
+  return describeUntested(run, [{ run: "smoke", status: "valid", problem: null, metrics: [] }], unconfirmed);
 }
 
 it("a pass in real time says that it has not tested races between threads", () => {
-  expect(describePass("--bin", "node.py")).toBe(
+  expect(describePass(["--bin", "node.py"])).toBe(
     "not tested: races between a node's threads, which real time cannot force",
   );
 });
 
+it("a pass that no process has confirmed says why", () => {
+  expect(describePass(["--module", "node.py"], "--virtual skips it")).toBe(
+    "not tested: a run as a process, as --virtual skips it",
+  );
+});
+
 it("races go unmentioned in virtual time, and for JavaScript, which has one thread", () => {
-  expect(describePass("--module", "main.go")).toBeNull();
-  expect(describePass("--bin", "node.mjs")).toBeNull();
+  expect(describePass(["--module", "main.go"])).toBeNull();
+  expect(describePass(["--bin", "node.mjs"])).toBeNull();
 });

@@ -11,13 +11,19 @@ const SINGLE_THREADED_EXTENSIONS = [".js", ".mjs", ".cjs", ".ts"];
  * Returns one line, or null if the runs have left no gap that we know of.
  *
  * @param hardRuns - empty if they were skipped
+ * @param unconfirmed - why no process has confirmed the pass
  */
-export function describeUntested(official: CompletedRun, hardRuns: readonly Evidence[]): string | null {
+export function describeUntested(
+  official: CompletedRun,
+  hardRuns: readonly Evidence[],
+  unconfirmed: string | null,
+): string | null {
   const gaps = [
     describeMissingLoad(official),
     describeMissingHardRuns(hardRuns),
     describeSlowRun(hardRuns),
     describeRaces(official),
+    unconfirmed && `a run as a process, as ${unconfirmed}`,
   ];
   const known = gaps.filter((gap) => gap !== null);
   return known.length === 0 ? null : `not tested: ${known.join("; ")}`;

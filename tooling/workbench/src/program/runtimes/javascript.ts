@@ -5,6 +5,7 @@ import { InvalidValue, type Subject } from "@gossip-glomers/engine";
 import {
   BUDGETS,
   buildJavaScriptGuest,
+  findFolderWith,
   findMainModule,
   isJavaScriptProgram,
   type JavaScriptProgram,
@@ -14,12 +15,18 @@ import { displayPath, readHead } from "../../files.ts";
 import { isCommandLine } from "../command-line.ts";
 import { hasExecuteBit } from "../files/source-tree.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
+import { OTHER_RUNTIME_FILES } from "../find/discovery/script-launch.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
-import type { Language, LocatedGuest, Runtime } from "./runtime.ts";
-import { LAUNCHER, startWithNode } from "./start-with-node.ts";
+import { resolveExecutable } from "../resolve-executable.ts";
+import type { Confirmation, Language, LocatedGuest, Runtime } from "./runtime.ts";
+import { isRunningNodeOnPath, LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /** Enough of a file for its first line. */
 const SHEBANG_BYTES = 256;
+
+const OTHER_SHEBANG = /^#!.*\b(deno|bun)\b/;
+
+const TYPESCRIPT = /\.m?ts$/;
 
 export const JAVASCRIPT_LANGUAGE: Language = {
   compilation: "quick",
@@ -42,6 +49,7 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   mayShareState: false,
   build: ({ subject, path }, options) => buildJavaScriptGuest(path, subject.args, options),
   buildProcess,
+  planConfirmation,
   // A stack for each message is a sixth of a run. A process with a thread of its own always takes its stacks.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
@@ -66,10 +74,31 @@ async function findEntry(path: string): Promise<string> {
 
 async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
   const file = toOperand(displayPath(path, directory));
-  if (/\.m?ts$/.test(path)) return startWithNode(subject, [LAUNCHER, file], directory);
+  if (TYPESCRIPT.test(path)) return startWithNode(subject, [LAUNCHER, file], directory);
   // A shebang may give Node flags that the program needs.
   if (hasShebang(path) && hasExecuteBit(path)) return { ...subject, kind: "bin", file };
   return startWithNode(subject, [file], directory);
+}
+
+async function planConfirmation(
+  guest: LocatedGuest,
+  _: JavaScriptProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const { path } = guest;
+  const subject = await buildProcess(guest, directory);
+  const executable = await resolveExecutable(subject, directory);
+  const hasOtherNode = executable.cwd === undefined && !isRunningNodeOnPath(directory);
+  const isForOtherRuntime =
+    OTHER_SHEBANG.test(readHead(path, SHEBANG_BYTES)) ||
+    OTHER_RUNTIME_FILES.some((name) => findFolderWith(name, path) !== null);
+  // Virtual time tells ES modules by their syntax, and can `require` them. Node does both since 22.12.
+  const isOldNode = !("require_module" in process.features);
+  return {
+    subject,
+    executable,
+    mayStartBadly: TYPESCRIPT.test(path) || hasOtherNode || isForOtherRuntime || isOldNode,
+  };
 }
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
@@ -81,7 +110,7 @@ function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
 async function findSource(bin: Subject, directory: string): Promise<string | null> {
   if (isCommandLine(bin, directory)) return null;
   const program = resolve(directory, bin.file);
-  if (!mayBeJavaScript(program) || /^#!.*\b(deno|bun)\b/.test(readHead(program, SHEBANG_BYTES))) return null;
+  if (!mayBeJavaScript(program) || OTHER_SHEBANG.test(readHead(program, SHEBANG_BYTES))) return null;
   return (await isJavaScriptProgram(program)) ? program : null;
 }
 

@@ -11,7 +11,8 @@ import {
 } from "@gossip-glomers/guests/node";
 import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
-import type { BuildOptions, LocatedGuest, Runtime } from "./runtime.ts";
+import { resolveExecutable } from "../resolve-executable.ts";
+import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
 export const PYTHON: Runtime = {
   compilation: "quick",
@@ -27,6 +28,7 @@ export const PYTHON: Runtime = {
   mayShareState: false,
   build,
   buildProcess: async (guest, directory) => planProcess(guest, directory),
+  planConfirmation,
   findSource,
   suggestProcess: planProcess,
   chooseSourceLines: () => "always",
@@ -46,6 +48,20 @@ export function formatPythonProcess(file: string, directory: string): string {
 
 function planProcess({ subject, path }: LocatedGuest, directory: string): Subject {
   return { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
+}
+
+async function planConfirmation(
+  guest: LocatedGuest,
+  _: GuestProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const subject = planProcess(guest, directory);
+  const env = { ...subject.env, PYTHONDONTWRITEBYTECODE: "1" };
+  return {
+    subject,
+    executable: await resolveExecutable({ ...subject, env }, directory),
+    mayStartBadly: false,
+  };
 }
 
 async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {

@@ -10,6 +10,7 @@ import type {
   RunSelfTest,
   WorkerOptions,
 } from "@gossip-glomers/guests/node";
+import type { Executable } from "../executable.ts";
 import type { Launch, ProgramOptions } from "../find/discovery/candidate.ts";
 import type { BuildControls } from "../run-build.ts";
 
@@ -85,6 +86,12 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    * @throws {OptionError} if it does not compile for this machine
    */
   buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
+  /**
+   * Present if what was built for virtual time also runs as a process, which can then confirm a pass.
+   *
+   * @throws {OptionError} if the process cannot be started
+   */
+  planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation>;
   /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
   findCodeRoot?(path: string): string;
   chooseSourceLines(program: Built): SourceLines;
@@ -108,6 +115,15 @@ export type SourceLines = "always" | "in single runs" | "on repeat";
 export interface LocatedGuest {
   readonly subject: Subject;
   readonly path: string;
+}
+
+/** The process that confirms a pass. Starting it builds nothing, and leaves no file in the owner's folder. */
+export interface Confirmation {
+  /** The program as `--bin` names it, for the command that repeats the run. */
+  readonly subject: Subject;
+  readonly executable: Executable;
+  /** Whether it may fail to start for a reason of ours, or of this machine's Node. */
+  readonly mayStartBadly: boolean;
 }
 
 export interface BuildOptions extends GuestBuildOptions {

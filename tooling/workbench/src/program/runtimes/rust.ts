@@ -1,7 +1,7 @@
 /** A Rust program is a binary of a Cargo project. It is a real process in both clocks, and `../cargo` plans its builds. */
 import { basename, dirname, resolve } from "node:path";
 import { OptionError, type Subject } from "@gossip-glomers/engine";
-import { BUDGETS, type GuestProgram, loadRustBuild } from "@gossip-glomers/guests/node";
+import { BUDGETS, loadRustBuild, type RustProgram } from "@gossip-glomers/guests/node";
 import { displayPath } from "../../files.ts";
 import { findCargoBinary, listBinariesBelow, tryCargoBinary } from "../cargo/find-binary.ts";
 import { planProcessLaunch } from "../cargo/plan-build.ts";
@@ -9,9 +9,9 @@ import { buildCargoGuest, buildCargoProcess, findToolchainNeed } from "../cargo/
 import { findLatestVersion } from "../cargo/target-folder.ts";
 import { isCommandLine } from "../command-line.ts";
 import { formatBuild } from "../find/discovery/candidate.ts";
-import type { BuildOptions, LocatedGuest, Runtime, Unsupported } from "./runtime.ts";
+import type { BuildOptions, Confirmation, LocatedGuest, Runtime, Unsupported } from "./runtime.ts";
 
-export const RUST: Runtime = {
+export const RUST: Runtime<RustProgram> = {
   compilation: "project",
   keepsWorker: true,
   isPackage: false,
@@ -25,6 +25,7 @@ export const RUST: Runtime = {
   mayShareState: false,
   build,
   buildProcess,
+  planConfirmation,
   findEntry: async (path, directory) => findCargoBinary(path, directory).entry,
   findSource,
   findUnsupported,
@@ -38,7 +39,7 @@ export const RUST: Runtime = {
   },
 };
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<RustProgram> {
   const binary = findCargoBinary(path, options.directory);
   const { buildRustProgram } = await loadRustBuild();
   return buildRustProgram(
@@ -53,6 +54,16 @@ async function buildProcess({ subject, path }: LocatedGuest, directory: string):
   const built = await buildCargoProcess(findCargoBinary(path, directory), directory);
   const steps = [subject.build, built.build].filter((step) => step !== undefined);
   return { ...subject, kind: "bin", file: displayPath(built.file, directory), build: steps.join(" && ") };
+}
+
+async function planConfirmation(
+  { subject }: LocatedGuest,
+  program: RustProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const { args, env = {} } = subject;
+  const executable = { file: program.executable, args, env };
+  return { subject: planProcess(subject, directory) ?? subject, executable, mayStartBadly: false };
 }
 
 function planProcess(subject: Subject, directory: string): Subject | null {

@@ -4,8 +4,9 @@ import type { CreateEnvironment, Subject } from "@gossip-glomers/engine";
 import { BUDGETS, buildServerGuest, type ServerProgram, takeServerWorker } from "@gossip-glomers/guests/node";
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
+import { resolveExecutable } from "../resolve-executable.ts";
 import { JAVASCRIPT_LANGUAGE } from "./javascript.ts";
-import type { LocatedGuest, Runtime } from "./runtime.ts";
+import type { Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 export const SERVER: Runtime<ServerProgram> = {
@@ -18,6 +19,7 @@ export const SERVER: Runtime<ServerProgram> = {
   mayShareState: true,
   build: ({ subject, path }, options) => buildServerGuest(path, subject.args, options),
   buildProcess,
+  planConfirmation,
   findCodeRoot: dirname,
   // A stack for each message is more than a sixth of a run.
   chooseSourceLines: () => "on repeat",
@@ -29,6 +31,16 @@ async function buildProcess({ subject, path }: LocatedGuest, directory: string):
   const variables = Object.keys(subject.env ?? {}).map((name) => `--env=${name}`);
   const file = toOperand(displayPath(path, directory));
   return startWithNode(subject, [LAUNCHER, "--server", ...variables, file], directory);
+}
+
+/** It is our launcher that starts a server. */
+async function planConfirmation(
+  guest: LocatedGuest,
+  _: ServerProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const subject = await buildProcess(guest, directory);
+  return { subject, executable: await resolveExecutable(subject, directory), mayStartBadly: true };
 }
 
 async function loadInThisThread(

@@ -12,12 +12,12 @@ export const LAUNCHER = fileURLToPath(
 
 /** @param words - the arguments of `node` */
 export function startWithNode(subject: Subject, words: readonly string[], directory: string): Subject {
-  return { ...subject, kind: "bin", file: joinWords([nameRunningNode(directory), ...words]) };
+  // Virtual time stands in for the Node that runs this command, which need not be the one on the PATH.
+  const node = isRunningNodeOnPath(directory) ? "node" : process.execPath;
+  return { ...subject, kind: "bin", file: joinWords([node, ...words]) };
 }
 
-/** Virtual time stands in for the Node that runs this command, which need not be the one on the PATH. */
-function nameRunningNode(directory: string): string {
+export function isRunningNodeOnPath(directory: string): boolean {
   const onPath = findOnPath("node", directory);
-  const isSame = onPath !== null && realpathSync(onPath) === realpathSync(process.execPath);
-  return isSame ? "node" : process.execPath;
+  return onPath !== null && realpathSync(onPath) === realpathSync(process.execPath);
 }

@@ -40,6 +40,8 @@ const OTHER_RUNTIMES = [
   },
 ] as const;
 
+export const OTHER_RUNTIME_FILES: readonly string[] = OTHER_RUNTIMES.flatMap(({ files }) => files);
+
 type Launches = Pick<Candidate, "launch" | "fallback" | "challengeLaunch">;
 
 /** @param imported - the files that the script imports, directly or not */

@@ -1,0 +1,154 @@
+/**
+ * Makes the short run in which a process confirms a pass in virtual time. It starts beside the official run, so the wait
+ * does not grow. The engine's table of attempts asks for its result once that run has passed.
+ */
+import { monitorEventLoopDelay } from "node:perf_hooks";
+import { type Conditions, OptionError, planProcessRun, type Signs } from "@gossip-glomers/engine";
+import { NS_PER_MS } from "@gossip-glomers/history";
+import { resolveSubjectPath } from "../../program/resolve-subject.ts";
+import type { ResolvedGuest } from "../../program/resolved-subject.ts";
+import { isRealTimeForbidden } from "../../run/run-test.ts";
+import { createExecutor, type Executor } from "./create-executor.ts";
+import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
+import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
+import type { ProgressListener } from "./row-progress.ts";
+import type { ChallengeTask, RowContext } from "./task.ts";
+
+/** The thread that judges the official run also delivers the process's messages. Few timeouts are shorter than this. */
+const HARMLESS_STALL_MS = 100;
+
+export interface GuestRunners {
+  readonly virtual: Runner;
+  /** Makes only the attempts that confirm a pass. */
+  readonly process: Pick<Runner, "repeat">;
+  close(): Promise<void>;
+}
+
+interface StartedProcess {
+  readonly runner: ProcessRunner;
+  readonly mayStartBadly: boolean;
+}
+
+export function addConfirmation(
+  virtual: Runner,
+  { pool, runtime }: ResolvedGuest,
+  task: ChallengeTask,
+  context: RowContext,
+  onProgress: ProgressListener,
+): GuestRunners {
+  const { row: challenge, subject } = task;
+  const { directory, waitUntilAlone } = context;
+  const planned = planProcessRun(challenge);
+  const stalls = monitorEventLoopDelay();
+  /** A string says why the process was not started. */
+  let started: StartedProcess | string = "it was not started";
+
+  /** A run that has moved, or will, has shown the program as a process already. Solutions are tested on Maelstrom. */
+  function isConfirmable({ planned: { kind }, earlier }: Position): boolean {
+    if (kind !== "official" || task.isOfficialOnly || !task.presentation.isOwnProgram) return false;
+    if (earlier.some(({ moved, signs }) => moved !== null || signs.hasFailed)) return false;
+    return runtime.planConfirmation !== undefined && (task.isVirtualOnly || !isRealTimeForbidden());
+  }
+
+  async function startProcess(
+    { earlier }: Position,
+    conditions: Conditions,
+  ): Promise<StartedProcess | string> {
+    if (task.isVirtualOnly) return "--virtual skips it";
+    if (earlier.some(mayTouchMachine))
+      return "it would write files on this machine, or use what virtual time refused";
+    const guest = { subject, path: await resolveSubjectPath(subject, directory) };
+    const confirmation = await runtime
+      .planConfirmation?.(guest, pool.program, directory)
+      .catch(ignoreFailedStart);
+    if (confirmation === undefined) return "it cannot be started here";
+
+    const processTask = { ...task, subject: confirmation.subject };
+    const executor = createExecutor(
+      processTask,
+      { kind: "bin", ...confirmation.executable },
+      context,
+      onProgress,
+    );
+    const row = {
+      challenge,
+      plan: [planned],
+      overlapsWith: "none",
+      waitUntilAlone,
+      signal: context.interruption.signal,
+      notify: (notice: string) => onProgress({ notice, text: "" }),
+    } as const;
+    const runner = createProcessRunner(row, startAtOnce(executor));
+    runner.startEarly(planned, { ...conditions, clock: "real in brief" });
+    return { runner, mayStartBadly: confirmation.mayStartBadly };
+  }
+
+  /** The official run keeps a core busy, so there would never be room. Our stalls are measured until the nodes stop. */
+  function startAtOnce(executor: Executor): Executor {
+    const start: Executor["start"] = (run, options) => {
+      const { background } = options;
+      if (background === undefined) return executor.start(run, options);
+      stalls.enable();
+      const beforeJudging = () => {
+        stalls.disable();
+        return background.beforeJudging();
+      };
+      return executor
+        .start(run, { ...options, background: { ...background, beforeJudging } })
+        .finally(() => stalls.disable());
+    };
+    return { ...executor, start, hasRoom: async () => true };
+  }
+
+  function addSigns({ signs }: MadeAttempt, { mayStartBadly }: StartedProcess): Signs {
+    if (signs.hasSetupFailed && mayStartBadly)
+      return {
+        hasFailed: true,
+        obstacle: "it did not start, which may be due to glomers or to this machine's Node",
+      };
+    // Beside the official run, the nodes have had only a share of the processors, and of our thread.
+    const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
+    return { ...signs, hasOverlapped };
+  }
+
+  async function close(): Promise<void> {
+    if (typeof started !== "string") await started.runner.close();
+  }
+
+  return {
+    virtual: {
+      repeat: virtual.repeat,
+      async begin(position, conditions) {
+        if (!isConfirmable(position)) return virtual.begin(position, conditions);
+        started = await startProcess(position, conditions);
+        const attempt = await virtual.begin(position, conditions);
+        if (attempt.signs.hasFailed) await close();
+        return { ...attempt, signs: { ...attempt.signs, isConfirmable: true } };
+      },
+    },
+    process: {
+      async repeat({ earlier }, request) {
+        const { conditions, failed } = request;
+        if (typeof started === "string")
+          return { ...failed, conditions, signs: { hasFailed: true, obstacle: started } };
+        const position = { planned, earlier };
+        if (failed.conditions.clock !== "virtual") return started.runner.repeat(position, request);
+        const attempt = await started.runner.begin(position, conditions);
+        return { ...attempt, signs: addSigns(attempt, started) };
+      },
+    },
+    close,
+  };
+}
+
+/** A process has the owner's folder, where virtual time has a disk of its own, or refuses the call. */
+function mayTouchMachine({ run: { hasWrittenFiles, outcome } }: ExecutedRun): boolean {
+  return (
+    hasWrittenFiles === true ||
+    outcome.events.some((event) => event.kind === "fault" && event.fault.fault === "unsupported")
+  );
+}
+
+function ignoreFailedStart(error: unknown): undefined {
+  if (!(error instanceof OptionError)) throw error;
+}
