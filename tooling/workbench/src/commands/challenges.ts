@@ -97,7 +97,10 @@ export const challenges = defineCommand({
       flags: "--solutions",
       description: "run this project's solutions, whatever is in this folder",
     }),
-    virtual: flag({ flags: "--virtual", description: "use only virtual time: no run moves to real time" }),
+    virtual: flag({
+      flags: "--virtual",
+      description: "use only virtual time: no run moves, and no process confirms a pass",
+    }),
     official: flag({
       flags: "--official",
       description:

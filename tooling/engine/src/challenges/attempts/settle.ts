@@ -117,7 +117,6 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
     counted: failed,
     replaced: others,
     interference: { cause, reason },
-    unconfirmed: null,
   };
 }
 
