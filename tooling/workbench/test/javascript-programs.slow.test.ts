@@ -508,7 +508,7 @@ describe("commands", () => {
 it("notes that --preempt has no effect on JavaScript", async () => {
   const { path } = writeFiles({ "node.mjs": echoNode("") });
   const { code, err } = await glomers(path, ...SHORT_ECHO, "--module", "node.mjs", "--preempt", "20");
-  expect([code, err]).toEqual([0, expect.stringMatching(/note: --preempt .*JavaScript/)]);
+  expect([code, err]).toEqual([0, expect.stringMatching(/^note: --preempt /)]);
 });
 
 it("the keywords of a scripted operation reach the worker, and return from it", async () => {

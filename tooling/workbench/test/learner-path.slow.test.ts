@@ -72,7 +72,9 @@ it("stays with a program that is named by a flag for the next part of its challe
   const { out } = await glomers(directory.path, "challenges", "3a", "--module", "my node", "--", "-v");
   expect(getLastLine(out)).toBe("glomers challenges 3b -- -v");
   const { out: list } = await glomers(directory.path, "challenges", "--list");
-  expect(list).toMatch(/^3b–3e .*--module 'my node' -- -v +remembered/m);
+  expect(list).toMatch(/^3b–3e .*--module 'my node' -- -v /m);
+  const { out: json } = await glomers(directory.path, "challenges", "3a", "--changed", "--json");
+  expect(JSON.parse(json).tests).toMatchObject([{ program: { origin: "remembered" } }]);
 });
 
 it.each(languageNames)("finds a node in %s, and tells its language from its program", async (language) => {

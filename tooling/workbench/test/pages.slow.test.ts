@@ -19,13 +19,14 @@ import type { Execution } from "@gossip-glomers/history";
 import { disk } from "@gossip-glomers/history/store";
 import { broadcast, type Node, RpcError } from "@gossip-glomers/protocol";
 import { readTitle } from "@gossip-glomers/report/html";
+import { describeExecution } from "@gossip-glomers/report/terminal";
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { unreplicatedNodes } from "../../engine/test/unreplicated-nodes.ts";
 import { retryingBroadcast, sendOnceBroadcast } from "../src/commands/demo-servers.ts";
 import { writeCodeFile } from "../src/store/code-file.ts";
 import { renderRunPage, writePage } from "../src/store/write-page.ts";
-import { ANY_PHRASE, toPattern } from "./wording.ts";
+import { ANY_PHRASE, ANY_WORD, toPattern } from "./wording.ts";
 
 const AXE = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 const DESKTOP = { width: 1440, height: 900 };
@@ -287,7 +288,8 @@ describe.runIf(hasBrowser)("the page", () => {
     expect(requests.length).toBeGreaterThan(1);
     for (const [index, request] of requests.entries()) {
       await page.locator(".story li").nth(steps.indexOf(request)).click();
-      const execution = page.getByRole("region", { name: `handles message ${request.message} from` });
+      const title = describeExecution({ node: ANY_WORD, message: request.message ?? null, at: 0 }, null);
+      const execution = page.getByRole("region", { name: toPattern(title) });
       expect(await execution.locator("td").allTextContents()).toEqual([
         "main.go:1",
         'id := "<img src=x>"',
