@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 const SHARED = [
   "debugger.ts",
   "files.ts",
-  "lack.ts",
+  "unsupported.ts",
   "template-library.ts",
   "thread-timer.ts",
   "build-cache.ts",

@@ -23,7 +23,6 @@ export {
 export { BUDGETS } from "./host/budgets.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
 export type { JavaScriptProgram } from "./javascript/run/program.ts";
-export { createLackError } from "./lack.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export type { RustProgram } from "./rust/program.ts";
@@ -31,6 +30,7 @@ export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
 export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";
+export { createUnsupportedError } from "./unsupported.ts";
 export { GuestPool, takeServerWorker } from "./worker/guest-pool.ts";
 export { GuestWorker, type JobListener, type WorkerOptions } from "./worker/guest-worker.ts";
 export { readGuestLimits } from "./worker/limits.ts";

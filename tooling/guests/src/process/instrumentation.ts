@@ -20,8 +20,8 @@ export interface ProcessInstrumentation {
   beginTurn(input: Chunk): PlannedPause | null;
   /** Returns the line that has caused an effect `out`, whose items from index 2 on say where it was. */
   locate(effect: Effect): SourceLocation | undefined;
-  /** Returns the place of an effect `lack` or `doubt`. Absent if the runner gives that as a file and a line. */
-  locateLack?(effect: Effect): SourceLocation | undefined;
+  /** Returns the place of an effect `unsupported` or `divergence`. Absent if the runner gives a file and a line. */
+  locateCall?(effect: Effect): SourceLocation | undefined;
   /** Returns the payload that answers an effect `ask`. */
   answer(effect: Effect): Uint8Array;
   /** Gets each effect that the guest does not know. */

@@ -121,10 +121,10 @@ export class ProcessGuest implements Guest {
       case "signal":
         system.exit(readString(effect, 1));
         break;
-      case "lack":
-        this.#abortForLack(readString(effect, 1) + this.#describePlace(effect));
+      case "unsupported":
+        this.#abortForUnsupported(readString(effect, 1) + this.#describePlace(effect));
         break;
-      case "doubt":
+      case "divergence":
         system.reportUnsupported(readString(effect, 1) + this.#describePlace(effect), BIN_ADVICE);
         break;
       default:
@@ -141,18 +141,20 @@ export class ProcessGuest implements Guest {
       return this.#system.abortUnsupported("was killed, or has crashed in native code.", BIN_ADVICE);
     for (const effect of error.lastWords) if (effect[0] === "err") this.#apply(effect);
     const frame = error.lastWords.find(isFrame);
-    return this.#abortForLack(`waits in native code${frame === undefined ? "" : this.#describePlace(frame)}`);
+    return this.#abortForUnsupported(
+      `waits in native code${frame === undefined ? "" : this.#describePlace(frame)}`,
+    );
   }
 
-  #abortForLack(action: string): never {
+  #abortForUnsupported(action: string): never {
     return this.#system.abortUnsupported(`${action}, which cannot work in virtual time.`, BIN_ADVICE);
   }
 
   #describePlace(effect: Effect): string {
     const { instrumentation, directory } = this.#options;
     if (effect[2] === undefined) return "";
-    if (instrumentation.locateLack === undefined) return ` at ${describeLine(effect, directory)}`;
-    const source = instrumentation.locateLack(effect);
+    if (instrumentation.locateCall === undefined) return ` at ${describeLine(effect, directory)}`;
+    const source = instrumentation.locateCall(effect);
     return source === undefined ? "" : ` at ${source.file}:${source.line}`;
   }
 }

@@ -22,13 +22,13 @@
  *
  *     out BYTES ..., err BYTES           a write, with a character for each byte
  *     exit CODE, signal NAME             the process has ended
- *     lack ACTION [FILE LINE]            it cannot go on without what only real time has, and has ended
- *     doubt ACTION [FILE LINE]           it goes on, but differs so much from a real one that a failure proves nothing
+ *     unsupported ACTION [FILE LINE]     it cannot go on without what only real time has, and has ended
+ *     divergence ACTION [FILE LINE]      it goes on, but differs so much from a real one that a failure proves nothing
  *     ask ...                            it needs the instrumentation's answer
  *     more                               it has many effects, and sends these ahead
  *     frame FUNCTION FILE LINE           a frame of the author's, innermost first
  *
- * A runner that knows only addresses gives the place of a `lack` or a `doubt` in its instrumentation's own form.
+ * A runner that knows only addresses gives the place of `unsupported` and `divergence` in its own form.
  *
  * On SIGURG, a node that is within a turn replies with its effects so far and the running thread's frames, and exits.
  */

@@ -16,8 +16,8 @@ const BUILD_TIMEOUT_MS = 600_000;
 const BUSY = "--concurrency 4 --rate 300 --time-limit 3 --preempt 5 --availability total";
 const FAULTY = "--node-count 3 --rate 100 --preempt 5 --faults kill,pause,clock --nemesis-interval 0.2";
 
-/** A variant of `lacks.rs`, and the action that it is reported as. */
-const LACKS: readonly (readonly [variant: string, action: string])[] = [
+/** A variant of `unsupported.rs`, and the action that it is reported as. */
+const UNSUPPORTED_CALLS: readonly (readonly [variant: string, action: string])[] = [
   ["file", "writes to the file log.txt"],
   ["file-in-c", "writes to the file log.txt"],
   ["folder", "changes files"],
@@ -46,7 +46,7 @@ async function findFailure(run: Run): Promise<string> {
   return "valid";
 }
 
-function expectLack(outcome: RunOutcome, reason: string): void {
+function expectUnsupported(outcome: RunOutcome, reason: string): void {
   expect(outcome).toMatchObject({ realTimeNeed: { cause: "lack", reason: expect.stringContaining(reason) } });
 }
 
@@ -168,14 +168,14 @@ describe.runIf(canTestRust)("a Rust program", () => {
   });
 
   describe("needs real time, and is not blamed,", () => {
-    test.each(LACKS)(
-      "for a lack, which is named with its line and has no effect (%s)",
+    test.each(UNSUPPORTED_CALLS)(
+      "for an unsupported call, which is named with its line and has no effect (%s)",
       async (variant, action) => {
-        const lines = threads.sources.get(join(threads.root, "lacks.rs"))?.text.split("\n") ?? [];
+        const lines = threads.sources.get(join(threads.root, "unsupported.rs"))?.text.split("\n") ?? [];
         const line = 1 + lines.findIndex((text) => text.includes(`"${variant}" =>`));
-        expectLack(
-          await load(threads, "lack", variant)(),
-          `${action} at lacks.rs:${line}, which cannot work`,
+        expectUnsupported(
+          await load(threads, "unsupported", variant)(),
+          `${action} at unsupported.rs:${line}, which cannot work`,
         );
         expect(existsSync(join(threads.directory, "log.txt"))).toBe(false);
       },
@@ -186,19 +186,19 @@ describe.runIf(canTestRust)("a Rust program", () => {
       ["kernel", "waits in native code"],
       ["rdtsc", "crashed in native code"],
     ])("if it bypasses the shim (%s)", async (variant, reason) => {
-      expectLack(await load(threads, "lack", variant)(), reason);
+      expectUnsupported(await load(threads, "unsupported", variant)(), reason);
     });
 
     test("for a timeout while its work is slowed as if it polled", async () => {
-      expectLack(await load(threads, "loop", "work")(), "polls at full speed at loops.rs:");
+      expectUnsupported(await load(threads, "loop", "work")(), "polls at full speed at loops.rs:");
     });
 
     test.each([
       ["ends", "race", "one-section"],
-      ["spins", "lack", "spin"],
+      ["spins", "unsupported", "spin"],
     ])("if the shim does not load, and the program %s", async (_behaviour, ...args) => {
       const program = { ...threads, shim: join(threads.root, "missing.so") };
-      expectLack(await load(program, ...args)(), "cannot run in virtual time");
+      expectUnsupported(await load(program, ...args)(), "cannot run in virtual time");
     });
   });
 

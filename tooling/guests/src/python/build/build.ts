@@ -4,7 +4,7 @@ import { realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readSources, toUserPath } from "../../files.ts";
-import { createLackError } from "../../lack.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { findInterpreter, type Interpreter } from "./interpreter.ts";
@@ -86,7 +86,7 @@ function listSources(
 ): readonly string[] {
   const args = ["-I", "-S", "-B", join(BUILD_STEPS_FOLDER, "list_sources.py"), script, ...folders];
   const { status, stdout } = spawnSync(executable, args, { encoding: "utf8" });
-  if (status !== 0) throw createLackError(`Virtual time cannot read the program with ${executable}.`);
+  if (status !== 0) throw createUnsupportedError(`Virtual time cannot read the program with ${executable}.`);
   const list: SourceList = JSON.parse(stdout);
   if ("paths" in list) return list.paths;
   const { path, line, message, text } = list.error;

@@ -7,7 +7,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter } from "node:path";
-import { createLackError } from "../../lack.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { type PythonStart, readShebang } from "./start.ts";
 import { assertSupported, type PythonKind } from "./versions.ts";
@@ -51,7 +51,7 @@ export function findInterpreter(
   const description = probe(path, start, directory, inherited);
   if (description === null || !existsSync(description.executable)) {
     const launcher = start.interpreter ?? readShebang(path);
-    throw createLackError(`Virtual time cannot find the Python behind "${launcher}".`);
+    throw createUnsupportedError(`Virtual time cannot find the Python behind "${launcher}".`);
   }
   assertSupported(description);
   return {

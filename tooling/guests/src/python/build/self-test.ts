@@ -3,8 +3,8 @@ import { statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { hashFolder, readSource } from "../../files.ts";
-import { createLackError } from "../../lack.ts";
 import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
 import { buildPythonProgram } from "./build.ts";
@@ -27,7 +27,7 @@ export async function assertRunnerWorks(
   const { size, mtimeMs } = statSync(interpreter);
   const setup = [interpreter, version, size, mtimeMs, hashFolder(dirname(BUILD_STEPS_FOLDER))];
   if (await passesSelfTest(setup, () => run(toSelfTest(program)), cache)) return;
-  throw createLackError(explainFailedSelfTest(version, interpreter));
+  throw createUnsupportedError(explainFailedSelfTest(version, interpreter));
 }
 
 function toSelfTest(program: PythonProgram): PythonProgram {

@@ -2,7 +2,7 @@
  * Decides by its version whether an interpreter may try the self-test. The runner replaces `_thread`, which is private,
  * so a later CPython may break it. Most do not, and the self-test finds out.
  */
-import { createLackError } from "../../lack.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import TESTED from "../tested-versions.json" with { type: "json" };
 
 export interface PythonKind {
@@ -19,7 +19,7 @@ export function assertSupported({ implementation, version, isFreeThreaded }: Pyt
   if (implementation === "CPython" && !isTooOld && !isFreeThreaded) return;
   const supported = `CPython ${TESTED.oldest} or newer`;
   const found = `${isFreeThreaded ? "free-threaded " : ""}${implementation} ${release}`;
-  throw createLackError(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
+  throw createUnsupportedError(`Virtual time needs ${supported} with the GIL, and this is ${found}.`);
 }
 
 /** @param version - such as `3.12.1` */

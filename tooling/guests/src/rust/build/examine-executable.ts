@@ -1,6 +1,6 @@
 /** Checks that the shim can control an executable, and finds the symbols with which it sees locks. */
 import { basename } from "node:path";
-import { createLackError } from "../../lack.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import type { LockHook } from "../program.ts";
 import { Elf, isElfForX86 } from "./elf.ts";
 
@@ -15,16 +15,17 @@ const REAL_CLOCK_CRATES = ["quanta", "minstant", "fastant"];
  * @throws {NeedsRealTime}
  */
 export function examineExecutable(file: Buffer): LockHook | null {
-  if (!isElfForX86(file)) throw createLackError("Virtual time runs only an executable for x86-64 Linux.");
+  if (!isElfForX86(file))
+    throw createUnsupportedError("Virtual time runs only an executable for x86-64 Linux.");
   const elf = new Elf(file);
   const { interpreter } = elf;
   if (interpreter === null || basename(interpreter) !== GLIBC_LOADER) {
     const found = interpreter === null ? "is static" : `uses ${basename(interpreter)}`;
-    throw createLackError(`Virtual time needs an executable that loads glibc, and this one ${found}.`);
+    throw createUnsupportedError(`Virtual time needs an executable that loads glibc, and this one ${found}.`);
   }
   const crate = REAL_CLOCK_CRATES.find((name) => elf.hasSymbol(mangle(name)));
   if (crate !== undefined)
-    throw createLackError(`The program uses the crate ${crate}, whose clock bypasses virtual time.`);
+    throw createUnsupportedError(`The program uses the crate ${crate}, whose clock bypasses virtual time.`);
   return findLockHook(elf);
 }
 

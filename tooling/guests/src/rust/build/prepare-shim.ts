@@ -8,8 +8,8 @@ import { join } from "node:path";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { BuildCache, findCacheFolder } from "../../build-cache.ts";
 import { hashFolder } from "../../files.ts";
-import { createLackError } from "../../lack.ts";
 import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import type { RustProgram } from "../program.ts";
 import { listShimArguments, SHIM_FOLDER } from "../shim.ts";
 import { describeProgram } from "./describe-program.ts";
@@ -25,13 +25,13 @@ const SELF_TEST_PATH = join(SHIM_FOLDER, "self_test.rs");
 export async function prepareShim(toolchain: Toolchain, run: RunSelfTest<RustProgram>): Promise<string> {
   const { version } = toolchain;
   const shim = await compileShim(toolchain).catch((error: unknown) => {
-    throw createLackError(
+    throw createUnsupportedError(
       `Virtual time cannot compile its library with Rust ${version} (${summarize(error)}).`,
     );
   });
   const cache = new BuildCache(join(findCacheFolder("rust"), "self-tests"));
   if (await passesSelfTest([shim], () => runSelfTest(toolchain, shim, run), cache)) return shim;
-  throw createLackError(`Virtual time has failed its self-test with Rust ${version}.`);
+  throw createUnsupportedError(`Virtual time has failed its self-test with Rust ${version}.`);
 }
 
 async function compileShim({ folder, description }: Toolchain): Promise<string> {

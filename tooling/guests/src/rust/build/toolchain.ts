@@ -4,7 +4,7 @@ import { accessSync, constants, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { findCacheFolder } from "../../build-cache.ts";
-import { createLackError } from "../../lack.ts";
+import { createUnsupportedError } from "../../unsupported.ts";
 import { OLDEST_RUST } from "../shim.ts";
 
 const SUPPORTED_HOST = "x86_64-unknown-linux-gnu";
@@ -21,7 +21,7 @@ export interface Toolchain {
 /** @throws {NeedsRealTime} with the first requirement that is not met */
 export async function findToolchain(folder: string): Promise<Toolchain> {
   const description = await runRustc(["-vV"], folder).catch(() => {
-    throw createLackError("Virtual time cannot start rustc.");
+    throw createUnsupportedError("Virtual time cannot start rustc.");
   });
   const version = assertSupported(description);
   assertUsableCache(findCacheFolder("rust"));
@@ -38,10 +38,12 @@ export function assertSupported(description: string): string {
   const host = /^host: (\S+)/m.exec(description)?.[1] ?? "unknown";
   // A distribution may put its own name in place of `unknown`.
   if (host.replace(/-\w+-linux-/, "-unknown-linux-") !== SUPPORTED_HOST)
-    throw createLackError(`Virtual time runs Rust only on x86-64 Linux with glibc, and this is ${host}.`);
+    throw createUnsupportedError(
+      `Virtual time runs Rust only on x86-64 Linux with glibc, and this is ${host}.`,
+    );
   const version = /^release: (\S+)/m.exec(description)?.[1] ?? "0";
   if (version.localeCompare(OLDEST_RUST, "en", { numeric: true }) < 0)
-    throw createLackError(`Virtual time needs Rust ${OLDEST_RUST} or newer, and this is ${version}.`);
+    throw createUnsupportedError(`Virtual time needs Rust ${OLDEST_RUST} or newer, and this is ${version}.`);
   return version;
 }
 
@@ -49,7 +51,7 @@ function assertUsableCache(folder: string): void {
   const advice = "set XDG_CACHE_HOME to another folder";
   // These characters separate the paths in `LD_PRELOAD`, which has no way to escape them.
   if (/[ :]/.test(folder))
-    throw createLackError(
+    throw createUnsupportedError(
       `Virtual time cannot preload a library from a path with a space or colon: ${advice}.`,
     );
   // On a file system that is mounted with `noexec`, no file counts as executable, whatever its mode.
@@ -59,7 +61,7 @@ function assertUsableCache(folder: string): void {
     writeFileSync(probe, "", { mode: 0o755 });
     accessSync(probe, constants.X_OK);
   } catch {
-    throw createLackError(`Virtual time cannot write and run programs in ${folder}: ${advice}.`);
+    throw createUnsupportedError(`Virtual time cannot write and run programs in ${folder}: ${advice}.`);
   }
 }
 

@@ -3,7 +3,7 @@
  *
  *     stack ID OFFSETS             names a stack: its return addresses in the executable, innermost first
  *     out BYTES [STACK]            has a stack only in the repeat of a failure, and only if it begins a line
- *     lack ACTION STACK            and so `doubt`
+ *     unsupported ACTION STACK     and so `divergence`
  *     ran THREAD                   the effects that follow are this thread's
  *     read                         it has read from stdin
  *     pause MS, resume STACK       it is preempted; it goes on
@@ -60,7 +60,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
     return this.#senders.find(readString(effect, 1), this.#readStack(effect, 2));
   }
 
-  locateLack(effect: Effect): SourceLocation | undefined {
+  locateCall(effect: Effect): SourceLocation | undefined {
     return findCall(this.#readStack(effect, 2))?.source;
   }
 

@@ -3,7 +3,7 @@
 
 use crate::clocks::{Nanoseconds, Timeout, NS_PER_MS};
 use crate::scheduler::Event;
-use crate::{lacks, node, turns};
+use crate::{node, turns, unsupported};
 
 /// A thread may spend this much without sending a message or waiting for a later turn.
 const FREE_EFFORT: u32 = 2_000_000;
@@ -13,7 +13,7 @@ const NAP_GROWTH_NS: Nanoseconds = NS_PER_MS / 4;
 const MAX_NAP_NS: Nanoseconds = 4 * NS_PER_MS;
 /// A loop that rounds its timeout down to whole milliseconds polls during the last one. The naps before this one last
 /// 2.5 ms in all, so they end such a loop, and delay a thread no more than a real scheduler may.
-const DOUBTED_NAP_NS: Nanoseconds = 5 * NAP_GROWTH_NS;
+const DIVERGENT_NAP_NS: Nanoseconds = 5 * NAP_GROWTH_NS;
 
 /// Each value is an effort. It is higher for work that is more typical of a loop that only waits.
 #[derive(Clone, Copy)]
@@ -49,9 +49,9 @@ impl Effort {
 
 pub fn spend(work: Work) {
     let Some(nap) = node::with(|node| node.running_thread().effort.add(work)) else { return };
-    if nap == DOUBTED_NAP_NS {
+    if nap == DIVERGENT_NAP_NS {
         // The loop may be doing work, which then takes far longer than it would.
-        lacks::doubt("polls at full speed");
+        unsupported::report_divergence("polls at full speed");
     }
     turns::suspend(Event::NextTurn, Timeout::After(nap));
 }

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
-import { createLackError, loadRustBuild, type RustBuild } from "@gossip-glomers/guests/node";
+import { createUnsupportedError, loadRustBuild, type RustBuild } from "@gossip-glomers/guests/node";
 import { isWithin } from "../files/project-files.ts";
 import { type Build, formatBuild } from "../find/discovery/candidate.ts";
 import { type BuildControls, runCargoBuild } from "../run-build.ts";
@@ -27,7 +27,7 @@ export async function buildCargoGuest(binary: CargoBinary, controls: BuildContro
     // Our settings or our folder may be the cause, as with a build script that looks for `target`, or a full cache.
     await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
     const cause = /^error.*/m.exec(error.message)?.[0] ?? error.message.split("\n")[0];
-    throw createLackError(`The program builds as usual, but not for virtual time (${cause}).`);
+    throw createUnsupportedError(`The program builds as usual, but not for virtual time (${cause}).`);
   }
 }
 

@@ -8,9 +8,9 @@ from types import ModuleType
 from typing import Any, Callable
 
 from . import channel, scheduler, strands
-from .lacks import give_up
 from .patches import after_import, replace, replace_builtins
 from .senders import find_sender
+from .unsupported import give_up
 
 STDIN_FD = 0
 STDOUT_FD = 1

@@ -9,8 +9,8 @@ import sys
 from typing import Any, Callable
 
 from . import scheduler
-from .lacks import give_up, refuse
 from .patches import replace_builtins
+from .unsupported import give_up, refuse
 
 DATA_DIRECTORY = os.environ.get("GLOMERS_DATA_DIR", "")
 WRITE_FLAGS = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC

@@ -7,7 +7,7 @@ import sys
 from types import FrameType
 
 from . import channel, scheduler
-from .lacks import walk_own_frames
+from .unsupported import walk_own_frames
 
 
 def _find_previous_line(frame: FrameType) -> int:

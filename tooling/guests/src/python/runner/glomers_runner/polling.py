@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from . import scheduler
-from .lacks import doubt
+from .unsupported import report_divergence
 
 #: An event loop polls once for each round of its callbacks, so a thread may do so this often without input or output.
 FREE_POLLS = 200
@@ -21,7 +21,7 @@ def count_poll() -> float:
         return 0
     if surplus == 0:
         # The loop may be doing work, which then takes far longer than it would.
-        doubt("polls at full speed")
+        report_divergence("polls at full speed")
     return min(MAX_WAIT_SECONDS, FIRST_WAIT_SECONDS * (1 + surplus // POLLS_PER_STEP))
 
 

@@ -9,8 +9,8 @@ from typing import Any
 
 from . import polling, scheduler, strands
 from .descriptors import STDERR_FD, STDOUT_FD, Pipe, readers, writers
-from .lacks import give_up, refuse
 from .patches import replace, replace_builtins
+from .unsupported import give_up, refuse
 
 
 def _to_fd(file: Any) -> int:

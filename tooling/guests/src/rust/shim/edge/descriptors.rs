@@ -10,7 +10,7 @@ use crate::numbers::{SYS_FCNTL, SYS_IOCTL};
 use crate::pauses::{self, Site};
 use crate::scheduler::Event;
 use crate::turns::{self, WaitResult};
-use crate::{lacks, node, streams};
+use crate::{node, streams, unsupported};
 
 const STDIN: i32 = 0;
 const STDOUT: i32 = 1;
@@ -96,7 +96,7 @@ pub fn wait_until_ready(timeout_ms: i32, count_ready: impl Fn() -> Outcome) -> O
 /// Before `main`, std polls the standard streams for no event, to see whether they are open.
 pub fn check_poll(entries: &[PollFd]) {
     if entries.iter().any(|entry| entry.fd == STDIN && entry.events != 0) {
-        lacks::give_up(lacks::HANDLES_STREAM);
+        unsupported::give_up(unsupported::HANDLES_STREAM);
     }
 }
 
@@ -108,7 +108,7 @@ pub fn is_query(number: i64, command: u32) -> bool {
 /// Performs a call that registers, configures, copies or closes a descriptor.
 pub fn change(fd: i32, perform: impl FnOnce() -> Outcome) -> Outcome {
     if (STDIN..=STDERR).contains(&fd) {
-        lacks::give_up(lacks::HANDLES_STREAM);
+        unsupported::give_up(unsupported::HANDLES_STREAM);
     }
     let outcome = perform();
     node::with(|node| node.scheduler.wake_all(Event::Descriptors));

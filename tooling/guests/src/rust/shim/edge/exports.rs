@@ -5,8 +5,8 @@ use std::ffi::c_int;
 
 use super::kernel::{self, Outcome};
 use super::{gate, system_calls};
-use crate::lacks;
 use crate::numbers::*;
+use crate::unsupported;
 
 extern "C" {
     fn __errno_location() -> *mut c_int;
@@ -51,7 +51,7 @@ macro_rules! refuse_processes {
         #[no_mangle]
         extern "C" fn $name() -> ! {
             let _entry = gate::enter();
-            lacks::give_up(lacks::STARTS_PROCESS)
+            unsupported::give_up(unsupported::STARTS_PROCESS)
         }
     )*};
 }

@@ -11,7 +11,7 @@ use super::time::Timeval;
 use super::{gate, kernel, system_calls};
 use crate::numbers::*;
 use crate::protocol::Item;
-use crate::{lacks, node};
+use crate::{node, unsupported};
 
 /// The watchdog counts the process's CPU time, so a busy machine does not set it off.
 const TICK: Timeval = Timeval { seconds: 0, microseconds: 500_000 };
@@ -98,14 +98,14 @@ pub fn raise(signal: c_int) -> ! {
     // SAFETY: This only reads the action.
     unsafe { sigaction(signal, None, Some(&mut action)) };
     if action.handler != SIG_DFL {
-        lacks::give_up(SIGNALS_ITSELF);
+        unsupported::give_up(SIGNALS_ITSELF);
     }
     die(signal)
 }
 
 fn die(signal: c_int) -> ! {
     let Some((_, name)) = FATAL_SIGNALS.iter().find(|(number, _)| *number == signal) else {
-        lacks::give_up(SIGNALS_ITSELF)
+        unsupported::give_up(SIGNALS_ITSELF)
     };
     node::with(|node| node.finish("signal", &[Item::Bytes(name.as_bytes())]))
 }
@@ -154,7 +154,7 @@ extern "C" fn on_stall(_signal: c_int, _info: usize, _context: *mut Context) {
     }
     // The thread was in the program's code, so it holds no lock of the shim or of libc's allocator.
     if let Some(_entry) = gate::enter() {
-        lacks::give_up("loops without any call");
+        unsupported::give_up("loops without any call");
     }
 }
 

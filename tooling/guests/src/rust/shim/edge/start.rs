@@ -4,7 +4,7 @@ use std::ffi::{c_char, c_int};
 
 use super::{allocator, gate, kernel, lock_hook, process, signals};
 use crate::settings::Settings;
-use crate::{fork_server, lacks, node, turns};
+use crate::{fork_server, node, turns, unsupported};
 
 #[used]
 #[link_section = ".init_array"]
@@ -33,7 +33,7 @@ unsafe extern "C" fn start(_count: c_int, arguments: *const *const c_char) {
     node::with(turns::await_turn);
     signals::install();
     if let Err(error) = process::confine() {
-        lacks::give_up(&format!("runs on a kernel that refuses a seccomp filter ({error})"));
+        unsupported::give_up(&format!("runs on a kernel that refuses a seccomp filter ({error})"));
     }
     gate::set_in_program(true);
 }

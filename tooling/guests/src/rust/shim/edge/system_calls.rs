@@ -14,7 +14,7 @@ use crate::polling::{self, Work};
 use crate::protocol::Item;
 use crate::scheduler::Event;
 use crate::turns::{self, WaitResult};
-use crate::{lacks, node};
+use crate::{node, unsupported};
 
 /// These neither wait nor change anything outside of the process.
 const HARMLESS_CALLS: [i64; 22] = [
@@ -90,11 +90,11 @@ pub unsafe fn dispatch(number: i64, arguments: Arguments) -> Outcome {
             SYS_OPEN => open(&read_path(a), b as i32, perform),
             SYS_OPENAT => open(&read_path(b), c as i32, perform),
             SYS_STAT | SYS_LSTAT | SYS_ACCESS => {
-                lacks::check_path(&read_path(a));
+                unsupported::check_path(&read_path(a));
                 perform()
             }
             SYS_NEWFSTATAT | SYS_STATX => {
-                lacks::check_path(&read_path(b));
+                unsupported::check_path(&read_path(b));
                 perform()
             }
 
@@ -114,9 +114,9 @@ pub unsafe fn dispatch(number: i64, arguments: Arguments) -> Outcome {
             SYS_TGKILL if a as u32 as usize == get_pid() => signals::raise(c as i32),
 
             // Only `pthread_create` may start a thread, and only the return from its function may end it.
-            SYS_CLONE | SYS_CLONE3 | SYS_EXIT => lacks::refuse_call(number),
+            SYS_CLONE | SYS_CLONE3 | SYS_EXIT => unsupported::refuse_call(number),
             _ if HARMLESS_CALLS.contains(&number) || UNFILTERED_CALLS.contains(&number) => perform(),
-            _ => lacks::refuse_call(number),
+            _ => unsupported::refuse_call(number),
         }
     }
 }
@@ -136,7 +136,7 @@ unsafe fn futex(word: *const AtomicU32, operation: usize, value: u32, timeout: *
             pauses::pass_site(Site::Call);
             return Ok(count);
         }
-        _ => lacks::give_up("uses an unusual operation of a futex"),
+        _ => unsupported::give_up("uses an unusual operation of a futex"),
     };
     // SAFETY: The operation is a wait.
     if unsafe { &*word }.load(Ordering::Relaxed) != value {
@@ -153,7 +153,7 @@ fn open(path: &str, flags: i32, perform: impl FnOnce() -> Outcome) -> Outcome {
     if path == "/proc/self/cgroup" {
         return Err(ENOENT);
     }
-    lacks::check_open(path, flags);
+    unsupported::check_open(path, flags);
     perform()
 }
 

@@ -11,7 +11,7 @@ use super::originals::original;
 use crate::baton::Baton;
 use crate::pauses::{self, Site};
 use crate::polling::{self, Work};
-use crate::{lacks, turns};
+use crate::{turns, unsupported};
 
 type Pointer = *mut c_void;
 type ThreadFunction = unsafe extern "C" fn(Pointer) -> Pointer;
@@ -53,7 +53,7 @@ unsafe extern "C" fn pthread_create(
     };
     if error != 0 {
         // All nodes' threads count against one limit, and may pile up in another way than in real time.
-        lacks::give_up("starts more threads than the machine allows");
+        unsupported::give_up("starts more threads than the machine allows");
     }
     // SAFETY: libc has stored the handle.
     turns::add_thread(unsafe { *handle }, baton);

@@ -4,7 +4,7 @@ use super::kernel::Outcome;
 use crate::clocks::{Clock, Nanoseconds, Timeout, NS_PER_SECOND};
 use crate::polling::{self, Work};
 use crate::scheduler::Event;
-use crate::{lacks, node, turns};
+use crate::{node, turns, unsupported};
 
 const CLOCK_REALTIME: i32 = 0;
 const CLOCK_MONOTONIC: i32 = 1;
@@ -80,6 +80,6 @@ fn find_clock(id: i32) -> Clock {
     match id {
         CLOCK_REALTIME | CLOCK_REALTIME_COARSE => Clock::Wall,
         CLOCK_MONOTONIC | CLOCK_MONOTONIC_RAW | CLOCK_MONOTONIC_COARSE | CLOCK_BOOTTIME => Clock::Monotonic,
-        _ => lacks::give_up("reads a clock other than the wall clock and the monotonic one"),
+        _ => unsupported::give_up("reads a clock other than the wall clock and the monotonic one"),
     }
 }

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { describeEnd, describeOnPythons, load } from "./run-python.ts";
 
 /** A statement, and the action that it is reported as. Each is stopped before it has an effect. */
-const LACKS: readonly (readonly [statement: string, action: string])[] = [
+const UNSUPPORTED_CALLS: readonly (readonly [statement: string, action: string])[] = [
   ["open('log.txt', 'a')", "writes the file log.txt"],
   ["import logging; logging.FileHandler('log.txt')", "writes the file log.txt"],
   ["os.makedirs(os.environ['GLOMERS_DATA_DIR'], exist_ok=True)", "creates a folder"],
@@ -24,8 +24,10 @@ const LACKS: readonly (readonly [statement: string, action: string])[] = [
 ];
 
 describeOnPythons("a node", (createProgram) => {
-  test("needs real time for each lack, with its line, even in a thread that catches errors", async () => {
-    const cases = LACKS.map(([statement], index) => `        if case == "${index}": ${statement}`);
+  test("needs real time for each unsupported call, with its line, even in a thread that catches errors", async () => {
+    const cases = UNSUPPORTED_CALLS.map(
+      ([statement], index) => `        if case == "${index}": ${statement}`,
+    );
     const text = [
       "import json, os, threading",
       "def act(case):",
@@ -36,7 +38,7 @@ describeOnPythons("a node", (createProgram) => {
     ].join("\n");
     const program = createProgram(text);
     const run = load(program);
-    for (const [index, [, action]] of LACKS.entries()) {
+    for (const [index, [, action]] of UNSUPPORTED_CALLS.entries()) {
       const outcome = await run(["--node-count", String(index + 1)]);
       const reason = `${action} at node.py:${index + 4}, which cannot work in virtual time.`;
       expect(describeEnd(outcome)).toContain(reason);

@@ -14,15 +14,15 @@ const DATA_DIRECTORY: &str = "/glomers-data";
 pub fn give_up(action: &str) -> ! {
     node::with(|node| {
         let stack = stacks::capture(node);
-        node.finish("lack", &[Item::Bytes(action.as_bytes()), Item::Number(stack)])
+        node.finish("unsupported", &[Item::Bytes(action.as_bytes()), Item::Number(stack)])
     })
 }
 
 /// Lets the run go on. If it fails, the node is not judged.
-pub fn doubt(action: &str) {
+pub fn report_divergence(action: &str) {
     node::with(|node| {
         let stack = stacks::capture(node);
-        node.effects.add("doubt", &[Item::Bytes(action.as_bytes()), Item::Number(stack)]);
+        node.effects.add("divergence", &[Item::Bytes(action.as_bytes()), Item::Number(stack)]);
     });
 }
 

@@ -5,6 +5,6 @@ import { NeedsRealTime } from "@gossip-glomers/engine/data";
  *
  * @param reason - one sentence
  */
-export function createLackError(reason: string): NeedsRealTime {
+export function createUnsupportedError(reason: string): NeedsRealTime {
   return new NeedsRealTime({ cause: "lack", reason }, "Run the program in real time, with --bin.");
 }

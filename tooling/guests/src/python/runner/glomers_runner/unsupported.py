@@ -13,7 +13,7 @@ from .sources import is_own
 
 def give_up(action: str) -> NoReturn:
     """Ends the run before the action has any effect. An exception would not do, as the program may catch it."""
-    channel.finish("lack", action, *_find_place())
+    channel.finish("unsupported", action, *_find_place())
 
 
 def refuse(action: str) -> Callable[..., NoReturn]:
@@ -21,9 +21,9 @@ def refuse(action: str) -> Callable[..., NoReturn]:
     return lambda *_args, **_kwargs: give_up(action)
 
 
-def doubt(action: str) -> None:
+def report_divergence(action: str) -> None:
     """Lets the run go on. If it fails, the node is not judged."""
-    channel.emit("doubt", action, *_find_place())
+    channel.emit("divergence", action, *_find_place())
 
 
 def walk_own_frames(frame: FrameType | None) -> Iterator[FrameType]:
