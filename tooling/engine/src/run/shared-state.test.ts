@@ -27,7 +27,7 @@ test("a run whose nodes share a variable crashes, though its history is valid", 
   const shared: number[] = [];
   expect(await runSilentNodes(() => shared)).toMatchObject({
     kind: "crashed",
-    reason: expect.stringContaining("Keep all state inside `server`"),
+    reason: expect.stringContaining("but no node had sent it a message yet. Keep all state inside `server`"),
   });
 });
 
