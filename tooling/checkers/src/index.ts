@@ -9,6 +9,7 @@ export { abbreviate, formatValue } from "./datum/format.ts";
 export { type Identity, identityOf, isSameDatum } from "./datum/identity.ts";
 export { type CompletedCall, checkEcho, type EchoAnalysis, echoOf } from "./echo/echo.ts";
 export { checkExceptions, type ExceptionsAnalysis } from "./exceptions/exceptions.ts";
+export { ASK_AGAIN, isAskedAgain } from "./final-phase/asking-again.ts";
 export {
   type Divergence,
   type FinalPhaseAnalysis,

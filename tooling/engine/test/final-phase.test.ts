@@ -1,4 +1,6 @@
 /** `--final-phase` fails the nodes that stop serving or lose data, and no others. */
+import { ASK_AGAIN, isAskedAgain } from "@gossip-glomers/checkers";
+import { getTraits } from "@gossip-glomers/diagnostics";
 import {
   broadcast,
   gCounter,
@@ -371,6 +373,146 @@ function createGossiper(pauseMs: number): Server {
     });
   };
 }
+
+describe("a type of request that hangs", () => {
+  const UPDATES = [
+    ["broadcast", "broadcast"],
+    ["g-set", "add"],
+    ["g-counter", "add"],
+    ["pn-counter", "add"],
+    ["kafka", "send"],
+    ["lin-kv", "cas"],
+  ] as const;
+
+  const never = new Promise<never>(() => {});
+
+  function hangWhen(
+    server: Server,
+    shouldHang: (node: Node, type: string, request: Body) => boolean,
+  ): Server {
+    return wrap(server, (node, type, next, request) =>
+      shouldHang(node, type, Object(request)) ? never : next(),
+    );
+  }
+
+  function hangBetween(server: Server, hungType: string, fromMs: number, untilMs = Infinity): Server {
+    return hangWhen(server, ({ runtime }, type) => {
+      return type === hungType && fromMs < runtime.now() && runtime.now() < untilMs;
+    });
+  }
+
+  function listAskedAgain({ run }: RunResult): readonly unknown[] {
+    const invocations = run.history.filter((op) => op.type === "invoke" && isAskedAgain(op));
+    return invocations.map(({ value }) => value);
+  }
+
+  function expectHang(result: RunResult, type: string): void {
+    expect(result.results).toMatchObject({
+      workload: { "valid?": true },
+      "final-phase": { "valid?": false },
+    });
+    const finding = result.findings.find(({ kind }) => kind === "no-final-answer");
+    expect(finding?.story.phrases.headline).toMatchObject({ params: { type } });
+    const errors = result.findings.filter(({ severity }) => severity === "error");
+    expect(errors.filter((error) => !getTraits(error).mayBeDueToLoad)).toEqual([]);
+  }
+
+  describe.each(UPDATES)("in %s", (workload, type) => {
+    const args = `-w ${workload} --node-count 1`;
+    const server = unreplicatedNodes[workload];
+
+    test("fails the node if it hangs for good", async () => {
+      expectHang(await run(args, hangBetween(server, type, 2000)), type);
+    });
+
+    test("is asked once more, which no other checker sees, if the node has recovered", async () => {
+      const result = await run(args, hangBetween(server, type, 2000, 4500));
+      expect(listAskedAgain(result)).toMatchObject([{ type }]);
+      expect(result.valid).toBe(true);
+      expect(result.results).not.toHaveProperty(["stats", "by-f", ASK_AGAIN]);
+    });
+
+    test("is not asked again if every request got a reply, if only an error", async () => {
+      const refusing = refuseWhen(server, (node, each) => each === type && node.runtime.now() > 2000);
+      expect(listAskedAgain(await run(args, refusing))).toEqual([]);
+    });
+
+    test("passes if the node refuses it in the end, as a follower may", async () => {
+      const hanging = hangBetween(server, type, 2000, 4500);
+      const refusing = refuseWhen(hanging, (node, each) => each === type && node.runtime.now() >= 4500);
+      const result = await run(args, refusing);
+      expect(listAskedAgain(result)).toHaveLength(1);
+      expect(result.valid).toBe(true);
+    });
+  });
+
+  test("fails a log whose sends hang for only one key, and sends no message twice", async () => {
+    const server = hangWhen(unreplicatedNodes.kafka, (_, type, { key }) => type === "send" && key === "8");
+    const result = await run("-w kafka --node-count 1", server);
+    expectHang(result, "send");
+    const [first, second] = listAskedAgain(result);
+    expect([first, second]).toMatchObject([{ key: "8" }, { key: "8" }]);
+    expect(first).not.toEqual(second);
+  });
+
+  test("fails a node whose polls hang unless they have no keys", async () => {
+    const server = hangWhen(createProxiedLog(true), ({ id }, type, { offsets }) => {
+      return id === "n1" && type === "poll" && Object.keys(Object(offsets)).length > 0;
+    });
+    expectHang(await run("-w kafka --node-count 2", server), "poll");
+  });
+
+  test("fails a node whose commits hang, although its polls return", async () => {
+    const server = hangWhen(
+      createProxiedLog(false),
+      ({ id }, type) => id === "n1" && type === "commit_offsets",
+    );
+    expectHang(await run("-w kafka --node-count 2", server), "commit_offsets");
+  });
+
+  test("passes a poll that waits for a new message", async () => {
+    const server = wrap(unreplicatedNodes.kafka, async (_, type, next, request) => {
+      const reply = await next();
+      const hasKeys = type === "poll" && Object.keys(Object(request).offsets).length > 0;
+      return hasKeys && !JSON.stringify(reply).includes("[[") ? never : reply;
+    });
+    const result = await run("-w kafka --node-count 1", server);
+    expect(listAskedAgain(result)).toMatchObject([{ type: "poll" }]);
+    expect(result.valid).toBe(true);
+  });
+
+  /** From 2 s on, each add takes `durationMs`. The library would drop a reply that is so late. */
+  function slowDownAdds(durationMs: number): Server {
+    return wrap(unreplicatedNodes["g-counter"], async (node, type, next, _, context) => {
+      if (type !== "add" || node.runtime.now() < 2000) return next();
+      await node.sleep(durationMs);
+      await next();
+      const { src, msgId } = Object(context);
+      node.runtime.send({ src: node.id, dest: src, body: { type: "add_ok", in_reply_to: msgId } });
+      return never;
+    });
+  }
+
+  test.each([
+    ["replies while it is asked again", "--recovery 1", 12_000],
+    ["has replied to all earlier requests", "--recovery 10", 14_000],
+  ])("passes a slow node that %s", async (_, recovery, durationMs) => {
+    const result = await run(`-w g-counter --node-count 1 ${recovery}`, slowDownAdds(durationMs));
+    expect(listAskedAgain(result)).toHaveLength(2);
+    expect(result.valid).toBe(true);
+  });
+
+  test("leaves Maelstrom's verdict and figures as they are", async () => {
+    const server = hangBetween(unreplicatedNodes.broadcast, "broadcast", 2000);
+    const args = `${OPTIONS} -w broadcast --node-count 1 --maelstrom-compat`.split(" ");
+    async function measure(argv: readonly string[]) {
+      const config = { options: parseTestArguments(argv), seed: 1, environment: inVirtualTime(server) };
+      const { results } = await runAndJudge(config);
+      return [results["valid?"], results.net, results.stats, results.workload];
+    }
+    expect(await measure(args)).toEqual(await measure(args.filter((arg) => arg !== "--final-phase")));
+  });
+});
 
 describe("--official-figures", () => {
   const heartbeat = message<Body, Body>("heartbeat");

@@ -2,6 +2,7 @@
  * The parts from which workloads are built. A workload also has a checker, so `glomers check` loads it. With this
  * entry point, that does not load the rest of the simulator.
  */
+export { RpcTimeout } from "./client/network-client.ts";
 export {
   filter,
   mix,

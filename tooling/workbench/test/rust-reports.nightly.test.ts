@@ -40,17 +40,17 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
     ]);
   });
 
-  it("fails a deadlock that leaves the run valid, and lists its lines", async () => {
+  it("fails a deadlock that stops only sends, and lists its lines", async () => {
     const { code, text } = await challenge("5a");
     expect(code).toBe(exitCode.invalid);
-    expect(text).toContain("blocked handler in the smoke run");
+    expect(text).toContain("invalid in the smoke run");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
     expect(text).toContain(`${locate("first-lock", sources)}: `);
   });
 
-  it("does not take a slow holder of a lock for a deadlock", async () => {
+  it("fails sends that hang although the holder of their lock has a timer", async () => {
     const { code, text } = await challenge("5a", "--", "slow");
-    expect(text).not.toContain("blocked handler in");
-    expect(code).toBe(exitCode.valid);
+    expect(text).toContain("invalid in the smoke run");
+    expect(code).toBe(exitCode.invalid);
   });
 });

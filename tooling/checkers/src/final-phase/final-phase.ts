@@ -22,6 +22,7 @@ import { operationRecord } from "../datum/operation-record.ts";
 import type { CompletedCall } from "../echo/echo.ts";
 import { readErrorName } from "../run/error-name.ts";
 import { selectVerdict, type Verdict } from "../verdict.ts";
+import { isAskedAgain, isOnlySlow } from "./asking-again.ts";
 
 /** A key that an answer lacks, although the node must have it. */
 export type Omission =
@@ -93,7 +94,7 @@ export function checkFinalPhase(run: Run, options: FinalPhaseOptions): Verdict<F
     );
     const question = [...callsByClient.values()]
       .map((callsOfClient) => findOpenQuestion(node, callsOfClient, options, findOmission))
-      .find((open) => open !== undefined);
+      .find((open) => open !== undefined && !isExcusedAsSlow(run, open));
     if (question !== undefined) questions.push(question);
     else servedCalls.push(callsOfNode.filter(({ completion }) => completion.type === "ok"));
   }
@@ -131,6 +132,7 @@ export function findClient({ process }: Operation, concurrency: number): number 
 }
 
 export function isAnswered(completion: Operation, rules: FinalPhaseRules): boolean {
+  if (isAskedAgain(completion)) return readErrorName(completion) !== "net-timeout";
   return completion.type === "ok" || rules.isRegularFailure?.(completion) === true;
 }
 
@@ -157,6 +159,10 @@ function findOpenQuestion(
     return { node, first, last: call, attemptCount: attempts.length, omission };
   }
   return undefined;
+}
+
+function isExcusedAsSlow(run: Run, { first }: OpenQuestion): boolean {
+  return isAskedAgain(first.invocation) && isOnlySlow(run, first.invocation);
 }
 
 /** Whether the node replied with an error, as opposed to a malformed reply or none. */

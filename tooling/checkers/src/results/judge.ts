@@ -6,6 +6,7 @@ import { type DatumRecord, lazily, type Operation, type Run, runOfHistory } from
 import { checkAvailability, type RequiredAvailability } from "../availability/availability.ts";
 import { validityDatum } from "../datum/validity.ts";
 import { checkExceptions } from "../exceptions/exceptions.ts";
+import { selectPartBeforeAskingAgain } from "../final-phase/asking-again.ts";
 import { checkFinalPhase, type FinalPhaseOptions } from "../final-phase/final-phase.ts";
 import { selectOfficialPart } from "../final-phase/official-part.ts";
 import { ModelError } from "../model/model-error.ts";
@@ -62,14 +63,16 @@ export interface RunVerdict {
 }
 
 /** Judges a run with the checker of its workload and with those that all workloads share. */
-export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
+export function judge(wholeRun: Run, checkWorkload: Checker, options: JudgeOptions): RunVerdict {
   const { maelstromCompat, isForeignRun = false, finalPhaseRules } = options;
+  const earlierPart = selectPartBeforeAskingAgain(wholeRun);
+  const run = earlierPart === undefined ? wholeRun : { ...wholeRun, history: earlierPart.history };
   // The final phase repeats what fails, and has a checker of its own, so it must not shift the share of successes.
   const counted =
     finalPhaseRules === undefined ? run : runOfHistory(run.history.filter(({ final }) => final !== true));
   const extendsMaelstromsRun = finalPhaseRules !== undefined && finalPhaseRules.asksMaelstromsReads !== true;
   const official =
-    options.officialFigures === true && extendsMaelstromsRun ? selectOfficialPart(run) : undefined;
+    options.officialFigures === true && extendsMaelstromsRun ? selectOfficialPart(run) : earlierPart;
   const parts = new Map<string, PartVerdict>([
     // In Maelstrom, perf and timeline only draw pictures, so they always pass.
     ["perf", checkPerf()],
@@ -87,11 +90,11 @@ export function judge(run: Run, checkWorkload: Checker, options: JudgeOptions): 
   const workload = runChecker(() => checkWorkload(run, options));
   parts.set("workload", workload);
   if (finalPhaseRules !== undefined) {
-    const finalPhase = runChecker(() => checkFinalPhase(run, { ...finalPhaseRules, maelstromCompat }));
+    const finalPhase = runChecker(() => checkFinalPhase(wholeRun, { ...finalPhaseRules, maelstromCompat }));
     parts.set("final-phase", finalPhase);
   }
   const faultOptions = { ...options, maelstromCompat: maelstromCompat || isForeignRun };
-  const nodeFaults = runChecker(() => checkNodeFaults(run, faultOptions, official?.end));
+  const nodeFaults = runChecker(() => checkNodeFaults(wholeRun, faultOptions, official?.end));
 
   const verdicts = [nodeFaults, ...parts.values()];
   const valid = mergeValidity(verdicts.map((verdict) => verdict.valid));

@@ -5,9 +5,17 @@ import {
   type Divergence,
   type FinalPhaseAnalysis,
   formatValue,
+  isAskedAgain,
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
-import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
+import {
+  type Datum,
+  exchangeOf,
+  type Operation,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
@@ -61,7 +69,7 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
     };
   };
   if (omission === undefined) {
-    const headline = phrase("final-request-unanswered", { node, type: last.invocation.f });
+    const headline = phrase("final-request-unanswered", { node, type: nameRequest(run, last.invocation) });
     return describe(headline, first === last ? [] : listCallSteps(run, first));
   }
   const key = formatValue(omission.key);
@@ -77,6 +85,11 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const commitSteps = commit ? [quoteRequest(run, commit.request), messageStep(run, commit.reply)] : [];
   const listsNothing = phrase("step-lists-offset", { node, key: logKey, offset: null });
   return describe(phrase("final-commit-unlisted", { node, key }), commitSteps, { phrase: listsNothing });
+}
+
+function nameRequest(run: Run, invocation: Operation): string {
+  const { request } = exchangeOf(run, invocation.index);
+  return isAskedAgain(invocation) && request !== undefined ? typeOf(request) : invocation.f;
 }
 
 /** A commit is no operation of its own, so its default step would not say which offsets it has. */

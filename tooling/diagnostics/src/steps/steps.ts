@@ -11,7 +11,7 @@
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
  */
 
-import { abbreviate, isSameDatum } from "@gossip-glomers/checkers";
+import { ASK_AGAIN, abbreviate, isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
   exchangeOf,
@@ -36,7 +36,12 @@ import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
 import { describeError, describeReply, describeRequest } from "./describe-operation.ts";
 
 /** The history has only the client's summary of these operations, so their steps quote the messages. */
-const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set(["assign", "poll", "list-committed-offsets"]);
+const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
+  "assign",
+  "poll",
+  "list-committed-offsets",
+  ASK_AGAIN,
+]);
 
 type OverridableField = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
 

@@ -9,7 +9,6 @@ import type { Interference } from "./attempts/attempt.ts";
 import { type Breach, findBreach } from "./breach.ts";
 import { type Challenge, listRequirements } from "./challenges.ts";
 import { deriveMetrics } from "./derived-metrics.ts";
-import { hasHungHandler } from "./hung-handlers.ts";
 import { findIgnoredRequests } from "./ignored-requests.ts";
 import { type HardRunVerdict, hasMalformedReply, judgeHardRun } from "./judge-hard-run.ts";
 import { examineLoad, excuseStart, type LoadEvidence } from "./machine-load.ts";
@@ -42,8 +41,6 @@ export interface Evidence extends LoadEvidence {
   readonly breach?: Breach;
   /** Whether the problem is a data race, and no result was wrong. */
   readonly isOnlyRace?: boolean;
-  /** Whether the problem is a handler that hangs at a lock, which the run itself only warns of. */
-  readonly hasHungHandler?: boolean;
   /** Whether no delay can have caused the problem, as with a crash or a duplicate id. */
   readonly isProven?: boolean;
   /** Why a hard run that is not valid proves nothing against the node. */
@@ -116,10 +113,6 @@ export function examineRun(
   if (!hasFailed(status) && hasMalformedReply(judged.findings))
     return { ...measured, problem: "malformed reply" };
   if (measured.problem !== null) return measured;
-
-  const mustNotHang = (kind === "hard" || planned.demandsAnswers === true) && !options.maelstromCompat;
-  if (mustNotHang && hasHungHandler(judged.run, options))
-    return { ...measured, problem: "blocked handler", hasHungHandler: true, isProven: true };
 
   const ignored = kind === "hard" ? null : findIgnoredRequests(judged.run);
   const breach = findBreach(challenge, judged) ?? (planned.demandsAnswers ? ignored : null);

@@ -1,4 +1,5 @@
 /** Finds nodes that never answer a type of request. A timeout fits any history, so no checker objects to them. */
+import { isAskedAgain } from "@gossip-glomers/checkers";
 import { clientRequests, getOrAdd, Journal, type Run, typeOf } from "@gossip-glomers/history";
 import type { Breach } from "./breach.ts";
 
@@ -14,7 +15,9 @@ interface Tally {
 
 export function findIgnoredRequests(run: Run): Breach | null {
   const talliesByType = new Map<string, Map<string, Tally>>();
-  for (const { request } of clientRequests(run)) {
+  // A reply in the idle cluster of the final phase does not make up for a whole run without one.
+  const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
+  for (const { request } of clientRequests(run).filter((each) => each.request.at < end)) {
     const talliesByNode = getOrAdd(talliesByType, String(typeOf(request)), () => new Map<string, Tally>());
     const tally = getOrAdd(talliesByNode, request.dest, () => ({ first: request.id, asked: 0, answered: 0 }));
     tally.asked += 1;

@@ -2,6 +2,7 @@
  * Decides what a hard run proves. Its verdict alone does not tell: a correct node can get an unknown or even
  * an invalid one from a run that is too short, or whose messages are slower than the official run's.
  */
+import { isAskedAgain } from "@gossip-glomers/checkers";
 import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
@@ -37,7 +38,7 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
   // A run that the user has not interrupted ends early only if it has a storm.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
-  if (isStale && (hasStorm || pollsSeqKv(judged))) {
+  if (isStale && (hasStorm || pollsSeqKv(judged) || waitsForSeqKvAtEnd(judged))) {
     return "waits for seq-kv";
   }
   return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
@@ -69,9 +70,21 @@ function mayFollowTimeout(finding: Finding): boolean {
 
 /** Whether the run is invalid for no other reason than that a kind of operation never succeeded. */
 function lacksOnlySuccess({ results, run }: RunResult): boolean {
-  const isInvalid = (checker: string): boolean => lookup(results, [checker, "valid?"]) === false;
-  const isOnlyStats = Object.keys(results).every((checker) => isInvalid(checker) === (checker === "stats"));
-  return isOnlyStats && !run.nodeFaults.some(isNodesFault) && !rejectsRequests(run);
+  return failsOnly("stats", { results, run }) && !rejectsRequests(run);
+}
+
+function failsOnly(checker: string, { results, run }: Pick<RunResult, "results" | "run">): boolean {
+  const isInvalid = (name: string): boolean => lookup(results, [name, "valid?"]) === false;
+  const isOnlyOne = Object.keys(results).every((name) => isInvalid(name) === (name === checker));
+  return isOnlyOne && !run.nodeFaults.some(isNodesFault);
+}
+
+/** Whether the run is invalid only for an add that hung when it was asked again, while its node asked seq-kv. */
+function waitsForSeqKvAtEnd(judged: RunResult): boolean {
+  const { history, messages } = judged.run;
+  const askedAgain = history.find(isAskedAgain);
+  if (askedAgain === undefined || !failsOnly("final-phase", judged)) return false;
+  return [...messages.values()].some(({ dest, at }) => dest === "seq-kv" && at >= askedAgain.time);
 }
 
 /** Whether any request succeeded. The final phase repeats its own for ten seconds, and no election takes that long. */

@@ -1,5 +1,6 @@
 /** Infers the workload from the operations, for histories that do not record it. */
 
+import { isAskedAgain } from "@gossip-glomers/checkers";
 import { type DatumRecord, isRecord, itemsOf, type Operation, wireJson } from "@gossip-glomers/history";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
@@ -15,7 +16,7 @@ export function inferWorkload(
   history: readonly Operation[],
   results: DatumRecord | null,
 ): WorkloadName | null {
-  const clientOps = history.filter(({ process }) => process !== "nemesis");
+  const clientOps = history.filter((op) => op.process !== "nemesis" && !isAskedAgain(op));
   const txnWorkload = inferTxnWorkload(clientOps);
   if (txnWorkload !== null) return txnWorkload;
 

@@ -2,7 +2,7 @@
  * Rejects histories that are malformed, or that need a model which we do not have. A checker would judge them
  * anyway, and its verdict would mean nothing.
  */
-import { isSameDatum } from "@gossip-glomers/checkers";
+import { isAskedAgain, isSameDatum } from "@gossip-glomers/checkers";
 import {
   type Datum,
   excerpt,
@@ -100,7 +100,9 @@ export function findWorkloadProblem(
 /** A checker would skip an unknown function, or mistake a lock for a register. */
 function findUnknownFunction(history: readonly Operation[], workload: Workload): HistoryProblem | null {
   const known = workload.functions;
-  const position = history.findIndex(({ process, f }) => process !== "nemesis" && !known.includes(f));
+  const position = history.findIndex(
+    (op) => op.process !== "nemesis" && !isAskedAgain(op) && !known.includes(op.f),
+  );
   const op = history[position];
   if (op === undefined) return null;
   const message = `clients of ${workload.name} do not ${op.f}, only ${known.join(", ")}`;

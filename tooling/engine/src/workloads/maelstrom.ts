@@ -12,10 +12,11 @@ import {
 } from "@gossip-glomers/checkers";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { validateByExample } from "../script/validate-operation.ts";
+import { addLastStage, type Renewals, withAskingAgain } from "./ask-again.ts";
 import { echoWorkload, uniqueIdsWorkload } from "./echo-and-ids.ts";
 import { askEveryClient } from "./final-phase.ts";
 import { createTransactionFinalPhase } from "./final-transactions.ts";
-import { kafkaFinalPhase } from "./kafka/final-phase.ts";
+import { KAFKA_RENEWALS, kafkaFinalPhase } from "./kafka/final-phase.ts";
 import { createKafkaWorkload } from "./kafka/kafka.ts";
 import { createLinKvWorkload, isLinKvRefusal, linKvFinalPhase } from "./lin-kv.ts";
 import {
@@ -42,6 +43,8 @@ interface MaelstromWorkload
   /** All functions, if Jepsen's equivalent test has more than `examples`. */
   readonly functions?: readonly string[];
   readonly conflictingOperations: readonly string[];
+  /** The types of request that `finalPhase` does not test in full on every node. */
+  readonly renewals?: Renewals;
 }
 
 function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
@@ -50,10 +53,10 @@ function toWorkload(name: WorkloadName, parts: MaelstromWorkload): Workload {
     kind: "workload",
     name,
     functions: functions ?? Object.keys(examples),
-    createClients,
+    createClients: (options) => withAskingAgain(createClients(options)),
     createChecker,
     checksLinearizability: name === "lin-kv",
-    finalPhase,
+    finalPhase: parts.renewals === undefined ? finalPhase : addLastStage(finalPhase, parts.renewals),
     ...(parts.probeRecovery && { probeRecovery: parts.probeRecovery }),
     ...(parts.isRefusal && { isRefusal: parts.isRefusal }),
     validateOperation: (f, value) => validateByExample(name, examples, f, value),
@@ -72,11 +75,15 @@ function listConflictingTransactions(write: string): readonly string[] {
 
 const finalReads = { ...askEveryClient({ f: "read", value: null }), asksMaelstromsReads: true };
 
+/** A node may treat an add of 0 apart from all others, because it needs no write. */
+const COUNTER_RENEWALS: Renewals = { add: { renew: () => ({ delta: 1 }) } };
+
 export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } = {
   broadcast: toWorkload("broadcast", {
     createClients: createBroadcastWorkload,
     createChecker: () => checkSetFull,
     finalPhase: finalReads,
+    renewals: { broadcast: { renew: (_, newValue) => ({ message: newValue }) } },
     probeRecovery: probeBroadcast,
     examples: { broadcast: "7", read: "nil" },
     conflictingOperations: ["broadcast 1", "broadcast 2", "broadcast 3"],
@@ -93,6 +100,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => gCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: finalReads,
+    renewals: COUNTER_RENEWALS,
     probeRecovery: probeCounter,
     examples: { add: "3", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
@@ -101,6 +109,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => gSetWorkload,
     createChecker: () => checkSetFull,
     finalPhase: finalReads,
+    renewals: { add: { renew: (_, newValue) => ({ element: newValue }) } },
     examples: { add: "7", read: "nil" },
     conflictingOperations: ["add 1", "add 2", "add 3"],
   }),
@@ -108,6 +117,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: createKafkaWorkload,
     createChecker: () => checkKafka,
     finalPhase: kafkaFinalPhase,
+    renewals: KAFKA_RENEWALS,
     probeRecovery: probeLogs,
     examples: { send: '[[:send "1" 5]]', poll: "[[:poll]]", assign: '["1" "2"]', crash: "nil" },
     functions: [
@@ -133,6 +143,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: createLinKvWorkload,
     createChecker: () => checkLinearizableByKey,
     finalPhase: linKvFinalPhase,
+    renewals: { cas: { renew: () => ({}) } },
     isRefusal: isLinKvRefusal,
     examples: { read: "[1 nil]", write: "[1 3]", cas: "[1 [3 4]]" },
     conflictingOperations: ["write [1 1]", "write [1 2]", "read [1 nil]", "read [1 nil]"],
@@ -141,6 +152,7 @@ export const maelstromWorkloads: { readonly [name in WorkloadName]: Workload } =
     createClients: () => pnCounterWorkload,
     createChecker: () => checkCounter,
     finalPhase: finalReads,
+    renewals: COUNTER_RENEWALS,
     probeRecovery: probeCounter,
     examples: { add: "-3", read: "nil" },
     conflictingOperations: ["add 1", "add -2", "add 3"],

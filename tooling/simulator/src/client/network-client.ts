@@ -13,6 +13,7 @@ import {
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import type { Envelope } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
+import type { HungRequests } from "./hung-requests.ts";
 
 /** The node did not reply in time, so it is unknown whether the request took effect. */
 export class RpcTimeout extends Error {
@@ -44,6 +45,7 @@ export interface RpcIds {
 }
 
 interface PendingRequest {
+  readonly node: string;
   readonly msgId: number;
   readonly deadline: Scheduled;
   readonly ids: RpcIds;
@@ -55,15 +57,17 @@ export class NetworkClient {
   readonly address: string;
   readonly #network: SimulatedNetwork;
   readonly #clock: Clock;
+  readonly #hungRequests: HungRequests | undefined;
   #lastMsgId = 0;
   #lastRequest: ExactRecord = {};
   #pending: PendingRequest | null = null;
   #firstRpc: RpcIds = {};
 
-  constructor(address: string, network: SimulatedNetwork, clock: Clock) {
+  constructor(address: string, network: SimulatedNetwork, clock: Clock, hungRequests?: HungRequests) {
     this.address = address;
     this.#network = network;
     this.#clock = clock;
+    this.#hungRequests = hungRequests;
     network.attach(address, (message) => this.#receive(message));
   }
 
@@ -88,9 +92,10 @@ export class NetworkClient {
     return new Promise((resolve, reject) => {
       const deadline = this.#clock.schedule(this.#clock.now() + timeout, () => {
         this.#pending = null;
+        this.#hungRequests?.noteTimeout(node, body);
         reject(new RpcTimeout(node, sent, timeout));
       });
-      this.#pending = { msgId, deadline, ids, resolve, reject };
+      this.#pending = { node, msgId, deadline, ids, resolve, reject };
     });
   }
 
@@ -118,6 +123,7 @@ export class NetworkClient {
     if (pending === null || !isExactRecord(body) || body.in_reply_to !== pending.msgId) return;
     this.#pending = null;
     pending.deadline.cancel();
+    this.#hungRequests?.noteReply(pending.node, this.#lastRequest);
     if (this.#firstRpc === pending.ids) {
       this.#firstRpc = { ...pending.ids, reply: id };
     }

@@ -5,6 +5,7 @@
  * The clock, network and host are injected, so the same code runs processes in real time and modules in
  * virtual time.
  */
+import { HungRequests } from "../client/hung-requests.ts";
 import { NetworkClient } from "../client/network-client.ts";
 import type { Clock, Scheduled } from "../clock/clock.ts";
 import { seconds } from "../vocabulary.ts";
@@ -29,8 +30,16 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
   const { clock, network } = config;
   const earlyEnd = config.endsAtFatalMistake === true ? new EarlyEnd() : null;
   const signal = joinSignals(config.signal, earlyEnd?.signal);
-  const { cluster, interpreter, prober, recorder, nodeRecorder, startProgressReports, shutDown } =
-    createComponents(config, earlyEnd);
+  const {
+    cluster,
+    interpreter,
+    prober,
+    recorder,
+    nodeRecorder,
+    hungRequests,
+    startProgressReports,
+    shutDown,
+  } = createComponents(config, earlyEnd);
   let stopTriggeredFaults = (): void => {};
   const recover = async (): Promise<void> => {
     const { recoveryProbe, recovery = DEFAULT_RECOVERY_NS } = config;
@@ -69,7 +78,7 @@ export async function runSimulation(config: SimulationConfig): Promise<Simulatio
     if (config.finalPhase !== undefined && config.keepsLatency !== true) network.calm();
     await recover();
     for (const stage of finalStages) {
-      await unlessAborted(signal, () => interpreter.run(stage(recorder.history)));
+      await unlessAborted(signal, () => interpreter.run(stage(recorder.history, hungRequests.list())));
     }
   };
   let interrupted = false;
@@ -97,9 +106,10 @@ function createComponents(config: SimulationConfig, earlyEnd: EarlyEnd | null) {
   const { clock, network, trace, random, concurrency, observer = {} } = config;
   const nodeRecorder = new NodeRecorder(clock, trace, config.writeLogFile);
   const recorder = new HistoryRecorder(clock, trace);
+  const hungRequests = new HungRequests();
   let clientCount = 0;
   // Clients are named c0, c1, … in the order in which they are opened, across the whole run.
-  const connect = (): NetworkClient => new NetworkClient(`c${clientCount++}`, network, clock);
+  const connect = (): NetworkClient => new NetworkClient(`c${clientCount++}`, network, clock, hungRequests);
   const cluster = new Cluster({ ...config, connect }, config.host, nodeRecorder, config.maxDown);
   const threads = new ClientThreads({ ...config, connect });
   const prober = new RecoveryProber({ ...config, connect }, clock);
@@ -142,7 +152,16 @@ function createComponents(config: SimulationConfig, earlyEnd: EarlyEnd | null) {
       for (const line of await cluster.shutDown()) observer.log?.(line);
     }
   };
-  return { cluster, interpreter, prober, recorder, nodeRecorder, startProgressReports, shutDown };
+  return {
+    cluster,
+    interpreter,
+    prober,
+    recorder,
+    nodeRecorder,
+    hungRequests,
+    startProgressReports,
+    shutDown,
+  };
 }
 
 class Interrupted extends Error {}

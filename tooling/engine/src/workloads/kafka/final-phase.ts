@@ -6,8 +6,16 @@
  * Those polls do not test whether a node still answers: one for all logs may take a correct node too long.
  */
 import { type FinalPhaseRules, findClient, findUnlistedCommit, LIST_OFFSETS } from "@gossip-glomers/checkers";
-import { NEMESIS_OPERATIONS, type Operation } from "@gossip-glomers/history";
+import {
+  type ExactJson,
+  type ExactRecord,
+  isExactList,
+  isExactRecord,
+  NEMESIS_OPERATIONS,
+  type Operation,
+} from "@gossip-glomers/history";
 import type { OpSpec } from "@gossip-glomers/simulator/workloads";
+import type { Renewals } from "../ask-again.ts";
 import {
   createStage,
   type FinalOptions,
@@ -15,7 +23,7 @@ import {
   mapNodes,
   splitIntoChunks,
 } from "../final-phase.ts";
-import { getPolledOffsets } from "./offsets.ts";
+import { findKnownOffsets, getPolledOffsets } from "./offsets.ts";
 import { generateFinalPhase, poll } from "./operations.ts";
 
 const RULES: FinalPhaseRules = {
@@ -25,7 +33,7 @@ const RULES: FinalPhaseRules = {
 };
 
 /** A node may ask a service for each key in turn, and must still reply before the client's timeout. */
-const KEYS_PER_LISTING = 10;
+const KEYS_PER_REQUEST = 10;
 
 const CRASHES: readonly string[] = [NEMESIS_OPERATIONS.kill.start, NEMESIS_OPERATIONS["power-loss"].start];
 
@@ -46,13 +54,40 @@ export const kafkaFinalPhase: FinalPhase = {
   ],
 };
 
+export const KAFKA_RENEWALS: Renewals = {
+  send: { renew: (_, newValue) => ({ msg: newValue }) },
+  poll: {
+    renew: ({ offsets }, _, history) => ({ offsets: rewindToNewestMessages(offsets, history) }),
+    // After a timeout, a new client polls no keys, which a node can answer without its logs.
+    ignoresLaterReplies: true,
+  },
+  commit_offsets: {
+    renew({ offsets }) {
+      const entries = isExactRecord(offsets) ? Object.entries(offsets) : [];
+      return { offsets: Object.fromEntries(entries.slice(0, KEYS_PER_REQUEST)) };
+    },
+  },
+  list_committed_offsets: {
+    renew: ({ keys }) => ({ keys: isExactList(keys) ? keys.slice(0, KEYS_PER_REQUEST) : [] }),
+  },
+};
+
+/** A poll may wait for a new message, so its copy asks only for messages that exist. */
+function rewindToNewestMessages(offsets: ExactJson | undefined, history: readonly Operation[]): ExactRecord {
+  const isPolled = (key: string): boolean => isExactRecord(offsets) && Object.hasOwn(offsets, key);
+  const known = [...findKnownOffsets(history)];
+  const polled = known.filter(([key]) => isPolled(key));
+  const chosen = polled.length > 0 ? polled : known;
+  return Object.fromEntries(chosen.slice(0, KEYS_PER_REQUEST));
+}
+
 function listCommitListings(
   history: readonly Operation[],
   options: FinalOptions,
   node: number,
 ): readonly OpSpec[] {
   const keys = listCommittedKeys(history, options, (committer) => committer === node);
-  return splitIntoChunks([...keys], KEYS_PER_LISTING).map((value) => ({ f: LIST_OFFSETS, value }));
+  return splitIntoChunks([...keys], KEYS_PER_REQUEST).map((value) => ({ f: LIST_OFFSETS, value }));
 }
 
 /**
@@ -67,7 +102,7 @@ function askForForeignCommits(
   const own = listCommittedKeys(history, options, (committer) => committer === node);
   const others = listCommittedKeys(history, options, (committer) => committer !== node);
   const keys = [...others].filter((key) => !own.has(key));
-  return keys.length === 0 ? [] : [{ f: "assign", value: keys.slice(0, KEYS_PER_LISTING) }];
+  return keys.length === 0 ? [] : [{ f: "assign", value: keys.slice(0, KEYS_PER_REQUEST) }];
 }
 
 /**

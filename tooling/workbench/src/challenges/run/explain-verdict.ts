@@ -1,6 +1,6 @@
 /** Stores the run that a verdict names, and reports on it. Experiments and shrinking happen here, after the verdict. */
 import { explainObjection, type Finding } from "@gossip-glomers/diagnostics";
-import { type Evidence, listLimitWitness, type Verdict } from "@gossip-glomers/engine";
+import { listLimitWitness, type Verdict } from "@gossip-glomers/engine";
 import {
   describeMissedLimits,
   describeNarrowPass,
@@ -59,7 +59,7 @@ export async function explainVerdict(
   const folder = shown.save(run);
   const { planned, evidence } = shown;
   const objection = findObjection(verdict, runs, run);
-  const lead = evidence.isOnlyRace ? null : (objection ?? findFailingWarning(run, evidence));
+  const lead = evidence.isOnlyRace ? null : (objection ?? findFailingWarning(run));
   const outcome = verdict.outcome === "failed" ? "failed" : "not judged";
   const { shortfalls, screenShortfalls } = verdict;
   const row = { challenge: task.row.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
@@ -118,11 +118,10 @@ function withOnlyFinding(run: CompletedRun, finding: Finding): CompletedRun {
   return { ...run, outcome: { ...outcome, judged } };
 }
 
-/** Returns the warning that has failed the challenge: a handler that hangs at a lock, or a malformed reply. */
-function findFailingWarning({ outcome }: CompletedRun, { hasHungHandler }: Evidence): Finding | null {
+/** Returns the warning that has failed the challenge: a malformed reply. */
+function findFailingWarning({ outcome }: CompletedRun): Finding | null {
   if (outcome.kind === "crashed") return null;
   const { status, findings } = outcome.judged;
-  if (hasHungHandler) return findings.find(({ kind }) => kind === "blocked-handler") ?? null;
   return status === "valid" ? (findings.find(({ kind }) => kind === "malformed-reply") ?? null) : null;
 }
 
