@@ -35,6 +35,7 @@ type OwnKind =
   | "duplicate-reply"
   | "echo-mismatch"
   | "echo-refused"
+  | "endless-retries"
   | "excused-difference"
   | "failed-but-read"
   | "huge-offset"

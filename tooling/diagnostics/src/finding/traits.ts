@@ -95,6 +95,7 @@ const TRAITS: { readonly [kind in Exclude<FindingKind, CycleName>]: FindingTrait
     unavailability: "consequence",
   },
   flood: { ...DELAY, question: "storm", explainsWait: true },
+  "endless-retries": DELAY,
   "broken-invariant": PLAIN,
   exited: CRASH,
   "maelstrom-crashed": CRASH,

@@ -4,6 +4,7 @@
  *     replies to replies    n0 and n1 acknowledge each other's acknowledgements
  *     circulation           n0 sends n1 a message again and again, and keeps receiving it
  *     resending             n0 sends n1 a message again and again, and does not receive it
+ *     endless retries       n0 resends its requests to n1 at a calm pace, and no node ever replies to one
  *
  * Resending comes from a retry loop. If a call of that loop is refused or lost, the story shows it. Otherwise
  * either the pause or the check for the acknowledgement is broken.
@@ -28,6 +29,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { MIN_REPEATS } from "./endless-exchange.ts";
+import type { EndlessRetries } from "./endless-retries.ts";
 import { findStorm, isCirculating, type Repetition, type Storm } from "./storm.ts";
 
 /** Copies that follow each other this closely were sent without waiting for anything. */
@@ -36,6 +38,7 @@ const MAX_BURST_GAP_NS: Nanoseconds = 2e6;
 export function explainStorm(run: Run): readonly Finding[] {
   const storm = findStorm(run);
   if (storm === null) return [];
+  if (storm.retries !== null) return explainEndlessRetries(run, storm, storm.retries);
   const { timeouts } = storm;
   const { facts, advice, shown, blamed = shown.at(-1) } = explainTraffic(run, storm);
   const harm = timeouts === 0 ? [] : [phrase("operations-timed-out", { count: timeouts })];
@@ -47,6 +50,22 @@ export function explainStorm(run: Run): readonly Finding[] {
       steps: listWitnessSteps(run, { messages: shown, rootCause: blamed }),
       node: null,
       traits: { reach: findReach(storm) },
+    }),
+  ]);
+}
+
+/** These have a kind of their own, because they are too light to delay a reply or to be why a run was stopped. */
+function explainEndlessRetries(run: Run, storm: Storm, retries: EndlessRetries): readonly Finding[] {
+  const { first, second, requestCount } = retries;
+  return buildFindings(run, "endless-retries", "warning", [
+    buildCase({
+      headline: describeVolume(storm),
+      facts: [
+        phrase("retries-never-answered", { type: typeOf(first) }),
+        phrase("still-resending", { from: first.src, to: first.dest, count: requestCount }),
+      ],
+      steps: listWitnessSteps(run, { messages: [first, second], rootCause: first }),
+      node: null,
     }),
   ]);
 }

@@ -9,7 +9,7 @@
  *
  * - The traffic is heavy, compared with the operations, and also fast, compared with the time.
  * - The traffic is heavy, and the message that is repeated most goes round for no reason.
- * - An exchange never ends, however light it is (endless-exchange.ts).
+ * - An exchange never ends, however light it is (endless-exchange.ts), or retries never do (endless-retries.ts).
  */
 
 import {
@@ -25,6 +25,7 @@ import {
 import { fingerprintMessage, fingerprintPayload } from "../evidence/message-body.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { findCirculatingValue, findReplyChain, MIN_REPEATS, sampleFinalTraffic } from "./endless-exchange.ts";
+import { type EndlessRetries, findEndlessRetries } from "./endless-retries.ts";
 
 /** A node that sends each peer its whole state ten times a second stays far below one of these limits. */
 const MAX_MESSAGES_PER_OPERATION = 100;
@@ -46,6 +47,8 @@ export interface Storm {
   readonly repetition: Repetition | null;
   /** Equal messages, each of which replies to the one before. */
   readonly replyChain: readonly SendEvent[] | null;
+  /** Set if nothing but these retries makes the traffic a storm. */
+  readonly retries: EndlessRetries | null;
   /** How many operations timed out in a run without faults. */
   readonly timeouts: number;
 }
@@ -93,13 +96,16 @@ function detectStorm(run: Run): Storm | null {
   const isHeavyStorm =
     isHeavy && (isFast(run, traffic) || circulatesNeedlessly(run, repetition, finalTraffic));
   const isLightStorm = !isHeavy && repetition !== null && isCirculating(repetition);
-  if (!isStandstill && !isHeavyStorm && !isLightStorm && replyChain === null) return null;
+  const isStorm = isStandstill || isHeavyStorm || isLightStorm || replyChain !== null;
+  const retries = isStorm ? null : findEndlessRetries(run, finalTraffic);
+  if (!isStorm && retries === null) return null;
   return {
     messageCount: traffic.length,
     operationCount: operations.length,
     standstillCount: standstill.length,
     repetition,
     replyChain,
+    retries,
     timeouts: hasFaults(run) ? 0 : run.history.filter((op) => isTimeout(run, op)).length,
   };
 }

@@ -68,6 +68,13 @@ export const MESSAGE_PROOFS: Proofs = {
       ({ src }) => raw.to(src).filter((reply) => hasType(reply, type) && wasDelivered(reply)).length >= count,
     ),
 
+  "retries-never-answered": ({ type }, raw) => {
+    const requests = raw.messages.filter(
+      (message) => isNode(message.src) && isNode(message.dest) && hasType(message, type),
+    );
+    return requests.some(wasDelivered) && requests.every((request) => listReplies(raw, request).length === 0);
+  },
+
   "register-update-passed-on": ({ node, receiver, code }, raw, shown) =>
     shown.some(({ dest, body }) => isClient(dest) && body.code === code) &&
     shown.some(

@@ -156,6 +156,10 @@ export const TRIAGE_WORDING = {
     `Message storm: the nodes sent ${p.count} messages per operation.`,
   "standstill-storm": (p: { count: number }): string =>
     `Message storm: virtual time stood still for the last ${p.count} messages.`,
+  "retries-never-answered": (p: { type: string }): string =>
+    `No ${p.type} request between nodes was ever answered.`,
+  "still-resending": (p: { from: string; to: string; count: number }): string =>
+    `At the end, ${p.from} was still resending ${p.count} of them to ${p.to}.`,
   "sent-repeatedly": (p: { from: string; to: string; count: number; duration: Nanoseconds }): string =>
     `${p.from} sent ${p.to === p.from ? "itself" : p.to} the same message ${p.count} times in ${formatRoughDuration(p.duration)}.`,
   "received-repeatedly": (p: { node: string; count: number }): string =>

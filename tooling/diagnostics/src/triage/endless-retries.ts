@@ -1,0 +1,110 @@
+/**
+ * Recognises retry loops that never end, because no node replies to their type of request. Each sends only one
+ * message per timeout, so they stay below the limits on volume in storm.ts.
+ *
+ *     0.0 s   n0 → n1   gossip   message 5
+ *     0.3 s   n0 → n1   gossip   message 6
+ *     1.0 s   n0 → n1   gossip   message 5
+ *     1.3 s   n0 → n1   gossip   message 6
+ *
+ * Heartbeats and periodic gossip repeat themselves too, and may have a `msg_id` although they expect no reply. But
+ * they share one timer, and a new state replaces the old. Retries pile up, and each has a timer of its own.
+ */
+
+import {
+  groupBy,
+  isBetweenNodes,
+  Journal,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { fingerprintMessage } from "../evidence/message-body.ts";
+import { maxBy } from "../performance/max-by.ts";
+
+/** Fewer requests on a link, or fewer copies of the oldest, may look like retries by chance. */
+const MIN_PILE_SIZE = 5;
+
+/** Jitter lets the delays before the first retries differ by up to this factor. */
+const MAX_JITTER_FACTOR = 2;
+
+/** A link that is silent for this share of a period gets its messages from one timer. */
+const MIN_SILENT_SHARE = 3 / 4;
+
+/** The copies of one request, oldest first. */
+type Copies = readonly SendEvent[];
+
+/** The requests of one type on one link, all of which were still being resent when the run ended. */
+export interface EndlessRetries {
+  readonly requestCount: number;
+  /** The first two copies of the oldest request that arrived. */
+  readonly first: SendEvent;
+  readonly second: SendEvent;
+}
+
+/** @param sample - the last messages between nodes */
+export function findEndlessRetries(run: Run, sample: readonly SendEvent[]): EndlessRetries | null {
+  const journal = Journal.of(run);
+  const finalRequests = sample.filter((message) => journal.isRequest(message));
+  for (const [type, requests] of groupBy(finalRequests, typeOf)) {
+    const requestsByLink = groupBy(requests, ({ src, dest }) => `${src} ${dest}`);
+    const onBusiestLink = maxBy([...requestsByLink.values()], ({ length }) => length)?.[0];
+    if (onBusiestLink === undefined || isEverAnswered(run, type)) continue;
+    const { src, dest } = onBusiestLink;
+    const sent = journal.sentOnLink(src, dest).filter((message) => typeOf(message) === type);
+    const retries = examineLink(run, sent);
+    if (retries !== null) return retries;
+  }
+  return null;
+}
+
+function isEverAnswered(run: Run, type: string): boolean {
+  for (const message of run.messages.values()) {
+    if (typeOf(message) !== type || !isBetweenNodes(message)) continue;
+    if (Journal.of(run).replyTo(message) !== undefined) return true;
+  }
+  return false;
+}
+
+/** @param sent - all messages of one type on the link */
+function examineLink(run: Run, sent: readonly SendEvent[]): EndlessRetries | null {
+  const pile = [...groupBy(sent, fingerprintMessage).values()];
+  const [oldest = []] = pile;
+  if (pile.length < MIN_PILE_SIZE || oldest.length < MIN_PILE_SIZE) return null;
+  // Copies that were lost say nothing about their receiver.
+  const [first, second] = oldest.filter(({ id }) => run.deliveries.has(id));
+  if (first === undefined || second === undefined) return null;
+
+  const end = run.events.at(-1)?.at ?? 0;
+  const recentPeriodsNs = getTime(oldest, -1) - getTime(oldest, -3);
+  const isStillResent = (copies: Copies) => end - getTime(copies, -1) <= recentPeriodsNs;
+  const hasGrown = pile.some((copies) => getTime(copies, 0) > getTime(oldest, 1));
+  if (!pile.every(isStillResent) || !hasGrown) return null;
+  if (!shareTimeout(pile) || comeInBursts(sent, oldest)) return null;
+  return { requestCount: pile.length, first, second };
+}
+
+/** Whether each request was first repeated about equally long after it was sent. */
+function shareTimeout(pile: readonly Copies[]): boolean {
+  const repeated = pile.filter(({ length }) => length > 1);
+  const delays = repeated.map((copies) => getTime(copies, 1) - getTime(copies, 0)).sort((a, b) => a - b);
+  return (delays.at(-1) ?? 0) <= (delays[0] ?? 0) * MAX_JITTER_FACTOR;
+}
+
+/** Whether the link was mostly silent between the last two copies of the oldest request. */
+function comeInBursts(sent: readonly SendEvent[], oldest: Copies): boolean {
+  const from = getTime(oldest, -2);
+  const until = getTime(oldest, -1);
+  let previous = from;
+  for (const { at } of sent.filter((message) => from <= message.at && message.at <= until)) {
+    if (at - previous >= (until - from) * MIN_SILENT_SHARE) return true;
+    previous = at;
+  }
+  return false;
+}
+
+/** @param position - negative to count from the last copy */
+function getTime(copies: Copies, position: number): Nanoseconds {
+  return copies.at(position)?.at ?? 0;
+}
