@@ -38,6 +38,7 @@ export {
   examineRun,
   findLeadingRace,
   PROBLEMS_BY_STATUS,
+  provesBug,
   withLoad,
 } from "./challenges/evidence.ts";
 export {

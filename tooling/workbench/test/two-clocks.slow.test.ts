@@ -89,6 +89,15 @@ describe("the budget", () => {
     expect(result).toMatchObject({ outcome: "passed", moves: [] });
   });
 
+  it("does not move a hard run that has given a wrong answer by then", async () => {
+    const task = createTask(SHORT_ECHO, "node.mjs");
+    const folder = createProject({
+      "node.mjs": STARTS_HEAVILY.replace("count += 1;", 'count += 1; echo = "wrong";'),
+    });
+    const runs = await runBesideStandIn(task, folder, forbidRealTime);
+    expect(runs.map(({ evidence }) => evidence.status)).toEqual(["invalid"]);
+  });
+
   it("does not apply to a program that cannot be built as a process", async () => {
     const task = createTask(SHORT_ECHO, "node.mjs", { isOfficialOnly: true });
     const folder = createProject({ "node.mjs": STARTS_HEAVILY });

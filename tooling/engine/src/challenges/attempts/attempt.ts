@@ -69,6 +69,8 @@ export interface Signs {
   readonly hasLoggedException?: boolean;
 
   readonly realTimeNeed?: RealTimeNeed | undefined;
+  /** Whether a run that was stopped for its budget has shown a bug by then. */
+  readonly hasShownBug?: boolean;
   /** Whether a node may be stuck on real I/O, which its runtime does not report by itself. */
   readonly mayAwaitRealIo?: boolean;
 

@@ -70,6 +70,12 @@ it.each<[string, Conditions, Signs[], string]>([
     [{ ...failure, mayAwaitRealIo: true }, failure],
     "failed in virtual",
   ],
+  [
+    "a run that has shown a bug does not move",
+    VIRTUAL,
+    [{ ...overBudget, hasShownBug: true }, failure],
+    "failed in virtual",
+  ],
   ["a run over its budget moves", VIRTUAL, [overBudget, pass], "passed in real"],
   ["without a process, it has no budget", VIRTUAL, [overBudget, impossible, pass], "passed in virtual"],
   [
@@ -244,6 +250,7 @@ describe("for any signs", () => {
     mayBeStuck: flag,
     hasFaults: flag,
     realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
+    hasShownBug: flag,
     mayAwaitRealIo: flag,
     hasDelayedMessages: flag,
     mayNeedLongerRecovery: flag,

@@ -51,15 +51,16 @@ export const ATTEMPT_TABLE: readonly Row[] = [
     isExplained: always,
   },
   {
+    // A bug that needs a preemption might not show again in real time.
     cause: "budget",
-    hasSign: ({ realTimeNeed }) => realTimeNeed?.cause === "budget",
+    hasSign: ({ realTimeNeed, hasShownBug }) => realTimeNeed?.cause === "budget" && !hasShownBug,
     change: { clock: "real" },
     conclude: concludeFromMove,
     describe: describeNeed,
     isExplained: always,
   },
   {
-    // The budget only saves time, so virtual time may still finish a run that could not move.
+    // The budget only saves time, so virtual time may still finish a run that has not moved.
     cause: "budget",
     hasSign: ({ realTimeNeed, hasExceededLimit }, { hasBudget }) =>
       realTimeNeed?.cause === "budget" && hasBudget && !hasExceededLimit,

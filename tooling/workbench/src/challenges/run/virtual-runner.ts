@@ -4,6 +4,8 @@ import {
   type Conditions,
   examineRun,
   getStatus,
+  judgeRecording,
+  provesBug,
   readTraceSigns,
   type Signs,
 } from "@gossip-glomers/engine";
@@ -30,7 +32,11 @@ export function createVirtualRunner(challenge: Challenge, executor: Executor, si
     const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;
     const mayHideRealIo = subject.kind === "guest" && subject.runtime.mayHideRealIo;
     const mayAwaitRealIo = mayHideRealIo && isComplete && signs.mayBeStuck === true;
-    return { ...attempt, signs: { ...signs, hasFaults, mayAwaitRealIo } };
+    const isOverBudget =
+      conditions.hasBudget && signs.realTimeNeed?.cause === "budget" && !signs.hasExceededLimit;
+    // A hard run is stopped after its load, and is small enough to judge in passing.
+    const hasShownBug = isOverBudget && planned.kind === "hard" && (await showsBug(unsaved.run));
+    return { ...attempt, signs: { ...signs, hasFaults, mayAwaitRealIo, hasShownBug } };
   }
 
   return {
@@ -40,6 +46,15 @@ export function createVirtualRunner(challenge: Challenge, executor: Executor, si
       return { ...failed, conditions, signs: await runControl(conditions, failed, signal) };
     },
   };
+}
+
+/** Judges a run that was stopped, as far as it got. */
+async function showsBug({ options, seed, outcome: { events } }: CompletedRun): Promise<boolean> {
+  const outcome = await judgeRecording(
+    { options, seed },
+    { events, crash: null, stopReason: "stopped for its budget" },
+  );
+  return outcome.kind === "judged" && outcome.judged.findings.some(provesBug);
 }
 
 async function runControl(
