@@ -1,6 +1,6 @@
 /** Resolves a value of `--bin`, which is a file or a command line. */
 import { existsSync } from "node:fs";
-import { resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import { resolveProgram as checkExecutable } from "@gossip-glomers/simulator/node";
 import { findOnPath, isCommandLine, parseCommandLine } from "./command-line.ts";
@@ -37,7 +37,7 @@ export async function resolveBin(file: string, directory: string): Promise<strin
     return program.path;
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    const advice = existsSync(localPath) ? null : adviseOnCommandLine(file, directory);
+    const advice = existsSync(localPath) ? null : adviseOnMissingFile(file, directory);
     throw createInvalidOptionError("--bin", file, advice === null ? reason : `${reason}; ${advice}`);
   }
 }
@@ -45,6 +45,23 @@ export async function resolveBin(file: string, directory: string): Promise<strin
 /** Only this project's own programs, such as `glomers-echo`, are looked up on the PATH. */
 function findInstalledSolution(name: string, directory: string): string | null {
   return /^glomers-[a-z-]+$/.test(name) ? findOnPath(name, directory) : null;
+}
+
+function adviseOnMissingFile(file: string, directory: string): string | null {
+  return adviseOnCargoBuild(file, directory) ?? adviseOnCommandLine(file, directory);
+}
+
+/** A CI job may count on an earlier `challenges` to have built `target/release/NAME`, as older releases did. */
+function adviseOnCargoBuild(file: string, directory: string): string | null {
+  const profileFolder = dirname(resolve(directory, file));
+  const profile = basename(profileFolder);
+  const targetFolder = dirname(profileFolder);
+  const isCargoPath = basename(targetFolder) === "target" && (profile === "release" || profile === "debug");
+  const project = dirname(targetFolder);
+  if (!isCargoPath || !existsSync(join(project, "Cargo.toml"))) return null;
+  const command = profile === "release" ? "cargo build --release" : "cargo build";
+  const place = relative(directory, project);
+  return `glomers builds Rust only in its own cache, so run ${command}${place === "" ? "" : ` in ${place}`}`;
 }
 
 /** `--bin python3 -- echo.py` would work in a shell, but a single word is a path. */
