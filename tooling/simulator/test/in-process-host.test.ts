@@ -52,10 +52,10 @@ describe("time", () => {
 
   // If every run began at midnight, a node that aligns its timers to the wall clock would be tested in one
   // phase only.
-  test("of day depends on the seed, and falls on 1 January 2026", async () => {
+  test("of day depends on the seed, and falls on 26 June 2031", async () => {
     const repliesWithDate = replyWith(({ runtime }) => new Date(runtime.wallTime()).toISOString());
     expect(await collectReplies(repliesWithDate, 1)).toMatchObject([
-      { reply: expect.stringMatching(/^2026-01-01T/) },
+      { reply: expect.stringMatching(/^2031-06-26T/) },
     ]);
     expect(await collectReplies(repliesWithDate, 1)).toEqual(await collectReplies(repliesWithDate, 1));
     expect(await collectReplies(repliesWithDate, 2)).not.toEqual(await collectReplies(repliesWithDate, 1));

@@ -90,7 +90,7 @@ describe("Node's API", () => {
         console.error(c.randomUUID(), c.randomBytes(4), c.randomInt(1e9), crypto.getRandomValues(new Uint32Array(1)));`),
     });
     const first = await runEcho(directory, "main.cjs");
-    expect(first.logs[0]).toContain("2026-01-01T");
+    expect(first.logs[0]).toContain("2031-06-26T");
     expect((await runEcho(directory, "main.cjs")).trace).toBe(first.trace);
     const other = await runEcho(directory, "main.cjs", "--seed", "2");
     expect(other.logs[1]).not.toBe(first.logs[1]);

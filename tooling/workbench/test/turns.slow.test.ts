@@ -44,7 +44,9 @@ describe("a run of a release whose clients took even turns", () => {
     expect(readHistory("store/latest")).toEqual(readHistory("run"));
 
     const page = new URL((await glomers(path, "open", "run")).out.trim());
-    expect(readFileSync(page, "utf8")).toMatch(/glomers test (--latency \d+ )?--even-turns -w broadcast/);
+    expect(readFileSync(page, "utf8")).toMatch(
+      /glomers test (--latency \d+ )?--even-turns --start-date \S+ -w broadcast/,
+    );
   });
 });
 

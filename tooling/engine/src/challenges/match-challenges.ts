@@ -6,8 +6,8 @@ import { buildTraceHeader } from "../options/write-options.ts";
 import { CHALLENGES, type Challenge } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
 
-/** These choose the kind of verdict, an edge case of seq-kv and the clients' order. The challenge remains the same. */
-const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns"];
+/** These choose the kind of verdict, an edge case of seq-kv, the clients' order and the date. The challenge is the same. */
+const IGNORED_OPTIONS = ["maelstrom-compat", "seq-kv", "even-turns", "start-date"];
 /** These are within the rules, but they distort the figures that a limit applies to. */
 const DISTORTING_OPTIONS = ["preempt", "probe-recovery"];
 /** Together, these add to a run, and leave Maelstrom's part of it as it is. */

@@ -137,3 +137,8 @@ function listFlags({ flags }: OptionEntry): readonly string[] {
 function takesValue({ flags }: OptionEntry): boolean {
   return flags.includes("<");
 }
+
+/** Returns the index of the subcommand in a command that repeats a run, or -1. */
+export function findRepeatSubcommand(words: readonly string[]): number {
+  return words.findIndex((word, index) => index > 0 && (word === "test" || word === "explore"));
+}

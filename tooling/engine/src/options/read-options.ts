@@ -228,6 +228,9 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
   if (options.preemptMs !== null && options.subject.kind === "bin") {
     notes.push("--preempt has no effect with --bin; pass the source in Go, Python or Rust to --module");
   }
+  if (options.startDate !== null && options.subject.kind === "bin") {
+    notes.push("--start-date has no effect with --bin, because a process reads the machine's clock");
+  }
   if (options.finalPhase && options.concurrency < nodes.length) {
     notes.push("--final-phase asks only the nodes that have a client; use at least --concurrency 1n");
   }

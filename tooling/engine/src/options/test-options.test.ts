@@ -75,3 +75,10 @@ test.each([
 ])("%s gets no note, since each option has an effect", (line) => {
   expect(parseTestArguments(["--bin", "node", ...line.split(" ")]).notes).toEqual([]);
 });
+
+test.each(["2031-02-30", "2031-13-01", "1969-12-31", "2031-6-26", "today"])(
+  "--start-date rejects %s",
+  (day) => {
+    expect(() => parseTestArguments(["--module", "a.js", "--start-date", day])).toThrow("Must be a day");
+  },
+);

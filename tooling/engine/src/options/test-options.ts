@@ -86,6 +86,13 @@ const nodeLimit = numberThat(
 );
 const parseMaxDown: Parse<number | "minority"> = (text) => (text === "minority" ? text : nodeLimit(text));
 
+const parseDay: Parse<string> = (text) => {
+  // `Date` turns 30 February into a day in March.
+  const isDay = /^20\d\d-\d\d-\d\d$/.test(text) && new Date(text).toJSON()?.startsWith(text);
+  if (!isDay) throw new InvalidValue("Must be a day from 2000 to 2099, such as 2026-01-01");
+  return text;
+};
+
 /** The nodes and the workload. These are read first, because other options are validated against them. */
 export const clusterOptions = {
   bin: option({
@@ -165,6 +172,14 @@ export const runOptions = {
     alsoIn: ["challenges", "sweep"],
     description:
       "give each operation to the client that has been idle longest, as older releases did; by default the first client gets a double share, as in Maelstrom. Other defaults have changed too, so to repeat a stored run, use the command on its page",
+  }),
+  // It has no fallback, which the header of every trace would record.
+  startDate: option({
+    ...OWN_GROUP,
+    flags: "--start-date <day>",
+    alsoIn: ["challenges", "sweep", "explore"],
+    parse: parseDay,
+    description: "day on which the nodes' wall clock starts in virtual time; 2026-01-01 in older releases",
   }),
   timeLimitSeconds: option({
     flags: "--time-limit <s>",

@@ -22,6 +22,8 @@ export interface Environment {
 export interface EnvironmentOptions {
   /** The nodes' source of randomness. */
   readonly random: Random;
+  /** In virtual time, the day on which the wall clock starts, as `YYYY-MM-DD`. */
+  readonly startDate?: string | undefined;
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault: boolean;
   /** In virtual time, called before the clock advances. */
@@ -34,8 +36,9 @@ type HostHooks = Pick<InProcessHostOptions, "guard" | "createLocator" | "onUncau
 
 /** Runs nodes in this thread, in virtual time. */
 export function inVirtualTime(server: Server | ServerModule, hooks: HostHooks = {}): CreateEnvironment {
-  return ({ random, muteOnFault, beforeTimePasses }) => {
+  return ({ random, startDate, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
-    return { clock, host: new InProcessHost({ ...hooks, clock, setup: server, random, muteOnFault }) };
+    const host = new InProcessHost({ ...hooks, clock, setup: server, random, startDate, muteOnFault });
+    return { clock, host };
   };
 }

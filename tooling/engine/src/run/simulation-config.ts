@@ -78,6 +78,7 @@ export function buildSimulationConfig(config: RunConfig, sink: TraceSink): Simul
   const random = Random.fromSeed(config.seed);
   const { clock, host } = config.environment({
     random: random.split("nodes"),
+    startDate: options.startDate ?? undefined,
     // Maelstrom ignores a node after its first fault (MAELSTROM.md 4.2).
     muteOnFault: options.maelstromCompat,
     beforeTimePasses: (next: Nanoseconds) => scheduler?.beforeTimePasses(next),

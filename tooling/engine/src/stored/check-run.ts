@@ -251,7 +251,7 @@ function readOrigin(
   files: Files,
 ): Pick<CheckedRun, "again" | "recorded" | "workloadFile" | "row"> {
   const recorded = readRecordedOptions(directory, files);
-  const again = command === null ? null : updateRepeatCommand(command, recorded);
+  const again = command === null ? null : updateRepeatCommand(command, directory, files);
   const workloadFile = recorded === null ? null : findWorkloadFile(recorded);
   return { again, recorded, workloadFile, row: readStoredRow(directory, files) };
 }

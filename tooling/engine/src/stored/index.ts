@@ -14,6 +14,7 @@ export {
   type RecordedOptions,
   readRecordedOptions,
   toRecordedOptions,
+  toRecordedStartDate,
   updateRepeatCommand,
 } from "./recorded-options.ts";
 export { isRunCode } from "./stored-code.ts";

@@ -1,12 +1,21 @@
 import type { Files } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
-import { readRecordedOptions, toRecordedOptions } from "./recorded-options.ts";
+import {
+  hasFormerDefaults,
+  readRecordedOptions,
+  toRecordedOptions,
+  toRecordedStartDate,
+  updateRepeatCommand,
+} from "./recorded-options.ts";
+
+function toFiles(runJson: unknown): Files {
+  const bytes = new TextEncoder().encode(JSON.stringify(runJson));
+  return { read: () => bytes, isFile: () => true, list: () => null };
+}
 
 function read(runJson: unknown) {
-  const bytes = new TextEncoder().encode(JSON.stringify(runJson));
-  const files: Files = { read: () => bytes, isFile: () => true, list: () => null };
-  return readRecordedOptions("run", files);
+  return readRecordedOptions("run", toFiles(runJson));
 }
 
 test("the recorded options repeat a run without its script file, whatever its command says", () => {
@@ -21,6 +30,47 @@ test.each([null, {}, { options: null, command: "glomers test" }, { options: { te
   "%j has no options",
   (runJson) => expect(read(runJson)).toBeNull(),
 );
+
+describe("the date of a stored run", () => {
+  function record(line: string) {
+    const options = parseTestArguments(line.split(" "));
+    return {
+      command: `glomers test ${line}`,
+      options: toRecordedOptions(options, 1),
+      startDate: toRecordedStartDate(options),
+    };
+  }
+
+  test.each([
+    { startDate: undefined, expected: "2026-01-01" },
+    { startDate: "2029-03-04", expected: "2029-03-04" },
+  ])("is $expected in its options and its command, if run.json has $startDate", ({ startDate, expected }) => {
+    const run = { ...record("--module a.js"), startDate };
+    expect(parseTestArguments(read(run)?.testArguments ?? []).startDate).toBe(expected);
+    expect(hasFormerDefaults("run", toFiles(run))).toBe(true);
+    expect(updateRepeatCommand(run.command, "run", toFiles(run))).toBe(
+      `glomers test --start-date ${expected} --module a.js`,
+    );
+  });
+
+  test("is the old one in the command of an older exploration, which has no options", () => {
+    const run = { command: "glomers explore -w echo --module test", options: null };
+    expect(updateRepeatCommand(run.command, "run", toFiles(run))).toBe(
+      "glomers explore --start-date 2026-01-01 -w echo --module test",
+    );
+  });
+
+  test.each([
+    ["has today's default", record("--module a.js")],
+    ["names its date", record("--module a.js --start-date 2029-03-04")],
+    ["was in real time", record("--bin a")],
+    ["was in real time in an older release", { ...record("--bin a"), startDate: undefined }],
+  ])("is not added to a run that %s", (_, run) => {
+    expect(read(run)).toEqual(run.options);
+    expect(hasFormerDefaults("run", toFiles(run))).toBe(false);
+    expect(updateRepeatCommand(run.command, "run", toFiles(run))).toBe(run.command);
+  });
+});
 
 describe("a run that recorded only its command", () => {
   test("loses --no-color, unless that is an argument of the node", () => {

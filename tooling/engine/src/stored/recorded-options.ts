@@ -5,7 +5,8 @@
  * command that the user typed, they need no other file: a script is spelled out in them.
  */
 import { type Files, joinPath, shellQuote, splitShellWords } from "@gossip-glomers/history";
-import { splitOperands } from "../options/command-line.ts";
+import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
+import { findRepeatSubcommand, splitOperands } from "../options/command-line.ts";
 import type { TestOptions } from "../options/read-options.ts";
 import { runOptions } from "../options/test-options.ts";
 import { toTestArguments } from "../options/write-options.ts";
@@ -24,6 +25,9 @@ export type RecordedOptions = {
 /** Options without a version are from the releases in which clients took even turns, and a module had no latency. */
 const VERSION = 2;
 
+/** The date of every run in virtual time from the releases that recorded none. */
+const FORMER_START_DATE = "2026-01-01";
+
 export function toRecordedOptions(options: TestOptions, seed: number): RecordedOptions {
   return {
     version: VERSION,
@@ -33,43 +37,76 @@ export function toRecordedOptions(options: TestOptions, seed: number): RecordedO
   };
 }
 
+/** Returns the `startDate` of run.json, by which a later release with another default repeats the run. */
+export function toRecordedStartDate({ subject, startDate }: TestOptions): string | null {
+  return subject.kind === "module" ? (startDate ?? DEFAULT_START_DATE) : null;
+}
+
 /** Returns null for a run that `glomers test` cannot repeat, and if run.json is missing or malformed. */
 export function readRecordedOptions(directory: string, files: Files): RecordedOptions | null {
-  const content = readJson(joinPath(directory, "run.json"), files);
+  const content = readRunJson(directory, files);
   const recorded = parseRecordedOptions(content);
-  if (recorded === null || !hasFormerDefaults(recorded)) return recorded;
-  return {
-    ...recorded,
-    testArguments: [...recorded.testArguments, ...listFormerDefaults(recorded.testArguments, "0")],
-  };
-}
-
-function readLatency(args: readonly string[]): string | null {
-  return parseStoredFlag(args, ["--latency"], String);
-}
-
-/** Returns the arguments that an old run's `args` lack, now that their defaults have changed. */
-function listFormerDefaults(args: readonly string[], latency: string): readonly string[] {
-  const needsLatency = readLatency(args) === null && parseStoredFlag(args, ["--module"], String) !== null;
-  return [...(needsLatency ? ["--latency", latency] : []), runOptions.evenTurns.flags];
-}
-
-/** Whether the commands that were stored with a run, also in its page, would now make another run. */
-export function hasFormerDefaults(recorded: RecordedOptions | null): boolean {
-  return recorded !== null && recorded.version === undefined;
+  if (recorded === null) return null;
+  const { testArguments } = recorded;
+  return { ...recorded, testArguments: [...testArguments, ...listFormerDefaults(testArguments, content)] };
 }
 
 /** Returns the command that repeats a run in this release, given the one that was stored with it. */
-export function updateRepeatCommand(command: string, recorded: RecordedOptions | null): string {
-  if (recorded === null || !hasFormerDefaults(recorded)) return command;
+export function updateRepeatCommand(command: string, directory: string, files: Files): string {
   const words = splitShellWords(command);
-  const subcommand = words.indexOf("test", 1);
+  const subcommand = findRepeatSubcommand(words);
   if (subcommand < 0) return command;
-  const defaults = listFormerDefaults(words, readLatency(recorded.testArguments) ?? "0");
+  const defaults = listFormerDefaults(words, readRunJson(directory, files));
+  if (defaults.length === 0) return command;
   return words
     .toSpliced(subcommand + 1, 0, ...defaults)
     .map(shellQuote)
     .join(" ");
+}
+
+/** Whether the commands that were stored with a run, also in its page, would now make another run. */
+export function hasFormerDefaults(directory: string, files: Files): boolean {
+  const content = readRunJson(directory, files);
+  return listFormerDefaults(splitCommand(content), content).length > 0;
+}
+
+function readRunJson(directory: string, files: Files): unknown {
+  return readJson(joinPath(directory, "run.json"), files);
+}
+
+/** Returns the arguments that a stored run's `args` lack, now that their defaults have changed. */
+function listFormerDefaults(args: readonly string[], content: unknown): readonly string[] {
+  const defaults: string[] = [];
+  const recorded = parseRecordedOptions(content);
+  if (recorded !== null && recorded.version === undefined) {
+    const needsLatency = readFlag(args, "--latency") === null && readFlag(args, "--module") !== null;
+    if (needsLatency) defaults.push("--latency", readFlag(recorded.testArguments, "--latency") ?? "0");
+    defaults.push(runOptions.evenTurns.flags);
+  }
+  const startDate = readStartDate(content);
+  const needsDate = startDate !== null && startDate !== DEFAULT_START_DATE;
+  if (needsDate && readFlag(args, "--start-date") === null) defaults.push("--start-date", startDate);
+  return defaults;
+}
+
+/** Returns null for a run in real time. */
+function readStartDate(content: unknown): string | null {
+  if (!isObject(content)) return null;
+  if ("startDate" in content) return typeof content.startDate === "string" ? content.startDate : null;
+  const recorded = parseRecordedOptions(content);
+  if (recorded !== null)
+    return readFlag(recorded.testArguments, "--module") === null ? null : FORMER_START_DATE;
+  // An order of messages that only `explore` can repeat has no options, and is always in virtual time.
+  const words = splitCommand(content);
+  return words[findRepeatSubcommand(words)] === "explore" ? FORMER_START_DATE : null;
+}
+
+function splitCommand(content: unknown): readonly string[] {
+  return isObject(content) && typeof content.command === "string" ? splitShellWords(content.command) : [];
+}
+
+function readFlag(args: readonly string[], flag: string): string | null {
+  return parseStoredFlag(args, [flag], String);
 }
 
 function parseRecordedOptions(content: unknown): RecordedOptions | null {

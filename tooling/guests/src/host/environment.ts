@@ -13,11 +13,11 @@ export function asGuests(
   onStep: (node: string) => void = () => {},
   isMachineFolder?: IsMachineFolder,
 ): (...args: Parameters<CreateEnvironment>) => { readonly clock: VirtualClock; readonly host: GuestHost } {
-  return ({ random, muteOnFault, beforeTimePasses }) => {
+  return ({ random, startDate, muteOnFault, beforeTimePasses }) => {
     const clock = new VirtualClock(beforeTimePasses);
     return {
       clock,
-      host: new GuestHost({ clock, random, muteOnFault, createGuest, onStep, isMachineFolder }),
+      host: new GuestHost({ clock, random, startDate, muteOnFault, createGuest, onStep, isMachineFolder }),
     };
   };
 }

@@ -47,6 +47,8 @@ export interface GuestHostOptions {
   readonly clock: Clock;
   /** The parent of each node's random stream, and of the stream for the time of day. */
   readonly random: Random;
+  /** The day on which the wall clock starts, as `YYYY-MM-DD`. */
+  readonly startDate?: string | undefined;
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
   readonly createGuest: CreateGuest;
@@ -74,11 +76,11 @@ export class GuestHost implements Host {
   #hasWrittenFiles = false;
 
   constructor(options: GuestHostOptions) {
-    const { clock, random, onStep = () => {} } = options;
+    const { clock, random, startDate, onStep = () => {} } = options;
     this.#options = options;
     this.#machine = {
       clock,
-      wallClocks: new WallClocks(random),
+      wallClocks: new WallClocks(random, startDate),
       lastReading: 0,
       stdoutQuota: new OutputQuota(),
       stderrQuota: new OutputQuota(),

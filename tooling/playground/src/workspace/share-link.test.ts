@@ -15,9 +15,18 @@ test.each([
     },
   ],
   ["#1=2.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", { step: "1", code: "// code", options: "-w echo", seed: 7 }],
+  ["#1=3.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA", { step: "1", code: "// code", options: "-w echo", seed: 7 }],
 ])("a released link still decodes: %s", async (link, workspace) =>
   expect(await decodeLink(link)).toEqual(workspace),
 );
+
+test.each([
+  [1, "-w echo --latency 0 --even-turns --start-date 2026-01-01"],
+  [2, "-w echo --start-date 2026-01-01"],
+  [3, "-w echo"],
+])("a link of version %d gets the defaults that its author had", async (version, options) => {
+  expect(await loadWorkspace(`#1=${version}.i1bS11dIzk9JVdJR0i1XSE3OyFfSMY8FAA`)).toMatchObject({ options });
+});
 
 test("any code survives a round trip through a link", async () => {
   await fc.assert(

@@ -1,12 +1,12 @@
 /**
  * Encodes a workspace in a URL fragment, so that sharing needs no server:
  *
- *     #3c=2.VY7BCsIwEER_ZemlLaS…
+ *     #3c=3.VY7BCsIwEER_ZemlLaS…
  *
  * The parts are the step, the format's version, and the payload. The payload is the JSON array
  * `[code, options, seed]`, deflated and in base64url. A released version never changes. A new format or meaning
- * gets a new number, so that old links keep working. Version 1 has the same payload, but its seed stands for a run
- * whose clients take even turns, and whose latency is 0 by default.
+ * gets a new number, so that old links keep working. Versions 1 and 2 have the same payload, but their runs start on
+ * 1 January 2026. In version 1, clients also take even turns, and the latency is 0 by default.
  */
 import type { Workspace } from "./workspace.ts";
 
@@ -15,22 +15,26 @@ const LINK_PATTERN = /^#(\w+)=(\d+)\.([\w-]+)$/;
 export async function encodeLink({ step, code, options, seed }: Workspace): Promise<string> {
   const json = JSON.stringify([code, options, seed]);
   const bytes = await pipeThrough(new CompressionStream("deflate-raw"), json);
-  return `#${step}=2.${toBase64Url(bytes)}`;
+  return `#${step}=3.${toBase64Url(bytes)}`;
 }
 
 /** Returns null if the fragment has no payload, or one that cannot be decoded. */
 export async function decodeLink(hash: string): Promise<Workspace | null> {
   const [, step = "", version, payload = ""] = LINK_PATTERN.exec(hash) ?? [];
-  if (version !== "1" && version !== "2") return null;
+  if (version !== "1" && version !== "2" && version !== "3") return null;
   return decodePayload(step, payload).catch(() => null);
 }
 
 /** Returns the options with which a link's seed gives the run that its author saw. */
 export function updateLinkOptions(hash: string, options: string): string {
   const [, , version] = LINK_PATTERN.exec(hash) ?? [];
-  if (version !== "1") return options;
-  const hasLatency = /--latency[ =]/.test(options);
-  return `${options}${hasLatency ? "" : " --latency 0"} --even-turns`;
+  const words = [options];
+  if (version === "1") {
+    if (!/--latency[ =]/.test(options)) words.push("--latency 0");
+    words.push("--even-turns");
+  }
+  if (version === "1" || version === "2") words.push("--start-date 2026-01-01");
+  return words.join(" ");
 }
 
 async function decodePayload(step: string, payload: string): Promise<Workspace | null> {

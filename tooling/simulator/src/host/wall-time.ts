@@ -1,9 +1,8 @@
 /** The nodes' wall clocks in virtual time. Every host reads them here, so a fault of a clock has one place. */
 import { type ClockSkew, type Nanoseconds, NS_PER_MS } from "@gossip-glomers/history";
 import type { Random } from "../random/random.ts";
+import { DEFAULT_START_DATE } from "../vocabulary.ts";
 
-/** Every simulated run starts on 1 January 2026 (UTC). */
-const START_OF_DAY_MS = 1_767_225_600_000;
 const DAY_MS = 86_400_000;
 
 /** A Unix time in two parts, because nanoseconds since 1970 would exceed the precision of a number. */
@@ -13,9 +12,12 @@ export class WallClocks {
   readonly #startMs: number;
   readonly #skews = new Map<string, ClockSkew & { readonly since: Nanoseconds }>();
 
-  /** The time of day at which the run begins is random: a node may depend on it, and midnight is only one case. */
-  constructor(random: Random) {
-    this.#startMs = START_OF_DAY_MS + random.split("time of day").integer(DAY_MS);
+  /**
+   * The time of day at which the run begins is random: a node may depend on it, and midnight is only one case.
+   * @param startDate - a day in UTC, as `YYYY-MM-DD`
+   */
+  constructor(random: Random, startDate: string = DEFAULT_START_DATE) {
+    this.#startMs = Date.parse(startDate) + random.split("time of day").integer(DAY_MS);
   }
 
   /** Returns what a node's wall clock shows at a time of the run. All clocks agree, unless they are skewed. */

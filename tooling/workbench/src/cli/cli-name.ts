@@ -13,7 +13,7 @@
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { delimiter, dirname, join, relative, resolve } from "node:path";
-import { shellQuote, splitShellWords } from "@gossip-glomers/engine/data";
+import { findRepeatSubcommand, shellQuote, splitShellWords } from "@gossip-glomers/engine/data";
 import { listAncestors } from "../files.ts";
 
 let cliName = "glomers";
@@ -32,11 +32,11 @@ export function applyCliName(help: string): string {
   return help.replace(/^(Usage: | {2}|Run )glomers /gm, `$1${cliName} `);
 }
 
-/** Makes a stored `glomers test …` start this copy. The one that stored it may be too old for its new options. */
-export function startWithThisCopy(testCommand: string): string {
-  const words = splitShellWords(testCommand);
-  const subcommand = words.indexOf("test", 1);
-  if (subcommand < 0) return testCommand;
+/** Makes a run's stored command start this copy. The one that stored it may be too old for its new options. */
+export function startWithThisCopy(command: string): string {
+  const words = splitShellWords(command);
+  const subcommand = findRepeatSubcommand(words);
+  if (subcommand < 0) return command;
   return [cliName, ...words.slice(subcommand).map(shellQuote)].join(" ");
 }
 

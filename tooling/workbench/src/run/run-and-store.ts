@@ -1,7 +1,7 @@
 /** Writes a run to its own folder in the store. All functions throw a `StoreError` if that fails. */
 
 import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-glomers/engine";
-import { toFindingsFile, toRecordedOptions } from "@gossip-glomers/engine/stored";
+import { toFindingsFile, toRecordedOptions, toRecordedStartDate } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
 import { prepareStore } from "../files.ts";
@@ -139,6 +139,7 @@ function openStore({ options, seed }: TestCase, command: string, config: StoreCo
     run: {
       command,
       options: isRepeatableByTest ? toRecordedOptions(options, seed) : null,
+      startDate: toRecordedStartDate(options),
       workbench: version,
       node: process.version,
       platform: process.platform,

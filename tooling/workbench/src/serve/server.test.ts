@@ -79,7 +79,7 @@ describe("glomers serve", () => {
     const { text } = await sendRequest("/run/g-counter/old/").finally(() =>
       rmSync(folder, { recursive: true }),
     );
-    expect(text).toContain("glomers test --even-turns -w g-counter");
+    expect(text).toContain("glomers test --even-turns --start-date 2026-01-01 -w g-counter");
   });
 
   it("serves an older release's page as it is, if its run cannot be judged again", async () => {

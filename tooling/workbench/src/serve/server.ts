@@ -7,7 +7,7 @@
 import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:http";
 import { join } from "node:path";
-import { hasFormerDefaults, readJudgedRun, readRecordedOptions } from "@gossip-glomers/engine/stored";
+import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
 import { PAGE_FILE, renderRunPage } from "../store/write-page.ts";
@@ -55,7 +55,7 @@ function loadPage(directory: string): string {
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
   if (!isStored) return render();
-  if (!hasFormerDefaults(readRecordedOptions(directory, disk))) return readFileSync(path, "utf8");
+  if (!hasFormerDefaults(directory, disk)) return readFileSync(path, "utf8");
   // The command on an older release's page would now make another run.
   try {
     return render();

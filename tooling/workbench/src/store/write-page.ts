@@ -4,13 +4,7 @@ import { existsSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { JudgedRun } from "@gossip-glomers/engine";
-import {
-  hasFormerDefaults,
-  printTrace,
-  readJudgedRun,
-  readRecordedOptions,
-  readStoredRow,
-} from "@gossip-glomers/engine/stored";
+import { hasFormerDefaults, printTrace, readJudgedRun, readStoredRow } from "@gossip-glomers/engine/stored";
 import { disk, isFile, readGzippedTrace, traceFile } from "@gossip-glomers/history/store";
 import {
   buildPageData,
@@ -67,7 +61,7 @@ export function writePage(runPath: string, judged: JudgedRun): string | null {
 
 /** The command of an older release's run has gained options that only this release knows. */
 function withCurrentCommand(runPath: string, judged: JudgedRun): JudgedRun {
-  if (judged.again === null || !hasFormerDefaults(readRecordedOptions(runPath, disk))) return judged;
+  if (judged.again === null || !hasFormerDefaults(runPath, disk)) return judged;
   return { ...judged, again: startWithThisCopy(judged.again) };
 }
 

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { relative } from "node:path";
 import type { Symptom } from "@gossip-glomers/diagnostics";
-import { hasFormerDefaults, readRecordedOptions, updateRepeatCommand } from "@gossip-glomers/engine/stored";
+import { hasFormerDefaults, updateRepeatCommand } from "@gossip-glomers/engine/stored";
 import { disk, findRuns } from "@gossip-glomers/history/store";
 import { escapeMarkdown, fenceMarkdown, inlineCodeMarkdown } from "@gossip-glomers/report/terminal";
 import { startWithThisCopy } from "../cli/cli-name.ts";
@@ -78,6 +78,6 @@ function withShortestCommand(failures: readonly StoredFailure[]): StoredFailure 
 }
 
 function updateCommand(stored: string, folder: string): string {
-  const recorded = readRecordedOptions(folder, disk);
-  return hasFormerDefaults(recorded) ? startWithThisCopy(updateRepeatCommand(stored, recorded)) : stored;
+  if (!hasFormerDefaults(folder, disk)) return stored;
+  return startWithThisCopy(updateRepeatCommand(stored, folder, disk));
 }

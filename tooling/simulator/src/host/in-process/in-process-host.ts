@@ -67,6 +67,8 @@ export interface InProcessHostOptions {
   readonly clock: Clock;
   /** The parent of each node's random stream, and of the stream for the time of day. */
   readonly random: Random;
+  /** The day on which the wall clock starts, as `YYYY-MM-DD`. */
+  readonly startDate?: string | undefined;
   /** Whether to ignore a node's output after its first fault, as Maelstrom does. */
   readonly muteOnFault?: boolean;
   /** Without a guard, nodes can reach real time and randomness. */
@@ -88,7 +90,7 @@ export class InProcessHost implements Host {
 
   constructor(options: InProcessHostOptions) {
     this.#options = options;
-    this.#wallClocks = new WallClocks(options.random);
+    this.#wallClocks = new WallClocks(options.random, options.startDate);
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
