@@ -62,10 +62,14 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
     interruption: new Interruption(() => {}),
     version: "0",
     isWorthShrinking: async () => false,
+    waitUntilAlone: async () => {},
   };
-  const result = await runChallenge(task, context, () => {}, {
-    load: async () => ({ kind: "function", server }),
-  });
+  const program = {
+    subject: task.subject,
+    load: async () => ({ kind: "function", server }) as const,
+    loadProcess: () => Promise.reject(new Error("the playground has no process")),
+  };
+  const result = await runChallenge(task, program, context, () => {});
   if (result.kind !== "decided") throw new Error("the row has no verdict");
   return result.verdict.outcome === "passed" ? null : result.verdict.run;
 }

@@ -11,12 +11,12 @@
 import type { Subject } from "@gossip-glomers/engine";
 import type { Context } from "../cli/context.ts";
 import { resolveSubject, resolveSubjectPath } from "./resolve-subject.ts";
-import type { ResolvedSubject } from "./resolved-subject.ts";
+import type { ResolvedSubject, TestSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectRuntime } from "./runtimes/detect.ts";
 
 /** A program that can be loaded for either clock. Only the first call of each method does any work. */
-export interface Program {
+export interface Program<Loaded extends TestSubject = ResolvedSubject> {
   readonly subject: Subject;
   /**
    * Loads the program for the clock that its subject names.
@@ -24,7 +24,7 @@ export interface Program {
    * @param controls - show and interrupt a long compilation
    * @throws {OptionError} if it does not compile, or cannot be started
    */
-  load(controls?: BuildControls): Promise<ResolvedSubject>;
+  load(controls?: BuildControls): Promise<Loaded>;
   /**
    * Loads the same program for real time.
    *

@@ -6,7 +6,7 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { type Conditions, OptionError, planProcessRun, type Signs } from "@gossip-glomers/engine";
 import { NS_PER_MS } from "@gossip-glomers/history";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
-import type { ResolvedGuest } from "../../program/resolved-subject.ts";
+import type { TestSubject } from "../../program/resolved-subject.ts";
 import { isRealTimeForbidden } from "../../run/run-test.ts";
 import { createExecutor, type Executor } from "./create-executor.ts";
 import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
@@ -31,7 +31,7 @@ interface StartedProcess {
 
 export function addConfirmation(
   virtual: Runner,
-  { pool, runtime }: ResolvedGuest,
+  loaded: TestSubject,
   task: ChallengeTask,
   context: RowContext,
   onProgress: ProgressListener,
@@ -47,16 +47,18 @@ export function addConfirmation(
   function isConfirmable({ planned: { kind }, earlier }: Position): boolean {
     if (kind !== "official" || task.isOfficialOnly || !task.presentation.isOwnProgram) return false;
     if (earlier.some(({ moved, signs }) => moved !== null || signs.hasFailed)) return false;
-    return runtime.planConfirmation !== undefined && (task.isVirtualOnly || !isRealTimeForbidden());
+    const hasProcess = loaded.kind === "guest" && loaded.runtime.planConfirmation !== undefined;
+    return hasProcess && (task.isVirtualOnly || !isRealTimeForbidden());
   }
 
   async function startProcess(
     { earlier }: Position,
     conditions: Conditions,
   ): Promise<StartedProcess | string> {
-    if (task.isVirtualOnly) return "--virtual skips it";
+    if (task.isVirtualOnly || loaded.kind !== "guest") return "--virtual skips it";
     if (earlier.some(mayTouchMachine))
       return "it would write files on this machine, or use what virtual time refused";
+    const { pool, runtime } = loaded;
     const guest = { subject, path: await resolveSubjectPath(subject, directory) };
     const confirmation = await runtime
       .planConfirmation?.(guest, pool.program, directory)

@@ -7,7 +7,7 @@ import {
   planRuns,
 } from "@gossip-glomers/engine";
 import type { LoadedProcess, Program } from "../../program/program.ts";
-import type { ResolvedGuest } from "../../program/resolved-subject.ts";
+import type { TestSubject } from "../../program/resolved-subject.ts";
 import { addConfirmation, type GuestRunners } from "./confirm-pass.ts";
 import { createExecutor } from "./create-executor.ts";
 import { type Execution, executePlan, type Row, type Runner } from "./execute-plan.ts";
@@ -19,7 +19,7 @@ import { createVirtualRunner } from "./virtual-runner.ts";
 /** @throws {OptionError} if the program or module cannot be started */
 export async function executeRow(
   task: ChallengeTask,
-  program: Program,
+  program: Program<TestSubject>,
   context: RowContext,
   onProgress: ProgressListener,
 ): Promise<Execution> {
@@ -39,7 +39,7 @@ export async function executeRow(
     );
   }
 
-  function openGuest(guest: ResolvedGuest): void {
+  function openGuest(guest: TestSubject): void {
     const virtual = createVirtualRunner(challenge, createExecutor(task, guest, context, onProgress), signal);
     runners.guest = addConfirmation(virtual, guest, task, context, onProgress);
   }

@@ -3,6 +3,7 @@ import { decide } from "@gossip-glomers/engine";
 import { displayPath } from "../../files.ts";
 import { detectFalseStart } from "../../program/find/wrong-guess.ts";
 import type { Program } from "../../program/program.ts";
+import type { TestSubject } from "../../program/resolved-subject.ts";
 import { type ChallengeResult, EMPTY_REPORT, type Report } from "../challenge-result.ts";
 import { listEvidence } from "./execute-plan.ts";
 import { executeRow } from "./execute-row.ts";
@@ -22,7 +23,7 @@ export interface LocalOptions {
 /** @throws {OptionError} if the program or module cannot be started */
 export async function runChallenge(
   task: ChallengeTask,
-  program: Program,
+  program: Program<TestSubject>,
   context: RowContext,
   onProgress: ProgressListener,
   { postpone }: LocalOptions = {},
