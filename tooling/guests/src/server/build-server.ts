@@ -6,9 +6,7 @@
  * their classes keep one identity.
  */
 import { readFileSync, realpathSync } from "node:fs";
-import { isBuiltin } from "node:module";
 import { join, relative, sep } from "node:path";
-import { pathToFileURL } from "node:url";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
@@ -16,7 +14,7 @@ import { readSource } from "../files.ts";
 import { buildModules, ModuleGraph } from "../javascript/build/build.ts";
 import { listLocalExports } from "../javascript/build/hoist-exports.ts";
 import { findProgramFolder } from "../javascript/build/program-folder.ts";
-import { resolveSpecifier } from "../javascript/build/resolve.ts";
+import { resolveUrl } from "../javascript/build/resolve.ts";
 import { isTypeScript, type SourceFile } from "../javascript/build/source-file.ts";
 import type { CompiledModule } from "../javascript/run/program.ts";
 import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
@@ -89,14 +87,6 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
     if (url !== null) imports.push({ importer: module.path, specifier, url, names });
   }
   return imports;
-}
-
-async function resolveUrl(importer: string, specifier: string): Promise<string | null> {
-  if (isBuiltin(specifier) || URL.canParse(specifier)) return specifier;
-  // A query asks Node.js for another instance of a file, and is no part of its path.
-  if (/^\.\.?\/.*\?/.test(specifier)) return new URL(specifier, pathToFileURL(importer)).href;
-  const file = await resolveSpecifier(importer, specifier, "import");
-  return file === null ? null : pathToFileURL(file).href;
 }
 
 /** Compiled code would take a misspelled import for `undefined`, and fail obscurely later. */

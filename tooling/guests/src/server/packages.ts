@@ -1,6 +1,7 @@
 /** Gives a server's modules what its build has left to Node.js: packages, and whatever a computed specifier names. */
 import { createRequire } from "node:module";
 import { pathToFileURL } from "node:url";
+import { resolveWithLoaders } from "../javascript/build/node-loaders.ts";
 import { type Packages, toEsExports } from "../javascript/run/module-loader.ts";
 import { describeMissingExport, type PackageImport } from "./program.ts";
 
@@ -18,7 +19,8 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
   const findImported = (importer: string, specifier: string) => imported.get(`${importer} ${specifier}`);
   return {
     createRequire,
-    resolve,
+    resolve: (importer, specifier) => resolve(importer, followAlias(importer, specifier)),
+    followAlias,
     getImported(importer, specifier) {
       const exports = findImported(importer, specifier);
       if (exports === undefined)
@@ -29,7 +31,16 @@ export async function importPackages(imports: readonly PackageImport[]): Promise
       findImported(importer, specifier) ?? import(resolve(importer, specifier)),
   };
 
-  /** Implements `import.meta.resolve`. */
+  function followAlias(importer: string, specifier: string): string {
+    try {
+      resolve(importer, specifier);
+      return specifier;
+    } catch {
+      return resolveWithLoaders(importer, specifier, "import")?.href ?? specifier;
+    }
+  }
+
+  /** @throws if the specifier names a package that is not installed */
   function resolve(importer: string, specifier: string): string {
     if (/^[./]/.test(specifier) || URL.canParse(specifier))
       return new URL(specifier, pathToFileURL(importer)).href;

@@ -11,7 +11,7 @@ import { readSource, toUserPath } from "../../files.ts";
 import { compileModule } from "../run/module-loader.ts";
 import { type CompiledModule, type JavaScriptProgram, PROGRAM_DIRECTORY } from "../run/program.ts";
 import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
-import { resolveSpecifier } from "./resolve.ts";
+import { resolveSpecifier, resolveUrl } from "./resolve.ts";
 import {
   createSyntaxError,
   isJavaScriptExtension,
@@ -84,7 +84,7 @@ export class ModuleGraph {
   async canLoadExternally(importer: string, specifier: string): Promise<boolean> {
     if (isBuiltin(specifier)) return true;
     if (this.#isExternal === undefined) return false;
-    return URL.canParse(specifier) || (await resolveSpecifier(importer, specifier, "import")) !== null;
+    return (await resolveUrl(importer, specifier)) !== null;
   }
 
   /** Maps specifiers to the numbers of their files. It omits those that name no JavaScript, TypeScript or JSON. */

@@ -83,6 +83,8 @@ export interface Packages {
   getImported(importer: string, specifier: string): unknown;
   importDynamically(importer: string, specifier: string): Promise<unknown>;
   resolve(importer: string, specifier: string): string;
+  /** Returns the URL of a module that only one of Node's loaders can find, and any other specifier unchanged. */
+  followAlias(importer: string, specifier: string): string;
 }
 
 export interface LoaderHost {
@@ -244,10 +246,12 @@ export class ModuleLoader {
     return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
   }
 
-  async #importDynamically(from: CompiledModule, specifier: string): Promise<unknown> {
+  async #importDynamically(from: CompiledModule, given: string): Promise<unknown> {
     // The importer runs to its end first.
     await undefined;
-    if (isBuiltin(specifier)) return toNamespace(this.#host.getBuiltin(specifier));
+    if (isBuiltin(given)) return toNamespace(this.#host.getBuiltin(given));
+    // An alias that the build has not seen may still lead to one of its modules.
+    const specifier = this.#getPackagesFor(from, given, "imports")?.followAlias(from.path, given) ?? given;
     const packages = this.#getPackagesFor(from, specifier, "imports");
     if (packages) return packages.importDynamically(from.path, specifier);
     const script = this.#resolve(from, specifier, "imports");

@@ -1,0 +1,52 @@
+/**
+ * Asks Node itself to resolve a specifier. That includes the loaders which the user has registered, as with
+ * `NODE_OPTIONS="--import ./register.mjs"`.
+ */
+import { statSync } from "node:fs";
+import nodeModule, { type ResolveHook } from "node:module";
+import { pathToFileURL } from "node:url";
+import type { Condition } from "./node-resolver.ts";
+
+/**
+ * `import.meta.resolve` takes no importer, and a loader may need it. So the importer travels within the specifier, and
+ * this hook unpacks it. The hook's source may be sent to another thread, so it refers to nothing outside itself.
+ */
+const unpackImporter: ResolveHook = (specifier, context, resolveNext) => {
+  if (!specifier.startsWith("glomers-resolve:")) return resolveNext(specifier, context);
+  const query = new URL(specifier).searchParams;
+  return resolveNext(query.get("specifier") ?? "", { ...context, parentURL: query.get("importer") ?? "" });
+};
+
+let hasRegisteredHook = false;
+
+/** Returns the module's URL, or null if Node finds none. A loader may choose any scheme. */
+export function resolveWithLoaders(importer: string, specifier: string, condition: Condition): URL | null {
+  try {
+    const url =
+      condition === "import"
+        ? resolveImport(importer, specifier)
+        : pathToFileURL(nodeModule.createRequire(importer).resolve(specifier));
+    // `import.meta.resolve` also returns the URL of a file that does not exist.
+    return url.protocol !== "file:" || statSync(url).isFile() ? url : null;
+  } catch {
+    return null;
+  }
+}
+
+function resolveImport(importer: string, specifier: string): URL {
+  if (!hasRegisteredHook) registerHook();
+  hasRegisteredHook = true;
+  const query = new URLSearchParams({ importer: pathToFileURL(importer).href, specifier });
+  return new URL(import.meta.resolve(`glomers-resolve:?${query}`));
+}
+
+function registerHook(): void {
+  // Node has this since 22.15. It starts no thread, and replaces the deprecated `register`.
+  const registerHooks: unknown = Reflect.get(nodeModule, "registerHooks");
+  if (typeof registerHooks === "function") {
+    registerHooks({ resolve: unpackImporter });
+    return;
+  }
+  const source = `export const resolve = ${unpackImporter};`;
+  nodeModule.register(`data:text/javascript,${encodeURIComponent(source)}`);
+}
