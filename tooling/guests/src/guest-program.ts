@@ -13,6 +13,7 @@ import type { MainModule } from "./javascript/build/node-resolver.ts";
 import type { JavaScriptProgram } from "./javascript/run/program.ts";
 import type { PythonProgram } from "./python/program.ts";
 import type { RustProgram } from "./rust/program.ts";
+import type { IsolatedServer } from "./server/build-isolated.ts";
 import type { ServerProgram } from "./server/program.ts";
 
 /**
@@ -79,6 +80,15 @@ export async function buildServerGuest(
 ): Promise<ServerProgram> {
   const { buildServerProgram } = await import("./server/build-server.ts");
   return buildServerProgram(path, args, options.directory);
+}
+
+/** Builds a server that has thrown `NeedsIsolation` as a whole program. */
+export async function buildIsolatedServerGuest(
+  server: IsolatedServer,
+  options: GuestBuildOptions,
+): Promise<JavaScriptProgram> {
+  const { buildIsolatedServer } = await import("./server/build-isolated.ts");
+  return buildIsolatedServer(server, options.directory);
 }
 
 /** Returns the file that an import of the package in this folder would load, or null if `exports` has none. */

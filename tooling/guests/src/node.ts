@@ -8,6 +8,7 @@ export { isGoProgram } from "./go/build/target.ts";
 export { GO_DOWNLOAD_URL, MIN_GO_MINOR_VERSION } from "./go/build/toolchain.ts";
 export {
   buildGoGuest,
+  buildIsolatedServerGuest,
   buildJavaScriptGuest,
   buildPythonGuest,
   buildServerGuest,
@@ -27,6 +28,7 @@ export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export type { RustProgram } from "./rust/program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
+export { NeedsIsolation } from "./server/needs-isolation.ts";
 export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";
 export { TEMPLATE_LIBRARY_OPENING } from "./template-library.ts";

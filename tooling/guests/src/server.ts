@@ -1,3 +1,2 @@
-/** For running a server without a worker: as a process, or under a debugger. */
-export { configureServer } from "./server/configure-server.ts";
+/** For running a server without a worker, as under a debugger. */
 export { loadServer } from "./server/load-server.ts";

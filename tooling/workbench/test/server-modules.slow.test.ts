@@ -159,6 +159,36 @@ test.each<[kind: string, files: Files]>([
       "node_modules/new/main.js": "export const two = await 2;",
     },
   ],
+  [
+    "a global that can be defined only once",
+    {
+      "server.ts": toEsModule(`Object.defineProperty(globalThis, "state", { value: { count: 0 } });
+        const next = (): number => ++state.count;`),
+    },
+  ],
+  [
+    "a package that refuses a plugin's second entry",
+    {
+      "server.mjs": toEsModule(`import registry from "registry";
+        await import(["./plugin", "mjs"].join("."));
+        const { next } = registry;`),
+      "plugin.mjs": `import registry from "registry"; ${ESM_COUNTER}
+        Object.freeze(Object.assign(registry, { next }));`,
+      "node_modules/registry/package.json": "{}",
+      "node_modules/registry/index.js": "",
+    },
+  ],
+  [
+    "a module that only the server's own loader finds",
+    {
+      "server.mjs": toEsModule(`import { register } from "node:module";
+        register("./aliases.mjs", import.meta.url);
+        const { next } = await import("@/count");`),
+      "aliases.mjs":
+        'export const resolve = (name, context, next) => next(name === "@/count" ? "./count.mjs" : name, context);',
+      "count.mjs": ESM_COUNTER,
+    },
+  ],
 ])("each node gets its own instance of %s, and the seed repeats the run", async (_, files) => {
   const { path, readCurrentRun } = createProject(files);
   const recordTrace = async (): Promise<string> => {

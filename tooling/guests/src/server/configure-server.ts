@@ -8,9 +8,14 @@
  *     glomers test --bin dist/bin.js -- --profile frugal
  *     glomers test --module . -- --profile frugal
  */
-import { InvalidValue, type Server, type Subject } from "@gossip-glomers/engine";
+import type { Server, Subject } from "@gossip-glomers/engine";
 import type { Options } from "@gossip-glomers/protocol";
 import { readArguments, readOptions, UsageError } from "@gossip-glomers/protocol/stdio";
+
+/** This is not the engine's `InvalidValue`, because each node that the launcher starts would then load the engine. */
+export class InvalidServer extends Error {
+  override readonly name: string = "InvalidServer";
+}
 
 const OPTION_TYPES: ReadonlySet<unknown> = new Set(["string", "number", "boolean", "choice"]);
 
@@ -19,7 +24,7 @@ const OPTION_TYPES: ReadonlySet<unknown> = new Set(["string", "number", "boolean
  *
  * @param args - the arguments after `--`
  * @returns a function that gets the server from the exports of any instance
- * @throws {InvalidValue} if an export is missing or an argument is invalid
+ * @throws {InvalidServer} if an export is missing or an argument is invalid
  */
 export async function configureServer(
   exports: unknown,
@@ -34,7 +39,7 @@ export async function configureServer(
     return getDefaultServer;
   }
   if (!isConfigurable) {
-    throw new InvalidValue(
+    throw new InvalidServer(
       `Must export \`options\` and \`createServer\` to accept ${args.join(" ")} after --`,
     );
   }
@@ -50,7 +55,7 @@ export async function configureServer(
     createConfiguredServer(exports, values);
     return (instance) => createConfiguredServer(instance, values);
   } catch (error) {
-    if (error instanceof UsageError) throw new InvalidValue(`Must have valid options: ${error.message}`);
+    if (error instanceof UsageError) throw new InvalidServer(`Must have valid options: ${error.message}`);
     throw error;
   }
 }
@@ -58,7 +63,7 @@ export async function configureServer(
 function getDefaultServer(exports: unknown): Server {
   const server: unknown = Object(exports).server;
   if (isServer(server)) return server;
-  throw new InvalidValue(
+  throw new InvalidServer(
     "Must export a function `server` that takes a Node: export function server(node) { … }",
   );
 }
@@ -67,7 +72,7 @@ function createConfiguredServer(exports: unknown, values: object): Server {
   const createServer: unknown = Object(exports).createServer;
   const server = isServerFactory(createServer) ? createServer({ ...values }) : null;
   if (isServer(server)) return server;
-  throw new InvalidValue(
+  throw new InvalidServer(
     "Must export a function `createServer` that returns a server: export function createServer(values) { … }",
   );
 }

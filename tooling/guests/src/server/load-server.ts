@@ -2,7 +2,8 @@
  * Runs a module that exports `server`. The simulator's `InProcessHost` calls its handlers directly, which is several
  * times as fast as a whole program with its stdin and stdout.
  *
- * The author's modules are compiled once, and evaluated for each start of a node.
+ * The author's modules are compiled once, and evaluated for each start of a node. All nodes share the globals and the
+ * packages, so a module that cannot be evaluated twice with those is refused, with `NeedsIsolation`.
  */
 import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
@@ -22,7 +23,8 @@ import type { CompiledModule } from "../javascript/run/program.ts";
 import { SourceLocator } from "../javascript/run/source-locator.ts";
 import type { Recorder } from "../record/recorder.ts";
 import { collectComputedImports } from "./computed-imports.ts";
-import { configureServer } from "./configure-server.ts";
+import { configureServer, InvalidServer } from "./configure-server.ts";
+import { NeedsIsolation } from "./needs-isolation.ts";
 import { createNodeScope, SCOPED_GLOBALS } from "./node-scope.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
@@ -46,15 +48,25 @@ type Evaluate = (
 ) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
 
 /**
- * Evaluates the module once, to check its exports and to parse its arguments.
+ * Evaluates the module to check its exports and to parse its arguments, and once more to see that it can be repeated.
  *
  * @throws {InvalidValue} if the module throws, exports no server or rejects its arguments
+ * @throws {NeedsIsolation} if it throws only when it is repeated
  */
 export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
   Object.assign(process.env, built.env);
-  const { program, packages, exports } = await evaluateWhole(built, new Set());
+  const computedFiles = new Set<string>();
+  const { program, packages, exports } = await evaluateWhole(built, computedFiles);
   const evaluate = compileModules(program.modules, packages);
-  const getServer = await configureServer(exports, program.args, program.env);
+  const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
+    throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
+  });
+  await catchUncaught(async () => {
+    const second = await evaluateOutsideRun(evaluate);
+    getServer(second.exports);
+  }).catch((error: unknown) => {
+    throw describeRepeatError(error, computedFiles);
+  });
 
   function instantiate(instance: ReturnType<Evaluate>): Server | Promise<Server> {
     if (instance instanceof Promise) return instance.then((loaded) => getServer(loaded.exports));
@@ -99,10 +111,13 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
 /**
  * Evaluates the program, and adds the files that it loads meanwhile by computed paths. Left to Node.js, such a file
  * would import other instances of the author's modules than the node has.
+ *
+ * @param hasLoaded - whether an earlier evaluation has succeeded
  */
 async function evaluateWhole(
   program: ServerProgram,
   computedFiles: Set<string>,
+  hasLoaded = false,
 ): Promise<{ readonly program: ServerProgram; readonly packages: Packages; readonly exports: unknown }> {
   const packages = await importPackages(program.packageImports).catch((error: unknown) => {
     throw describeImportError(program, error);
@@ -119,10 +134,12 @@ async function evaluateWhole(
       program.root.directory,
       [...computedFiles],
     );
-    return evaluateWhole({ ...program, modules, packageImports }, computedFiles);
+    const rebuilt = { ...program, modules, packageImports };
+    return evaluateWhole(rebuilt, computedFiles, hasLoaded || result.status === "fulfilled");
   }
-  if (result.status === "rejected") throw describeImportError(program, result.reason);
-  return { program, packages, exports: result.value.exports };
+  if (result.status === "fulfilled") return { program, packages, exports: result.value.exports };
+  if (hasLoaded) throw describeRepeatError(result.reason, computedFiles);
+  throw describeImportError(program, result.reason);
 }
 
 /** Formats the program's frames on the current stack, innermost first. */
@@ -162,6 +179,22 @@ async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly export
   } finally {
     for (const timer of timers) clearTimeout(timer);
   }
+}
+
+/** Also rejects with the error of a promise that `work` leaves behind, which would end the thread. */
+async function catchUncaught(work: () => Promise<void>): Promise<void> {
+  const errors: unknown[] = [];
+  const onError = (error: unknown): void => void errors.push(error);
+  process.on("uncaughtException", onError);
+  await work().catch(onError);
+  // Node reports a rejection as unhandled only after all microtasks.
+  await new Promise((resolve) => setImmediate(resolve));
+  process.off("uncaughtException", onError);
+  if (errors.length > 0) throw errors[0];
+}
+
+function describeRepeatError(error: unknown, computedFiles: ReadonlySet<string>): NeedsIsolation {
+  return new NeedsIsolation(error instanceof Error ? error.message : String(error), [...computedFiles]);
 }
 
 function describeImportError({ modules: [entry] }: ServerProgram, error: unknown): InvalidValue {

@@ -55,6 +55,7 @@ export class GuestPool {
   /**
    * @param firstWorker - a worker that has been starting while the program was built
    * @throws {InvalidValue} if a server's module throws, or lacks an export
+   * @throws {NeedsIsolation} if it cannot be evaluated twice
    */
   static async create(
     options: PoolOptions,

@@ -7,6 +7,7 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
+import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
@@ -98,6 +99,7 @@ export class GuestWorker {
    * runs as it loads.
    *
    * @throws {InvalidValue} if that module throws, or lacks an export
+   * @throws {NeedsIsolation} if it cannot be evaluated twice
    * @throws {Error} if it exits or exceeds a limit
    */
   async load(program: GuestProgram): Promise<void> {
@@ -116,7 +118,7 @@ export class GuestWorker {
       if (!("run" in resultOrCause)) throw new Error(describeStop(resultOrCause, "the module", [], "server"));
     } catch (error) {
       this.end();
-      for (const output of outputs) print(output);
+      if (!(error instanceof NeedsIsolation)) for (const output of outputs) print(output);
       throw error;
     } finally {
       this.#thread.off("message", listener);
@@ -213,6 +215,8 @@ export class GuestWorker {
       const onReport = (report: Report<unknown, Summary>): void => {
         if (report.kind === "result") finish(report.result);
         if (report.kind === "chdir") this.#changeDirectory(report.path);
+        if (report.kind === "needs-isolation")
+          onError(new NeedsIsolation(report.message, report.computedFiles));
         if (report.kind !== "failed") return;
         this.end();
         onError(new ERROR_CLASSES[report.culprit](report.message));

@@ -22,6 +22,7 @@ import type { GuestProgram } from "../guest-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
+import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { getThreadId } from "../thread-timer.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
@@ -198,7 +199,11 @@ async function load(program: GuestProgram): Promise<void> {
     loaded = await whileWatched(() => loadProgram(program));
     report({ kind: "result", result: { run: null } });
   } catch (error) {
-    reportFailure(error);
+    if (error instanceof NeedsIsolation) {
+      report({ kind: "needs-isolation", message: error.message, computedFiles: error.computedFiles });
+    } else {
+      reportFailure(error);
+    }
   } finally {
     parentPort?.ref();
   }

@@ -92,6 +92,7 @@ export type Report<Note, Summary> =
       readonly message: string;
       readonly culprit: "workload" | "program" | "unknown";
     }
+  | { readonly kind: "needs-isolation"; readonly message: string; readonly computedFiles: readonly string[] }
   | Output
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 

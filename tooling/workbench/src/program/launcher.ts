@@ -5,10 +5,12 @@
  *     node launcher.js --server [--env=NAME ...] FILE [ARGUMENTS]     a module that exports `server`
  *
  * As in virtual time, a server takes its options only from the variables that are named.
+ *
+ * Virtual time runs this file too, with `--virtual`, for a server whose nodes cannot share their globals and packages.
  */
+import { Console } from "node:console";
 import nodeModule from "node:module";
-import { basename, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { resolve } from "node:path";
 
 const ENV_FLAG = "--env=";
 
@@ -17,11 +19,12 @@ const fileIndex = words.findIndex((word) => !word.startsWith("--"));
 const flags = words.slice(0, fileIndex);
 const path = resolve(words[fileIndex] ?? "");
 const args = words.slice(fileIndex + 1);
+const isVirtual = flags.includes("--virtual");
 
 // Even a Node that runs TypeScript lacks enums and imports without an extension, which virtual time accepts.
-if (/\.m?ts$/.test(path)) nodeModule.register("./typescript-hooks.js", import.meta.url);
+if (/\.m?ts$/.test(path) && !isVirtual) nodeModule.register("./typescript-hooks.js", import.meta.url);
 
-if (flags.includes("--server")) await runServer();
+if (flags.includes("--server")) await startServer();
 else runProgram();
 
 function runProgram(): void {
@@ -29,15 +32,10 @@ function runProgram(): void {
   nodeModule.runMain(path);
 }
 
-async function runServer(): Promise<void> {
-  const { runNode } = await import("@gossip-glomers/protocol/stdio");
-  const { configureServer } = await import("@gossip-glomers/guests/server");
+async function startServer(): Promise<void> {
+  // In virtual time, any other server may print with `console.log`, too.
+  if (isVirtual) Object.assign(console, new Console(process.stderr));
+  const { runServer } = await import("./run-server.ts");
   const names = flags.filter((flag) => flag.startsWith(ENV_FLAG)).map((flag) => flag.slice(ENV_FLAG.length));
-  const env = Object.fromEntries(names.map((name) => [name, process.env[name] ?? ""]));
-  const exports: unknown = await import(pathToFileURL(path).href);
-  const getServer = await configureServer(exports, args, env);
-  const server = getServer(exports);
-  // The arguments have configured the server, and `runNode` would reject them as its own.
-  process.argv = [process.execPath, path];
-  runNode((node) => server(node), { name: basename(path), version: "", description: "" });
+  await runServer(path, args, names);
 }

@@ -8,7 +8,13 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
-import { GuestPool, GuestWorker, readGuestLimits, type WorkerOptions } from "@gossip-glomers/guests/node";
+import {
+  GuestPool,
+  GuestWorker,
+  NeedsIsolation,
+  readGuestLimits,
+  type WorkerOptions,
+} from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { WatchSession } from "../cli/watch-session.ts";
 import { listNamedFiles } from "./command-line.ts";
@@ -17,6 +23,7 @@ import { resolveExecutable } from "./resolve-executable.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
+import type { Runtime } from "./runtimes/runtime.ts";
 import { createSelfTestRunner } from "./self-test.ts";
 
 /** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */
@@ -46,18 +53,26 @@ export async function resolveSubject(
   const runSelfTest = createSelfTestRunner(workerOptions);
   const options = { directory, env, controls, notify: printNotice, runSelfTest };
 
-  let worker: GuestWorker | null | undefined;
-  try {
-    const runtime = await detectRuntime(path);
+  async function load(runtime: Runtime): Promise<ResolvedSubject> {
     // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
-    worker = keepsWorker ? watch.getWorker(workerOptions) : runtime.takeIdleWorker?.(workerOptions, env);
-    worker ??= new GuestWorker(workerOptions);
-    const program = await runtime.build({ subject, path }, options);
-    const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, worker);
-    watch?.lendWorker(pool);
-    return { kind: "guest", pool, runtime };
+    const idle = keepsWorker ? watch.getWorker(workerOptions) : runtime.takeIdleWorker?.(workerOptions, env);
+    const worker = idle ?? new GuestWorker(workerOptions);
+    try {
+      const program = await runtime.build({ subject, path }, options);
+      const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, worker);
+      watch?.lendWorker(pool);
+      return { kind: "guest", pool, runtime };
+    } catch (error) {
+      if (!keepsWorker) worker.end();
+      if (!(error instanceof NeedsIsolation) || runtime.isolate === undefined) throw error;
+      printNotice(describeIsolation(file, error));
+      return load(runtime.isolate(error));
+    }
+  }
+
+  try {
+    return await load(await detectRuntime(path));
   } catch (error) {
-    if (!keepsWorker) worker?.end();
     if (error instanceof InvalidValue) throw createInvalidOptionError("--module", file, error.message, error);
     throw error;
   }
@@ -65,6 +80,11 @@ export async function resolveSubject(
 
 export function getWorkerOptions(directory: string): WorkerOptions {
   return { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
+}
+
+function describeIsolation(file: string, { message }: NeedsIsolation): string {
+  const [cause] = message.split("\n");
+  return `${file} can be loaded only once in a process (${cause}), so each node runs it as a whole program.`;
 }
 
 function printNotice(text: string): void {

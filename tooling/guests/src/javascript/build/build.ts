@@ -44,8 +44,15 @@ export async function buildJavaScriptProgram(
   args: readonly string[],
   directory: string,
 ): Promise<JavaScriptProgram> {
-  const entry = realpathSync(path);
-  const graph = new ModuleGraph(entry);
+  return buildWholeProgram(new ModuleGraph(realpathSync(path)), args, directory);
+}
+
+/** The graph's first file is the entry point. */
+export async function buildWholeProgram(
+  graph: ModuleGraph,
+  args: readonly string[],
+  directory: string,
+): Promise<JavaScriptProgram> {
   const modules = await buildModules(graph, directory);
   for (const module of modules) assertWrittenForNode(module);
   if (!modules.some(({ code }) => READS_STDIN.test(code))) {

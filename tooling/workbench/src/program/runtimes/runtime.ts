@@ -7,6 +7,7 @@ import type {
   GuestBuildOptions,
   GuestProgram,
   GuestWorker,
+  NeedsIsolation,
   RunSelfTest,
   WorkerOptions,
 } from "@gossip-glomers/guests/node";
@@ -97,6 +98,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   chooseSourceLines(program: Built): SourceLines;
   /** Returns an idle worker of another program that can run this one too. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
+  /** Present if nodes share their globals and packages. Returns the runtime for a guest whose nodes cannot. */
+  isolate?(need: NeedsIsolation): Runtime;
   /** Present if the guest can also run in this thread. Some debuggers stop at no breakpoint in a worker. */
   loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
 }

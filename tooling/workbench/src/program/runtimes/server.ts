@@ -1,11 +1,19 @@
 /** A module that exports a server. All its nodes run in one thread, with Node's real modules. */
 import { dirname } from "node:path";
 import type { CreateEnvironment, Subject } from "@gossip-glomers/engine";
-import { BUDGETS, buildServerGuest, type ServerProgram, takeServerWorker } from "@gossip-glomers/guests/node";
+import {
+  BUDGETS,
+  buildIsolatedServerGuest,
+  buildServerGuest,
+  type JavaScriptProgram,
+  type NeedsIsolation,
+  type ServerProgram,
+  takeServerWorker,
+} from "@gossip-glomers/guests/node";
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { resolveExecutable } from "../resolve-executable.ts";
-import { JAVASCRIPT_LANGUAGE } from "./javascript.ts";
+import { JAVASCRIPT, JAVASCRIPT_LANGUAGE } from "./javascript.ts";
 import type { Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
@@ -24,21 +32,35 @@ export const SERVER: Runtime<ServerProgram> = {
   // A stack for each message is more than a sixth of a run.
   chooseSourceLines: () => "on repeat",
   takeIdleWorker: takeServerWorker,
+  isolate,
   loadInThisThread,
 };
 
+/** The launcher makes a whole program of the server, in virtual time as in real time. */
+function isolate({ computedFiles }: NeedsIsolation): Runtime<JavaScriptProgram> {
+  return {
+    ...JAVASCRIPT,
+    build({ subject, path }, options) {
+      const listArguments = (server: string) => [...listFlags(subject), "--virtual", server, ...subject.args];
+      return buildIsolatedServerGuest({ path, computedFiles, launcher: LAUNCHER, listArguments }, options);
+    },
+    buildProcess,
+    planConfirmation,
+    findCodeRoot: dirname,
+  };
+}
+
+function listFlags({ env = {} }: Subject): string[] {
+  return ["--server", ...Object.keys(env).map((name) => `--env=${name}`)];
+}
+
 async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
-  const variables = Object.keys(subject.env ?? {}).map((name) => `--env=${name}`);
   const file = toOperand(displayPath(path, directory));
-  return startWithNode(subject, [LAUNCHER, "--server", ...variables, file], directory);
+  return startWithNode(subject, [LAUNCHER, ...listFlags(subject), file], directory);
 }
 
 /** It is our launcher that starts a server. */
-async function planConfirmation(
-  guest: LocatedGuest,
-  _: ServerProgram,
-  directory: string,
-): Promise<Confirmation> {
+async function planConfirmation(guest: LocatedGuest, _: unknown, directory: string): Promise<Confirmation> {
   const subject = await buildProcess(guest, directory);
   return { subject, executable: await resolveExecutable(subject, directory), mayStartBadly: true };
 }

@@ -1,0 +1,28 @@
+/**
+ * Builds a module that exports `server` as a whole program, of which each node has its own globals and packages. The
+ * entry point is the launcher that also starts the server as a process.
+ */
+import { realpathSync } from "node:fs";
+import { posix, relative, sep } from "node:path";
+import { buildWholeProgram, ModuleGraph } from "../javascript/build/build.ts";
+import { type JavaScriptProgram, PROGRAM_DIRECTORY } from "../javascript/run/program.ts";
+
+export interface IsolatedServer {
+  readonly path: string;
+  /** The files that the server loads, although no string literal names them. */
+  readonly computedFiles: readonly string[];
+  /** The path of a program that imports the server and runs it. */
+  readonly launcher: string;
+  /** Returns the launcher's arguments, given the path at which it sees the server. */
+  listArguments(server: string): readonly string[];
+}
+
+/** @throws {InvalidValue} with the reason and a remedy, if the program cannot run in virtual time */
+export function buildIsolatedServer(server: IsolatedServer, directory: string): Promise<JavaScriptProgram> {
+  const path = realpathSync(server.path);
+  const graph = new ModuleGraph(path);
+  graph.files.unshift(server.launcher);
+  for (const file of server.computedFiles) graph.add(file);
+  const seenPath = posix.join(PROGRAM_DIRECTORY, relative(graph.folder, path).replaceAll(sep, "/"));
+  return buildWholeProgram(graph, server.listArguments(seenPath), directory);
+}

@@ -1,0 +1,25 @@
+import { basename } from "node:path";
+import { pathToFileURL } from "node:url";
+import { configureServer } from "@gossip-glomers/guests/configure-server";
+import { runNode } from "@gossip-glomers/protocol/stdio";
+
+/**
+ * Runs a module that exports `server` on stdin and stdout.
+ *
+ * @param variables - the names of the variables from which the server may take its options
+ */
+export async function runServer(
+  path: string,
+  args: readonly string[],
+  variables: readonly string[],
+): Promise<void> {
+  const env = Object.fromEntries(variables.map((name) => [name, process.env[name] ?? ""]));
+  // The module may parse the command line as it loads. Were it named there, it would take itself for the main one.
+  process.argv = [...process.argv.slice(0, 2), ...args];
+  const exports: unknown = await import(pathToFileURL(path).href);
+  const getServer = await configureServer(exports, args, env);
+  const server = getServer(exports);
+  // The arguments have configured the server, and `runNode` would reject them as its own.
+  process.argv = [process.execPath, path];
+  runNode((node) => server(node), { name: basename(path), version: "", description: "" });
+}
