@@ -16,6 +16,7 @@ import {
   uniqueIds,
 } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
+import { judgeHardRun } from "../src/challenges/judge-hard-run.ts";
 import {
   inVirtualTime,
   parseTestArguments,
@@ -25,6 +26,7 @@ import {
   selectWorkload,
   workloadNames,
 } from "../src/index.ts";
+import { inferWorkload } from "../src/stored/infer-workload.ts";
 import { unreplicatedNodes } from "./unreplicated-nodes.ts";
 
 type Server = (node: Node) => void;
@@ -413,6 +415,7 @@ describe("a type of request that hangs", () => {
     });
     const finding = result.findings.find(({ kind }) => kind === "no-final-answer");
     expect(finding?.story.phrases.headline).toMatchObject({ params: { type } });
+    expect(result.findings.map(({ kind }) => kind)).not.toContain("unresponsive");
     const errors = result.findings.filter(({ severity }) => severity === "error");
     expect(errors.filter((error) => !getTraits(error).mayBeDueToLoad)).toEqual([]);
   }
@@ -500,6 +503,23 @@ describe("a type of request that hangs", () => {
     const result = await run(`-w g-counter --node-count 1 ${recovery}`, slowDownAdds(durationMs));
     expect(listAskedAgain(result)).toHaveLength(2);
     expect(result.valid).toBe(true);
+  });
+
+  test("does not fail a hard run if the node waits for a stale seq-kv", async () => {
+    const server = wrap(unreplicatedNodes["g-counter"], async (node, type, next) => {
+      if (type !== "add" || node.runtime.now() < 2000) return next();
+      await node.rpc("seq-kv", linKvWorkload.write, { key: 0, value: 0 });
+      return never;
+    });
+    const options = parseTestArguments(`${OPTIONS} -w g-counter --node-count 1`.split(" "));
+    const outcome = await runAndJudge({ options, seed: 1, environment: inVirtualTime(server) });
+    expect(judgeHardRun(outcome, { ...options, seqKv: "oldest" })).toBe("waits for seq-kv");
+    expect(judgeHardRun(outcome, { ...options, seqKv: "wrapping" })).toBe("failed");
+  });
+
+  test("does not hide the workload of a bare history", async () => {
+    const result = await run("-w kafka --node-count 1", hangBetween(unreplicatedNodes.kafka, "send", 2000));
+    expect(inferWorkload(result.run.history, null)).toBe("kafka");
   });
 
   test("leaves Maelstrom's verdict and figures as they are", async () => {

@@ -16,7 +16,7 @@ import { runRow } from "./row-reports.ts";
 const MAX_PIPED_ROWS = MAX_ROWS + 1;
 
 it.each([
-  ["4", "ignores-adds", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
+  ["4", "ignores-adds-under-load", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
   ["3c", "values-in-service", "which no node can have told it", /^▶.*lin-kv tells n\d that "n0" is \[0\]/m],
   ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
   ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],

@@ -6,6 +6,7 @@
  * the reason: to miss a bug is better than to accuse a correct node. no-reply.ts explains the others.
  */
 
+import { isAskedAgain } from "@gossip-glomers/checkers";
 import {
   type CallOutcome,
   type ClientRequest,
@@ -51,6 +52,7 @@ export interface Silence {
 export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
   const journal = Journal.of(run);
   const silences: Silence[] = [];
+  const askedAgainAt = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
   for (const [node, received] of groupBy(clientRequests(run), (request) => request.node)) {
     const lastReply = findLastReply(run, node, received);
     const requests = received.filter(({ request }) => {
@@ -60,6 +62,8 @@ export const findSilences: (run: Run) => readonly Silence[] = perRun((run) => {
     const [first] = requests;
     // Unless a client timed out, the run may simply have ended while the node was at work.
     if (first === undefined || !requests.some((request) => request.hasTimedOut)) continue;
+    // A node is asked again only for the types that hang, so it may well still answer the others.
+    if (first.request.at >= askedAgainAt) continue;
     const isStoppedAtEnd = listStops(run, node).some(({ to }) => to === Number.POSITIVE_INFINITY);
     if (isStoppedAtEnd || isBlockedByNetwork(run, first)) continue;
     silences.push({ node, lastReply, first, requests });
