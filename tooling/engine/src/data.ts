@@ -21,6 +21,7 @@ export {
   settle,
 } from "./challenges/attempts/settle.ts";
 export {
+  addShortWaits,
   mayTimeCure,
   readSigns,
   readTraceSigns,

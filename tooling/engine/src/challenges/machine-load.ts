@@ -106,6 +106,12 @@ export function excuseMisses(
   return waits.includes(null) ? null : (waits[0] ?? null);
 }
 
+/** Returns the longest wait in one sample, unless an idle machine has such waits too. */
+export function findAnyWait(load: MachineLoad): Wait | null {
+  const wait = findLongestWait(listSamples(load), 0, measureDelay);
+  return wait.waitedMs > NEGLIGIBLE_MS ? wait : null;
+}
+
 export function describeWait({ waitedMs, withinMs }: Wait): string {
   return `the run waited for a processor for ${Math.round(waitedMs)} of ${Math.round(withinMs)} ms`;
 }

@@ -14,7 +14,7 @@ import type { Challenge } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";
 import { type Evidence, provesBug } from "../evidence.ts";
 import { hasAnsweredRequest } from "../judge-hard-run.ts";
-import { describeWait, excuseMisses } from "../machine-load.ts";
+import { describeWait, excuseMisses, findAnyWait } from "../machine-load.ts";
 import type { Signs } from "./attempt.ts";
 
 export const SHORT_RECOVERY_SECONDS = 1;
@@ -69,6 +69,24 @@ export function readTraceSigns(challenge: Challenge, evidence: Evidence, outcome
     hasLoggedException: hasLoggedException(run),
     hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
   };
+}
+
+/**
+ * Adapts the signs of a process that is to confirm a pass. A node's own timeout may be very short, and it may exit or
+ * answer wrongly once that expires. So any wait explains a failure there, if the nodes send each other messages.
+ * Only malformed output is beyond that.
+ */
+export function addShortWaits(signs: Signs, outcome: RunOutcome): Signs {
+  if (!signs.hasFailed || outcome.kind === "crashed") return signs;
+  const { run, findings, machineLoad } = outcome.judged;
+  const wait = machineLoad && findAnyWait(machineLoad);
+  const hasCalls = [...run.messages.values()].some((message) => !involvesClient(message));
+  const hasBadOutput = findings.some(
+    (finding) => provesBug(finding) && getTraits(finding).question === "bad-output",
+  );
+  return wait === null || !hasCalls || hasBadOutput
+    ? signs
+    : { ...signs, isProven: false, wait: describeWait(wait) };
 }
 
 /** Whether a longer recovery may cure a failure. A run that has crashed has not come as far as that. */

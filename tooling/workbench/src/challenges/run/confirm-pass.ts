@@ -3,7 +3,13 @@
  * does not grow. The engine's table of attempts asks for its result once that run has passed.
  */
 import { monitorEventLoopDelay } from "node:perf_hooks";
-import { type Conditions, OptionError, planProcessRun, type Signs } from "@gossip-glomers/engine";
+import {
+  addShortWaits,
+  type Conditions,
+  OptionError,
+  planProcessRun,
+  type Signs,
+} from "@gossip-glomers/engine";
 import { NS_PER_MS } from "@gossip-glomers/history";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
@@ -102,15 +108,11 @@ export function addConfirmation(
     return { ...executor, start, hasRoom: async () => true };
   }
 
-  function addSigns({ signs }: MadeAttempt, { mayStartBadly }: StartedProcess): Signs {
-    if (signs.hasSetupFailed && mayStartBadly)
-      return {
-        hasFailed: true,
-        obstacle: "it did not start, which may be due to glomers or to this machine's Node",
-      };
-    // Beside the official run, the nodes have had only a share of the processors, and of our thread.
-    const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
-    return { ...signs, hasOverlapped };
+  function readSigns({ signs, run }: MadeAttempt, { mayStartBadly }: StartedProcess): Signs {
+    const obstacle = "it did not start, which may be due to glomers or to this machine's Node";
+    return signs.hasSetupFailed && mayStartBadly
+      ? { hasFailed: true, obstacle }
+      : addShortWaits(signs, run.outcome);
   }
 
   async function close(): Promise<void> {
@@ -134,9 +136,15 @@ export function addConfirmation(
         if (typeof started === "string")
           return { ...failed, conditions, signs: { hasFailed: true, obstacle: started } };
         const position = { planned, earlier };
-        if (failed.conditions.clock !== "virtual") return started.runner.repeat(position, request);
+        if (failed.conditions.clock !== "virtual") {
+          const attempt = await started.runner.repeat(position, request);
+          return { ...attempt, signs: addShortWaits(attempt.signs, attempt.run.outcome) };
+        }
         const attempt = await started.runner.begin(position, conditions);
-        return { ...attempt, signs: addSigns(attempt, started) };
+        const signs = readSigns(attempt, started);
+        // Beside the official run, the nodes have had only a share of the processors, and of our thread.
+        const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
+        return { ...attempt, signs: { ...signs, hasOverlapped } };
       },
     },
     close,
