@@ -131,6 +131,20 @@ describe("a node that crashes in virtual time", () => {
     expect(result).toMatchObject({ outcome: "not judged", moves: [], notices: [] });
   });
 
+  it("moves if it crashes only in its recovery, although the process begins fewer operations", async () => {
+    const beSlowAsProcess = "if (process.env.PATH) await new Promise((resolve) => setTimeout(resolve, 100));";
+    const node = writeEcho(beSlowAsProcess, "setTimeout(() => process.env.PATH.length, 1_500);");
+    const row = {
+      ...SHORT_ECHO,
+      args: "-w echo --node-count 1 --time-limit 1 --rate 100 --recovery 1 --final-phase",
+    };
+    const result = await runEcho(createProject({ "node.mjs": node }), "node.mjs", {
+      row,
+      isOfficialOnly: true,
+    });
+    expect(result).toMatchObject({ outcome: "passed", moves: ["official: crash"] });
+  });
+
   it("keeps the line of an endless loop, which only silences a process", async () => {
     vi.stubEnv("GLOMERS_STEP_SECONDS", "0.5");
     onTestFinished(() => void vi.unstubAllEnvs());
@@ -169,6 +183,21 @@ describe("a pass in virtual time", () => {
       outcome: "passed",
       report: { notes: [expect.stringMatching(/^not tested: /)] },
     });
+  });
+
+  it("stands, with a note, if only a bundler could load the program", async () => {
+    const folder = createProject({ "node.mjs": writeEcho("", 'import "./util";'), "util.mjs": "" });
+    expect(await runEcho(folder)).toMatchObject({
+      outcome: "passed",
+      report: { notes: [expect.stringMatching(/^not tested: /)] },
+    });
+  });
+
+  it("gets no process that would delete a file which its simulated disk lacks", async () => {
+    const node = writeEcho("", 'import { rmSync } from "node:fs"; rmSync("old.log", { force: true });');
+    const folder = createProject({ "node.mjs": node, "old.log": "" });
+    expect((await runEcho(folder)).outcome).toBe("passed");
+    expect(readdirSync(folder)).toContain("old.log");
   });
 
   it("gets no process that would write in the owner's folder", async () => {

@@ -73,7 +73,6 @@ export class GuestHost implements Host {
   readonly #machine: Machine;
   readonly #startCounts = new Map<string, number>();
   readonly #disks = new Map<string, MemoryDisk>();
-  #hasWrittenFiles = false;
 
   constructor(options: GuestHostOptions) {
     const { clock, random, startDate, onStep = () => {} } = options;
@@ -94,7 +93,6 @@ export class GuestHost implements Host {
     this.#startCounts.set(name, startCount);
     const disk = this.#getDisk(name);
     const reportDiskCall: DiskWatcher = (when, call) => {
-      this.#hasWrittenFiles = true;
       if (this.#disks.get(name) === disk) events.diskCall?.(name, when, call);
     };
     const context: NodeContext = {
@@ -123,9 +121,9 @@ export class GuestHost implements Host {
     this.#machine.wallClocks.skew(node, skew, this.#machine.clock.now());
   }
 
-  /** Whether any node has changed its disk. */
-  get hasWrittenFiles(): boolean {
-    return this.#hasWrittenFiles;
+  /** Whether any node has asked its disk for any path. */
+  get hasUsedFiles(): boolean {
+    return [...this.#disks.values()].some((disk) => disk.wasUsed);
   }
 
   /** Copies the nodes' data directories. Each path begins with the folder of its node. */

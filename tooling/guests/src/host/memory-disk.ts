@@ -97,6 +97,7 @@ export class MemoryDisk {
   readonly #capacityBytes: number;
   readonly #isMachineFolder: IsMachineFolder;
   #usedBytes = 0;
+  #wasUsed = false;
   #nextInodeId = 1;
 
   /** @param readClockMs - returns the run's wall time, in milliseconds since the Unix epoch */
@@ -117,8 +118,14 @@ export class MemoryDisk {
     return this.#root;
   }
 
+  /** Whether any path has been looked up. */
+  get wasUsed(): boolean {
+    return this.#wasUsed;
+  }
+
   /** A folder of the machine has always been there, so its entry is no change that a power loss could undo. */
   lookUp({ parent, name, path }: Place): Inode | undefined {
+    this.#wasUsed = true;
     if (parent.namesLookedUp?.has(name) === false) {
       parent.namesLookedUp.add(name);
       const isNew = !parent.entries.has(name) && this.#isMachineFolder(path);
@@ -231,6 +238,7 @@ export class MemoryDisk {
     copy.#unsyncedEntries = entries;
     copy.#unsyncedBytes = this.#unsyncedBytes;
     copy.#nextInodeId = this.#nextInodeId;
+    copy.#wasUsed = this.#wasUsed;
     copy.#recountUsage();
     return copy;
   }

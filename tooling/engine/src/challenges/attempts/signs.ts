@@ -9,6 +9,7 @@ import {
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
+import type { TestOptions } from "../../options/read-options.ts";
 import type { RunOutcome } from "../../run/outcome.ts";
 import type { Challenge } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";
@@ -44,7 +45,11 @@ export function readSigns(challenge: Challenge, evidence: Evidence): Signs {
 }
 
 /** Returns the signs that a run has on either clock. */
-export function readTraceSigns(challenge: Challenge, evidence: Evidence, outcome: RunOutcome): Signs {
+export function readTraceSigns(
+  challenge: Challenge,
+  evidence: Evidence,
+  { outcome, options }: { readonly outcome: RunOutcome; readonly options: TestOptions },
+): Signs {
   const { status, problem, stoppedBy, isProven } = evidence;
   const signs = {
     ...readSigns(challenge, evidence),
@@ -54,7 +59,7 @@ export function readTraceSigns(challenge: Challenge, evidence: Evidence, outcome
     wasStopped: stoppedBy === "other error",
   };
   if (problem === null) return signs;
-  const failedAfter = countOperationsToFailure(outcome);
+  const failedAfter = countOperationsToFailure(outcome, options.timeLimitSeconds);
   if (outcome.kind === "crashed") {
     const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
     const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
@@ -106,16 +111,24 @@ export function sendsLate({ operationEvents, messages }: Run): boolean {
   );
 }
 
-/** Every pass makes the final operations, so it reaches a wrong answer among those. That has no number. */
-function countOperationsToFailure(outcome: RunOutcome): number | undefined {
+/**
+ * Returns undefined for a failure after the main phase. Every pass reaches the recovery and the final operations, and a
+ * process seldom begins quite as many operations before those as virtual time does.
+ */
+function countOperationsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);
-  const countUntil = (time: Nanoseconds): number => requests.filter(({ at }) => at <= time).length;
+  const failedAt = findTimeOfFailure(outcome);
+  const mainPhaseEnd = (requests[0]?.at ?? 0) + seconds(timeLimitSeconds);
+  return failedAt < mainPhaseEnd ? requests.filter(({ at }) => at <= failedAt).length : undefined;
+}
+
+/** Returns infinity for a failure without a time, such as a lost value. */
+function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
   const exit = outcome.events.find((event) => event.kind === "fault" && event.fault.fault === "exited");
-  if (exit !== undefined) return countUntil(exit.at);
-  if (outcome.kind === "crashed") return requests.length;
+  if (exit !== undefined) return exit.at;
+  if (outcome.kind === "crashed") return outcome.events.at(-1)?.at ?? 0;
   const times = outcome.judged.findings.filter(provesBug).map(({ at = Number.POSITIVE_INFINITY }) => at);
-  const count = countUntil(Math.min(...times));
-  return count < requests.length ? count : undefined;
+  return Math.min(...times);
 }
 
 function listMainRequests(events: readonly TraceEvent[]): readonly OperationEvent[] {

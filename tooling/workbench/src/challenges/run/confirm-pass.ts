@@ -9,10 +9,12 @@ import {
   OptionError,
   planProcessRun,
   type Signs,
+  wasStartCrowded,
 } from "@gossip-glomers/engine";
 import { NS_PER_MS } from "@gossip-glomers/history";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
+import type { Confirmation } from "../../program/runtimes/runtime.ts";
 import { isRealTimeForbidden } from "../../run/run-test.ts";
 import { createExecutor, type Executor } from "./create-executor.ts";
 import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
@@ -32,7 +34,7 @@ export interface GuestRunners {
 
 interface StartedProcess {
   readonly runner: ProcessRunner;
-  readonly mayStartBadly: boolean;
+  readonly confirmation: Confirmation;
 }
 
 export function addConfirmation(
@@ -63,13 +65,13 @@ export function addConfirmation(
   ): Promise<StartedProcess | string> {
     if (task.isVirtualOnly || loaded.kind !== "guest") return "--virtual skips it";
     if (earlier.some(mayTouchMachine))
-      return "it would write files on this machine, or use what virtual time refused";
+      return "it would touch this machine's files, or make a call that virtual time has refused";
     const { pool, runtime } = loaded;
     const guest = { subject, path: await resolveSubjectPath(subject, directory) };
     const confirmation = await runtime
       .planConfirmation?.(guest, pool.program, directory)
       .catch(ignoreFailedStart);
-    if (confirmation === undefined) return "it cannot be started here";
+    if (!confirmation) return "glomers cannot start it with the tools that it is meant for";
 
     const processTask = { ...task, subject: confirmation.subject };
     const executor = createExecutor(
@@ -88,7 +90,7 @@ export function addConfirmation(
     } as const;
     const runner = createProcessRunner(row, startAtOnce(executor));
     runner.startEarly(planned, { ...conditions, clock: "real in brief" });
-    return { runner, mayStartBadly: confirmation.mayStartBadly };
+    return { runner, confirmation };
   }
 
   /** The official run keeps a core busy, so there would never be room. Our stalls are measured until the nodes stop. */
@@ -106,13 +108,6 @@ export function addConfirmation(
         .finally(() => stalls.disable());
     };
     return { ...executor, start, hasRoom: async () => true };
-  }
-
-  function readSigns({ signs, run }: MadeAttempt, { mayStartBadly }: StartedProcess): Signs {
-    const obstacle = "it did not start, which may be due to glomers or to this machine's Node";
-    return signs.hasSetupFailed && mayStartBadly
-      ? { hasFailed: true, obstacle }
-      : addShortWaits(signs, run.outcome);
   }
 
   async function close(): Promise<void> {
@@ -136,12 +131,13 @@ export function addConfirmation(
         if (typeof started === "string")
           return { ...failed, conditions, signs: { hasFailed: true, obstacle: started } };
         const position = { planned, earlier };
-        if (failed.conditions.clock !== "virtual") {
-          const attempt = await started.runner.repeat(position, request);
-          return { ...attempt, signs: addShortWaits(attempt.signs, attempt.run.outcome) };
-        }
-        const attempt = await started.runner.begin(position, conditions);
-        const signs = readSigns(attempt, started);
+        const isFirst = failed.conditions.clock === "virtual";
+        const { runner, confirmation } = started;
+        const attempt = await (isFirst
+          ? runner.begin(position, conditions)
+          : runner.repeat(position, request));
+        const signs = readProcessSigns(attempt, confirmation);
+        if (!isFirst) return { ...attempt, signs };
         // Beside the official run, the nodes have had only a share of the processors, and of our thread.
         const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
         return { ...attempt, signs: { ...signs, hasOverlapped } };
@@ -151,10 +147,27 @@ export function addConfirmation(
   };
 }
 
+function readProcessSigns(
+  { signs, run: { outcome, machineLoad } }: MadeAttempt,
+  confirmation: Confirmation,
+): Signs {
+  if (!signs.hasFailed) return signs;
+  const stderr = outcome.events.flatMap((event) => (event.kind === "log" ? event.line : [])).join("\n");
+  if (confirmation.mayBeOurFault?.({ hasStarted: !signs.hasSetupFailed, stderr }))
+    return {
+      hasFailed: true,
+      obstacle: "it failed in a way that may be due to glomers, or to this machine's Node",
+    };
+  // Many nodes that are slow to start can keep each other from the processors.
+  if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
+    return { ...signs, wait: "the nodes' start kept every processor busy" };
+  return addShortWaits(signs, outcome);
+}
+
 /** A process has the owner's folder, where virtual time has a disk of its own, or refuses the call. */
-function mayTouchMachine({ run: { hasWrittenFiles, outcome } }: ExecutedRun): boolean {
+function mayTouchMachine({ run: { hasUsedFiles, outcome } }: ExecutedRun): boolean {
   return (
-    hasWrittenFiles === true ||
+    hasUsedFiles === true ||
     outcome.events.some((event) => event.kind === "fault" && event.fault.fault === "unsupported")
   );
 }

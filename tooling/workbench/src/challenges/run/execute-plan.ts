@@ -105,9 +105,14 @@ async function executeRun(
     attempts.push(attempt);
     return attempt;
   }
-  const settlement = await makeAttempts(first, repeat, row.signal);
-  for (const { run, close } of attempts) if (run !== settlement.counted.run) close();
-  return settlement;
+  let counted: MadeAttempt | undefined;
+  try {
+    const settlement = await makeAttempts(first, repeat, row.signal);
+    counted = settlement.counted;
+    return settlement;
+  } finally {
+    for (const { run, close } of attempts) if (run !== counted?.run) close();
+  }
 }
 
 async function repeatRun(row: Row, position: Position, request: Repeat<MadeAttempt>): Promise<MadeAttempt> {

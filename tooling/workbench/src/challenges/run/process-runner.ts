@@ -86,7 +86,7 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
     const isBesideRows = overlapsWith === "other rows" && !conditions.isAlone;
     const isShort = toStartOptions(planned, conditions).hasShortRecovery === true;
     const signs = {
-      ...readTraceSigns(challenge, evidence, outcome),
+      ...readTraceSigns(challenge, evidence, unsaved.run),
       hasOverlapped: isBesideRows || runs.hasOverlapped(planned),
       sendsLate:
         planned.kind === "hard" && !isShort && outcome.kind === "judged" && sendsLate(outcome.judged.run),
@@ -95,8 +95,7 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
     if (evidence.problem === null) return attempt;
 
     const [writtenFile] = executor.listWrittenFiles();
-    const hasCandidates = (isFirstRun: boolean): boolean =>
-      executor.listCandidateFiles(isFirstRun).length > 0;
+    const hasCandidates = (isFirst: boolean): boolean => executor.listCandidateFiles(isFirst).length > 0;
     // A port in use keeps a node from starting. Once it has started, only a shared file can silence it.
     const isOwnSilence =
       evidence.hasFallenSilent === true && writtenFile === undefined && !hasCandidates(false);
@@ -106,7 +105,7 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
       // Other rows keep writing files, so those can be hidden only once the row is alone.
       writtenFile: isBesideRows ? undefined : writtenFile,
       hasOverlapped: signs.hasOverlapped && !isOwnSilence,
-      mayCarryFile: plan[0]?.kind === "hard" && hasCandidates(earlier.length === 0),
+      mayCarryFile: plan[0]?.kind === "hard" && hasCandidates(isFirstRun(earlier, conditions)),
     };
     return { ...attempt, signs: { ...signs, ...signsOfProblem } };
   }
@@ -124,11 +123,14 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
 
   async function lookForCarriedFile({ earlier }: Position, conditions: Conditions, failed: MadeAttempt) {
     const [planned = failed.planned] = plan;
-    const carriedFile = await findCarriedFile(executor.listCandidateFiles(earlier.length === 0), async () => {
-      const probe = await attemptRun({ planned, earlier }, { ...conditions, clock: "real" });
-      probe.close();
-      return probe.evidence.problem !== null && !signal.aborted;
-    });
+    const carriedFile = await findCarriedFile(
+      executor.listCandidateFiles(isFirstRun(earlier, conditions)),
+      async () => {
+        const probe = await attemptRun({ planned, earlier }, { ...conditions, clock: "real" });
+        probe.close();
+        return probe.evidence.problem !== null && !signal.aborted;
+      },
+    );
     return {
       ...failed,
       conditions,
@@ -159,4 +161,9 @@ export function createProcessRunner(row: ProcessRow, executor: Executor): Proces
     startEarly: (planned, conditions) => runs.startEarly(planned, toStartOptions(planned, conditions)),
     close: () => runs.cancel(),
   };
+}
+
+/** Whether no other run can have left a file since the row began. One that is alone has waited for other rows. */
+function isFirstRun(earlier: Position["earlier"], { isAlone }: Conditions): boolean {
+  return earlier.length === 0 && !isAlone;
 }

@@ -23,7 +23,7 @@ export function createVirtualRunner(challenge: Challenge, executor: Executor, si
     const unsaved = await executor.start(planned, { hasBudget: conditions.hasBudget });
     const { subject, options, outcome } = unsaved.run;
     const evidence = examineRun(challenge, planned, unsaved.run);
-    const signs = readTraceSigns(challenge, evidence, outcome);
+    const signs = readTraceSigns(challenge, evidence, unsaved.run);
     const attempt = { ...unsaved, planned, evidence, conditions, signs };
     if (!signs.hasFailed) return attempt;
 

@@ -19,12 +19,23 @@ import { OTHER_RUNTIME_FILES } from "../find/discovery/script-launch.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
 import { resolveExecutable } from "../resolve-executable.ts";
 import type { Confirmation, Language, LocatedGuest, Runtime } from "./runtime.ts";
-import { isRunningNodeOnPath, LAUNCHER, startWithNode } from "./start-with-node.ts";
+import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
 /** Enough of a file for its first line. */
 const SHEBANG_BYTES = 256;
 
 const OTHER_SHEBANG = /^#!.*\b(deno|bun)\b/;
+
+/** Names Node, and no flag. */
+const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
+
+/**
+ * Virtual time loads what a bundler or a newer Node would, such as TypeScript, or an import without an extension. These
+ * are the errors with which a plain Node refuses that.
+ */
+const LOADER_ERROR =
+  /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|REQUIRE_|IMPORT_|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(DIR|TYPESCRIPT|NODE_MODULES|ESM)))/;
+const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
 
 const TYPESCRIPT = /\.m?ts$/;
 
@@ -72,32 +83,34 @@ async function findEntry(path: string): Promise<string> {
   throw new InvalidValue(`Must be a built package: ${main.path} does not exist`);
 }
 
-async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
-  const file = toOperand(displayPath(path, directory));
-  if (TYPESCRIPT.test(path)) return startWithNode(subject, [LAUNCHER, file], directory);
+async function buildProcess(guest: LocatedGuest, directory: string): Promise<Subject> {
+  const { subject, path } = guest;
   // A shebang may give Node flags that the program needs.
-  if (hasShebang(path) && hasExecuteBit(path)) return { ...subject, kind: "bin", file };
-  return startWithNode(subject, [file], directory);
+  const startsItself = !TYPESCRIPT.test(path) && hasShebang(path) && hasExecuteBit(path);
+  if (!startsItself) return startWithRunningNode(guest, directory);
+  return { ...subject, kind: "bin", file: toOperand(displayPath(path, directory)) };
+}
+
+function startWithRunningNode({ subject, path }: LocatedGuest, directory: string): Subject {
+  const file = toOperand(displayPath(path, directory));
+  return startWithNode(subject, TYPESCRIPT.test(path) ? [LAUNCHER, file] : [file], directory);
 }
 
 async function planConfirmation(
   guest: LocatedGuest,
   _: JavaScriptProgram,
   directory: string,
-): Promise<Confirmation> {
+): Promise<Confirmation | null> {
   const { path } = guest;
-  const subject = await buildProcess(guest, directory);
-  const executable = await resolveExecutable(subject, directory);
-  const hasOtherNode = executable.cwd === undefined && !isRunningNodeOnPath(directory);
-  const isForOtherRuntime =
-    OTHER_SHEBANG.test(readHead(path, SHEBANG_BYTES)) ||
-    OTHER_RUNTIME_FILES.some((name) => findFolderWith(name, path) !== null);
-  // Virtual time tells ES modules by their syntax, and can `require` them. Node does both since 22.12.
-  const isOldNode = !("require_module" in process.features);
+  if (hasShebang(path) && !PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES))) return null;
+  if (OTHER_RUNTIME_FILES.some((name) => findFolderWith(name, path) !== null)) return null;
+  const subject = startWithRunningNode(guest, directory);
+  const hasLauncher = TYPESCRIPT.test(path);
   return {
     subject,
-    executable,
-    mayStartBadly: TYPESCRIPT.test(path) || hasOtherNode || isForOtherRuntime || isOldNode,
+    executable: await resolveExecutable(subject, directory),
+    mayBeOurFault: ({ hasStarted, stderr }) =>
+      LOADER_ERROR.test(stderr) || (!hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr))),
   };
 }
 

@@ -60,7 +60,6 @@ async function planConfirmation(
   return {
     subject,
     executable: await resolveExecutable({ ...subject, env }, directory),
-    mayStartBadly: false,
   };
 }
 

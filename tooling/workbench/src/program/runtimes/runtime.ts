@@ -88,11 +88,12 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    */
   buildProcess(guest: LocatedGuest, directory: string): Promise<Subject>;
   /**
-   * Present if what was built for virtual time also runs as a process, which can then confirm a pass.
+   * Present if what was built for virtual time also runs as a process, which can then confirm a pass. Returns null if
+   * this program needs a tool that we cannot vouch for.
    *
    * @throws {OptionError} if the process cannot be started
    */
-  planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation>;
+  planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation | null>;
   /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
   findCodeRoot?(path: string): string;
   chooseSourceLines(program: Built): SourceLines;
@@ -125,8 +126,8 @@ export interface Confirmation {
   /** The program as `--bin` names it, for the command that repeats the run. */
   readonly subject: Subject;
   readonly executable: Executable;
-  /** Whether it may fail to start for a reason of ours, or of this machine's Node. */
-  readonly mayStartBadly: boolean;
+  /** Whether a failure of the process may be due to the way we start it, or to this machine's Node. */
+  mayBeOurFault?(failure: { readonly hasStarted: boolean; readonly stderr: string }): boolean;
 }
 
 export interface BuildOptions extends GuestBuildOptions {

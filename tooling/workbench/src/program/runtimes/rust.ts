@@ -63,7 +63,7 @@ async function planConfirmation(
 ): Promise<Confirmation> {
   const { args, env = {} } = subject;
   const executable = { file: program.executable, args, env };
-  return { subject: planProcess(subject, directory) ?? subject, executable, mayStartBadly: false };
+  return { subject: planProcess(subject, directory) ?? subject, executable };
 }
 
 function planProcess(subject: Subject, directory: string): Subject | null {

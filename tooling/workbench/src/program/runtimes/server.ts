@@ -62,7 +62,11 @@ async function buildProcess({ subject, path }: LocatedGuest, directory: string):
 /** It is our launcher that starts a server. */
 async function planConfirmation(guest: LocatedGuest, _: unknown, directory: string): Promise<Confirmation> {
   const subject = await buildProcess(guest, directory);
-  return { subject, executable: await resolveExecutable(subject, directory), mayStartBadly: true };
+  return {
+    subject,
+    executable: await resolveExecutable(subject, directory),
+    mayBeOurFault: ({ hasStarted }) => !hasStarted,
+  };
 }
 
 async function loadInThisThread(

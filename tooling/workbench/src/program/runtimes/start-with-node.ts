@@ -17,7 +17,7 @@ export function startWithNode(subject: Subject, words: readonly string[], direct
   return { ...subject, kind: "bin", file: joinWords([node, ...words]) };
 }
 
-export function isRunningNodeOnPath(directory: string): boolean {
+function isRunningNodeOnPath(directory: string): boolean {
   const onPath = findOnPath("node", directory);
   return onPath !== null && realpathSync(onPath) === realpathSync(process.execPath);
 }
