@@ -25,7 +25,6 @@ export {
   type StoryStep,
 } from "./finding/story.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
-export { hasLoggedException } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";

@@ -194,19 +194,20 @@ describe("a pass in virtual time", () => {
   });
 
   it("gets no process that would delete a file which its simulated disk lacks", async () => {
-    const node = writeEcho("", 'import { rmSync } from "node:fs"; rmSync("old.log", { force: true });');
-    const folder = createProject({ "node.mjs": node, "old.log": "" });
-    expect((await runEcho(folder)).outcome).toBe("passed");
-    expect(readdirSync(folder)).toContain("old.log");
-  });
-
-  it("gets no process that would write in the owner's folder", async () => {
-    const node = writeEcho('appendFileSync("log", "x");', 'import { appendFileSync } from "node:fs";');
-    const folder = createProject({ "node.mjs": node });
+    const setup =
+      'import { rmSync } from "node:fs"; rmSync(new URL("old.log", import.meta.url), { force: true });';
+    const folder = createProject({ "node.mjs": writeEcho("", setup), "old.log": "" });
     expect(await runEcho(folder)).toMatchObject({
       outcome: "passed",
       report: { notes: [expect.stringMatching(/^not tested: /)] },
     });
+    expect(readdirSync(folder)).toContain("old.log");
+  });
+
+  it("is confirmed by a process whose files stay out of the owner's folder", async () => {
+    const node = writeEcho('appendFileSync("log", "x");', 'import { appendFileSync } from "node:fs";');
+    const folder = createProject({ "node.mjs": node });
+    expect(await runEcho(folder)).toMatchObject({ outcome: "passed", report: { notes: [] } });
     expect(readdirSync(folder)).toEqual(["node.mjs"]);
   });
 });

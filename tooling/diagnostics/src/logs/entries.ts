@@ -44,11 +44,6 @@ export function listOwnExceptions(entries: readonly LogEntry[]): readonly Logged
   return entries.flatMap(({ exception }) => (exception?.isInProject ? [exception] : []));
 }
 
-/** Whether any node has logged a stack trace. */
-export function hasLoggedException(run: Run): boolean {
-  return [...listEntriesByNode(run).values()].some((entries) => entries.some(({ exception }) => exception));
-}
-
 function joinTraces(lines: readonly LogEntry[]): readonly LogEntry[] {
   const entries: (LogEntry | null)[] = [...lines];
   for (const { error, from, start, end } of findTraces(lines.map(({ line }) => line))) {

@@ -65,7 +65,8 @@ export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   //   File "node.py", line 9, in handle
   python: {
     location: /^ {2}File "(?<file>.+)", line (?<line>\d+)/,
-    library: /[\\/]lib(64)?[\\/](python|pypy)\d|[\\/]Lib[\\/]|(site|dist)-packages|["\\/]_?vendor[\\/]|"</,
+    library:
+      /[\\/]lib(64)?[\\/](python|pypy)\d|[\\/]Lib[\\/]|(site|dist)-packages|glomers_runner|["\\/]_?vendor[\\/]|"</,
     helper: /["\\/]maelstrom\.py"/,
   },
   //     from /home/me/node.rb:9:in `handle'

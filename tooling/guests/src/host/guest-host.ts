@@ -121,9 +121,9 @@ export class GuestHost implements Host {
     this.#machine.wallClocks.skew(node, skew, this.#machine.clock.now());
   }
 
-  /** Whether any node has asked its disk for any path. */
-  get hasUsedFiles(): boolean {
-    return [...this.#disks.values()].some((disk) => disk.wasUsed);
+  /** Whether any node has asked its disk for a path outside the data directory, which is also its working directory. */
+  get hasLeftDataDirectory(): boolean {
+    return [...this.#disks.values()].some((disk) => disk.hasLeftDataDirectory);
   }
 
   /** Copies the nodes' data directories. Each path begins with the folder of its node. */

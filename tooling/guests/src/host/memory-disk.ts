@@ -97,7 +97,7 @@ export class MemoryDisk {
   readonly #capacityBytes: number;
   readonly #isMachineFolder: IsMachineFolder;
   #usedBytes = 0;
-  #wasUsed = false;
+  #hasLeftDataDirectory = false;
   #nextInodeId = 1;
 
   /** @param readClockMs - returns the run's wall time, in milliseconds since the Unix epoch */
@@ -118,14 +118,14 @@ export class MemoryDisk {
     return this.#root;
   }
 
-  /** Whether any path has been looked up. */
-  get wasUsed(): boolean {
-    return this.#wasUsed;
+  /** Whether a path outside the data directory has been looked up. */
+  get hasLeftDataDirectory(): boolean {
+    return this.#hasLeftDataDirectory;
   }
 
   /** A folder of the machine has always been there, so its entry is no change that a power loss could undo. */
   lookUp({ parent, name, path }: Place): Inode | undefined {
-    this.#wasUsed = true;
+    if (!`${path}/`.startsWith(`${DATA_DIRECTORY}/`)) this.#hasLeftDataDirectory = true;
     if (parent.namesLookedUp?.has(name) === false) {
       parent.namesLookedUp.add(name);
       const isNew = !parent.entries.has(name) && this.#isMachineFolder(path);
@@ -238,7 +238,7 @@ export class MemoryDisk {
     copy.#unsyncedEntries = entries;
     copy.#unsyncedBytes = this.#unsyncedBytes;
     copy.#nextInodeId = this.#nextInodeId;
-    copy.#wasUsed = this.#wasUsed;
+    copy.#hasLeftDataDirectory = this.#hasLeftDataDirectory;
     copy.#recountUsage();
     return copy;
   }

@@ -26,8 +26,8 @@ export interface Nodes {
   readonly environment: CreateEnvironment;
   /** Lists the files that the nodes have written, by their paths in the run's folder. */
   listFiles(): readonly SavedFile[];
-  /** Whether a node has asked its simulated disk for any path. */
-  hasUsedFiles(): boolean;
+  /** Whether a node has asked its simulated disk for a path outside the data directory. */
+  hasLeftDataDirectory(): boolean;
 }
 
 /** @param onStep - is called whenever a node is about to run */
@@ -119,7 +119,7 @@ function asProcesses(createGuest: CreateGuest): CreateNodes {
         hosts
           .flatMap((host) => host.listDataFiles())
           .map(({ path, content }) => ({ path: `data/${path}`, content })),
-      hasUsedFiles: () => hosts.some((host) => host.hasUsedFiles),
+      hasLeftDataDirectory: () => hosts.some((host) => host.hasLeftDataDirectory),
     };
   };
 }
@@ -128,7 +128,7 @@ function withoutFiles(createEnvironment: (onStep: (node: string) => void) => Cre
   return (onStep) => ({
     environment: createEnvironment(onStep),
     listFiles: () => [],
-    hasUsedFiles: () => false,
+    hasLeftDataDirectory: () => false,
   });
 }
 

@@ -64,8 +64,8 @@ export type Request<Job = TestCase> =
 /** The end of a run whose events the worker has sent. */
 export interface RunEnd extends TestCase, Omit<Recording, "events"> {
   readonly files: readonly SavedFile[];
-  /** Whether a node has used its simulated disk. Absent if the run was ended from outside. */
-  readonly hasUsedFiles?: boolean;
+  /** Whether a node has used a path outside its data directory. Absent if the run was ended from outside. */
+  readonly hasLeftDataDirectory?: boolean;
 }
 
 export interface JobResult<Summary> {

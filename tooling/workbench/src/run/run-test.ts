@@ -56,15 +56,15 @@ export interface CompletedRun extends Test {
   readonly machineLoad: MachineLoad | null;
   /** The files that the nodes left, with their paths in the run's folder. */
   readonly files: readonly SavedFile[];
-  /** Whether a node in virtual time has used its simulated disk. */
-  readonly hasUsedFiles?: boolean;
+  /** Whether a node in virtual time has used a path outside its data directory. */
+  readonly hasLeftDataDirectory?: boolean;
   /** The logs that the trace has only in part. */
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
   readonly omitsSourceLines?: boolean;
 }
 
-export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files" | "hasUsedFiles">;
+export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files" | "hasLeftDataDirectory">;
 
 /** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {

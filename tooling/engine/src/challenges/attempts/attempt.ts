@@ -65,8 +65,8 @@ export interface Signs {
   /** Whether the run had a fault or a preemption. */
   readonly hasFaults?: boolean;
 
-  /** Whether a node has logged a stack trace. */
-  readonly hasLoggedException?: boolean;
+  /** Whether a node has logged an error. */
+  readonly hasLoggedError?: boolean;
 
   readonly realTimeNeed?: RealTimeNeed | undefined;
   /** Whether a run that was stopped for its budget has shown a bug by then. */

@@ -120,7 +120,7 @@ it.each<[string, Conditions, Signs[], string]>([
   [
     "unless it has thrown",
     VIRTUAL,
-    [officialPass, { ...lostValue, hasLoggedException: true }, failure],
+    [officialPass, { ...lostValue, hasLoggedError: true }, failure],
     "failed in real in brief, warned",
   ],
   [
@@ -238,7 +238,7 @@ describe("for any signs", () => {
     hasFailed: flag.map((isSet) => !isSet),
     obstacle: rarely(fc.constant("no process")),
     isConfirmable: fc.boolean(),
-    hasLoggedException: flag,
+    hasLoggedError: flag,
     isProven: fc.boolean(),
     operations: fc.nat(3),
     failedAfter: rarely(fc.nat(3)),

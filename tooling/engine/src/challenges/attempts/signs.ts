@@ -1,5 +1,5 @@
 /** Reads the signs of an attempt from its evidence and its trace. Only its executor knows the others. */
-import { getTraits, hasLoggedException } from "@gossip-glomers/diagnostics";
+import { describeLoggedErrors, getTraits } from "@gossip-glomers/diagnostics";
 import {
   hasTimedOut,
   involvesClient,
@@ -71,7 +71,7 @@ export function readTraceSigns(
     ...signs,
     failedAfter,
     mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
-    hasLoggedException: hasLoggedException(run),
+    hasLoggedError: describeLoggedErrors(run).length > 0,
     hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
   };
 }

@@ -176,10 +176,10 @@ function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
   return isDueToLoad(repeat) ? "leaves open" : "confirms";
 }
 
-/** A correct node may need more than the short recovery. Only one that has also thrown is worth the wait for the full one. */
+/** A correct node may need more than the short recovery. Only one that has also logged an error is worth the wait for the full one. */
 function concludeFromConfirmation(repeat: Signs): Conclusion {
   if (repeat.obstacle !== undefined) return "leaves open";
-  const mayBeSlow = repeat.mayNeedLongerRecovery && !repeat.hasLoggedException;
+  const mayBeSlow = repeat.mayNeedLongerRecovery && !repeat.hasLoggedError;
   return repeat.hasFailed && !mayBeSlow ? "replaces" : "rules out";
 }
 

@@ -3,6 +3,7 @@
  * does not grow. The engine's table of attempts asks for its result once that run has passed.
  */
 import { monitorEventLoopDelay } from "node:perf_hooks";
+import { findLoggedError } from "@gossip-glomers/diagnostics";
 import {
   addShortWaits,
   type Conditions,
@@ -12,6 +13,7 @@ import {
   wasStartCrowded,
 } from "@gossip-glomers/engine";
 import { NS_PER_MS } from "@gossip-glomers/history";
+import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
 import type { Confirmation } from "../../program/runtimes/runtime.ts";
@@ -152,12 +154,12 @@ function readProcessSigns(
   confirmation: Confirmation,
 ): Signs {
   if (!signs.hasFailed) return signs;
-  const stderr = outcome.events.flatMap((event) => (event.kind === "log" ? event.line : [])).join("\n");
-  if (confirmation.mayBeOurFault?.({ hasStarted: !signs.hasSetupFailed, stderr }))
-    return {
-      hasFailed: true,
-      obstacle: "it failed in a way that may be due to glomers, or to this machine's Node",
-    };
+  const log = outcome.events.flatMap((event) => (event.kind === "log" ? event.line : []));
+  if (confirmation.mayBeOurFault?.({ hasStarted: !signs.hasSetupFailed, stderr: log.join("\n") })) {
+    const error = findLoggedError(log);
+    const quote = error === null ? "" : `: "${escapeControls(error.message)}"`;
+    return { hasFailed: true, obstacle: `its failure may be due to the way that glomers starts it${quote}` };
+  }
   // Many nodes that are slow to start can keep each other from the processors.
   if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
     return { ...signs, wait: "the nodes' start kept every processor busy" };
@@ -165,9 +167,9 @@ function readProcessSigns(
 }
 
 /** A process has the owner's folder, where virtual time has a disk of its own, or refuses the call. */
-function mayTouchMachine({ run: { hasUsedFiles, outcome } }: ExecutedRun): boolean {
+function mayTouchMachine({ run: { hasLeftDataDirectory, outcome } }: ExecutedRun): boolean {
   return (
-    hasUsedFiles === true ||
+    hasLeftDataDirectory === true ||
     outcome.events.some((event) => event.kind === "fault" && event.fault.fault === "unsupported")
   );
 }

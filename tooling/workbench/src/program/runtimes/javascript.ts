@@ -17,7 +17,6 @@ import { hasExecuteBit } from "../files/source-tree.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { OTHER_RUNTIME_FILES } from "../find/discovery/script-launch.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
-import { resolveExecutable } from "../resolve-executable.ts";
 import type { Confirmation, Language, LocatedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
@@ -106,9 +105,11 @@ async function planConfirmation(
   if (OTHER_RUNTIME_FILES.some((name) => findFolderWith(name, path) !== null)) return null;
   const subject = startWithRunningNode(guest, directory);
   const hasLauncher = TYPESCRIPT.test(path);
+  const { args, env = {} } = subject;
   return {
     subject,
-    executable: await resolveExecutable(subject, directory),
+    // Without a `cwd`, the nodes start in an empty folder, as they do in virtual time.
+    executable: { file: process.execPath, args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args], env },
     mayBeOurFault: ({ hasStarted, stderr }) =>
       LOADER_ERROR.test(stderr) || (!hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr))),
   };
