@@ -2,10 +2,11 @@
  * Measures how long a learner waits for `glomers challenges`, beside an older build, on the nodes in `nodes/`.
  * Each runs in virtual time with `--module`, or in real time with `--bin`. `--rows` selects rows by their ids.
  *
- *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3]
+ *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3] [--same-clock]
  *
  * The rows that `--rows python` and `--rows rust` select run in virtual time, and stand beside `--bin` of this build.
- * For the others, without `--against`, it builds the commit `BASELINE` first. Times are wall times, so the machine must
+ * With `--same-clock`, they stand beside the older build, as the others do. Without `--against`, it builds the commit `BASELINE`
+ * first. Times are wall times, so the machine must
  * be idle. Every program has been built before it is measured, so only the edit's time includes a compiler.
  */
 import { spawn, spawnSync } from "node:child_process";
@@ -255,6 +256,7 @@ const { values } = parseArgs({
     against: { type: "string" },
     rows: { type: "string", default: ROWS.map(({ id }) => id).join(",") },
     rounds: { type: "string", default: "3" },
+    "same-clock": { type: "boolean", default: false },
   },
 });
 const rounds = Number(values.rounds);
@@ -292,7 +294,7 @@ async function printTable(
   }
 }
 
-const releaseRows = rows.filter((row) => RELEASE_ROWS.includes(row));
+const releaseRows = rows.filter((row) => values["same-clock"] || RELEASE_ROWS.includes(row));
 if (releaseRows.length > 0) {
   const { against } = values;
   const otherBin = against === undefined ? buildCommit(BASELINE, join(scratch, BASELINE)) : resolve(against);
@@ -301,6 +303,6 @@ if (releaseRows.length > 0) {
     row,
   ]);
 }
-const guestRows = rows.filter((row) => !RELEASE_ROWS.includes(row));
+const guestRows = rows.filter((row) => !releaseRows.includes(row));
 if (guestRows.length > 0)
   await printTable(guestRows, ["--bin", "--module"], (row) => [OWN_BIN, { ...row, way: "--bin" }]);
