@@ -1,8 +1,10 @@
 /**
- * Makes the short run in which a process confirms a pass in virtual time. It starts beside the official run, so the wait
- * does not grow. The engine's table of attempts asks for its result once that run has passed.
+ * Makes the short run in which a process confirms a pass in virtual time. It runs beside the last runs in virtual time, so
+ * the wait seldom grows. The engine's table of attempts asks for its result once
+ * the official run has passed.
  */
 import { monitorEventLoopDelay } from "node:perf_hooks";
+import { isDeepStrictEqual } from "node:util";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import {
   addShortWaits,
@@ -24,7 +26,7 @@ import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 
-/** The thread that judges the official run also delivers the process's messages. Few timeouts are shorter than this. */
+/** The thread that judges the other runs also delivers the process's messages. Few timeouts are shorter than this. */
 const HARMLESS_STALL_MS = 100;
 
 export interface GuestRunners {
@@ -51,14 +53,22 @@ export function addConfirmation(
   const planned = planProcessRun(challenge);
   const stalls = monitorEventLoopDelay();
   /** A string says why the process was not started. */
-  let started: StartedProcess | string = "it was not started";
+  let started: StartedProcess | string | null = null;
 
   /** A run that has moved, or will, has shown the program as a process already. Solutions are tested on Maelstrom. */
-  function isConfirmable({ planned: { kind }, earlier }: Position): boolean {
-    if (kind !== "official" || task.isOfficialOnly || !task.presentation.isOwnProgram) return false;
+  function isConfirmable({ earlier }: Position): boolean {
+    if (task.isOfficialOnly || !task.presentation.isOwnProgram) return false;
     if (earlier.some(({ moved, signs }) => moved !== null || signs.hasFailed)) return false;
     const hasProcess = loaded.kind === "guest" && loaded.runtime.planConfirmation !== undefined;
     return hasProcess && (task.isVirtualOnly || !isRealTimeForbidden());
+  }
+
+  /**
+   * The same run in virtual time must show whether the program touches the machine. The run after that is often the
+   * first with a partition, where most nodes fail, and a process would delay their report.
+   */
+  function isDue({ earlier }: Position): boolean {
+    return earlier.slice(0, -1).some((run) => isDeepStrictEqual(run.planned.args, planned.args));
   }
 
   async function startProcess(
@@ -95,7 +105,7 @@ export function addConfirmation(
     return { runner, confirmation };
   }
 
-  /** The official run keeps a core busy, so there would never be room. Our stalls are measured until the nodes stop. */
+  /** Virtual time keeps a core busy, so there would never be room. Our stalls are measured until the nodes stop. */
   function startAtOnce(executor: Executor): Executor {
     const start: Executor["start"] = (run, options) => {
       const { background } = options;
@@ -113,7 +123,8 @@ export function addConfirmation(
   }
 
   async function close(): Promise<void> {
-    if (typeof started !== "string") await started.runner.close();
+    if (started !== null && typeof started !== "string") await started.runner.close();
+    started = null;
   }
 
   return {
@@ -121,17 +132,22 @@ export function addConfirmation(
       repeat: virtual.repeat,
       async begin(position, conditions) {
         if (!isConfirmable(position)) return virtual.begin(position, conditions);
-        started = await startProcess(position, conditions);
+        const isOfficial = position.planned.kind === "official";
+        if (isOfficial || isDue(position)) started ??= await startProcess(position, conditions);
         const attempt = await virtual.begin(position, conditions);
         if (attempt.signs.hasFailed) await close();
-        return { ...attempt, signs: { ...attempt.signs, isConfirmable: true } };
+        return { ...attempt, signs: { ...attempt.signs, isConfirmable: isOfficial } };
       },
     },
     process: {
       async repeat({ earlier }, request) {
         const { conditions, failed } = request;
-        if (typeof started === "string")
-          return { ...failed, conditions, signs: { hasFailed: true, obstacle: started } };
+        if (started === null || typeof started === "string")
+          return {
+            ...failed,
+            conditions,
+            signs: { hasFailed: true, obstacle: started ?? "it was not started" },
+          };
         const position = { planned, earlier };
         const isFirst = failed.conditions.clock === "virtual";
         const { runner, confirmation } = started;
@@ -140,7 +156,7 @@ export function addConfirmation(
           : runner.repeat(position, request));
         const signs = readProcessSigns(attempt, confirmation);
         if (!isFirst) return { ...attempt, signs };
-        // Beside the official run, the nodes have had only a share of the processors, and of our thread.
+        // Beside virtual time, the nodes have had only a share of the processors, and of our thread.
         const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
         return { ...attempt, signs: { ...signs, hasOverlapped } };
       },
