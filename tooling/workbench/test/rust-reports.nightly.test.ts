@@ -45,7 +45,7 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
     expect(code).toBe(exitCode.invalid);
     expect(text).toContain("invalid in the smoke run");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
-    expect(text).toContain(`${locate("first-lock", sources)}: `);
+    expect(text).toContain(locate("first-lock", sources));
   });
 
   it("fails sends that hang although the holder of their lock has a timer", async () => {

@@ -1,8 +1,11 @@
 /** The lines that reports cite for a Rust program, in an optimized build of a workspace. */
 
 import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { SourceLocation } from "@gossip-glomers/history";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
+import { readCodeFile } from "../src/store/code-file.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";
 import { isSupported, listSenders, locate } from "./rust-programs.ts";
@@ -61,6 +64,18 @@ describe.runIf(isSupported)("a report on Rust", () => {
     expect(listSenders(folder.path)).toEqual([`init_ok ${locate("greets", SOURCES)}`, "generate_ok none"]);
   });
 
+  it("lists for each request the lines that a main loop has executed for it, and no others", async () => {
+    const { text } = await run("reuse", [...FEW_REQUESTS, "--preempt", "0"]);
+    const labels = ["decides", "first-only", "reuses"];
+    const toLabels = ({ file, line }: SourceLocation): string[] =>
+      labels.filter((label) => locate(label, SOURCES) === `${file}:${line}`);
+    const executions = readCodeFile(join(folder.path, "store/latest"))?.executions ?? [];
+    const [first, ...later] = executions.map(({ lines }) => lines.flatMap(toLabels).join(" "));
+    expect(first).toBe("decides first-only reuses");
+    expect(new Set(later)).toEqual(new Set(["decides reuses"]));
+    expect(text).toContain(locate("decides", SOURCES));
+  });
+
   it("takes no stacks in a run that passes", async () => {
     expect(await run("gap", FEW_REQUESTS)).toMatchObject({ code: exitCode.valid });
     expect(listSenders(folder.path)).toEqual(["init_ok none", "generate_ok none"]);
@@ -80,7 +95,9 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const lines = [locate("second-next", SOURCES), locate("second-issued", SOURCES)];
     const wait = { on: "mutex", line: expect.toBeOneOf(lines) };
     expectShown(text, await readFindings(folder.path), "handler-blocked", wait);
-    for (const line of lines) expect(text).toContain(`${line}: `);
+    for (const line of lines) expect(text).toContain(line);
+    // The listing goes as far as the wait, which is in the middle of a basic block.
+    expect(text).toMatch(/<second-(next|issued)> ▲/);
     expect(text).not.toContain("goroutine");
   });
 

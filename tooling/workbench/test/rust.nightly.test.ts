@@ -52,11 +52,45 @@ describe.runIf(isSupported)("a Cargo project", () => {
     expect(err).not.toContain("not tested");
   });
 
-  it("says that races at locks are not tested if the linker has removed the symbols", async () => {
+  it("keeps the hooks if the linker removes the symbols", async () => {
     const folder = createCrate(ECHO, { ".cargo/config.toml": '[build]\nrustflags = ["-Clink-arg=-s"]' });
     const { code, err } = await glomersInChild({}, folder, "test", ...ONE_ECHO, "--module", ".");
-    expect(err.match(/^note: .*/gm)).toEqual([expect.stringContaining("not tested")]);
+    expect(err).not.toContain("not tested");
     expect(code).toBe(exitCode.valid);
+  });
+
+  it.each([
+    ["the hooks do not compile", 'case "$*" in *crate-name=glomers_hooks*) exit 1;; esac'],
+    ["the program does not build with them", 'case "$*" in *"crate-name echo"*sancov*) exit 1;; esac'],
+    [
+      "the compiler ignores their pass for atomics",
+      'for word; do shift; case "$word" in *"(tsan)") ;; *) set -- "$@" "$word";; esac; done',
+    ],
+  ])("passes in virtual time, and says what it has not tested, if %s", async (_what, commands) => {
+    const { code, out } = await glomersInChild(wrapRustc(commands), createCrate(ECHO), "challenges", "1");
+    expect(out).toContain("not tested: races at locks and atomics");
+    expect(out).not.toContain("real time");
+    expect(code).toBe(exitCode.valid);
+  });
+
+  it("is compiled through the owner's own wrapper, with the hooks", async () => {
+    const folder = createCrate(ECHO.replace("// start", "assert!(cfg!(wrapped));"), {
+      ".cargo/config.toml": '[build]\nrustc-workspace-wrapper = "tools/it\'s a wrapper"',
+      "tools/it's a wrapper": '#!/bin/sh\nexec "$@" --cfg wrapped\n',
+    });
+    const { code, err } = await glomersInChild({}, folder, "test", ...ONE_ECHO, "--module", ".");
+    expect(err).not.toContain("not tested");
+    expect(code).toBe(exitCode.valid);
+  });
+
+  it("has no hooks in a run that moves to real time", async () => {
+    const start = `std::process::Command::new("true").status().unwrap();
+    let name = ["glomers", "attach", "hooks"].join(std::hint::black_box("_"));
+    let executable = std::fs::read("/proc/self/exe").unwrap();
+    assert!(!executable.windows(name.len()).any(|part| part == name.as_bytes()));`;
+    const { out } = await glomers(createCrate(WRONG_ECHO.replace("// start", start)), "challenges", "1");
+    expect(out).toContain("moves to real time");
+    expect(out).toContain('"wrong"');
   });
 
   it.each([
@@ -86,7 +120,7 @@ describe.runIf(isSupported)("a Cargo project", () => {
       /crate quanta/,
     ],
   ])(
-    "moves to real time for %s, with one line that says why, and no second build",
+    "moves to real time for %s, with one line that says why, and no build in the owner's folder",
     async (_what, files, reason) => {
       const folder = createCrate(WRONG_ECHO, files);
       const { code, out } = await glomers(folder, "challenges", "1");

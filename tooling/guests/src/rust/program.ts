@@ -1,16 +1,5 @@
 import type { SourceFile } from "@gossip-glomers/history";
 
-/**
- * Two private symbols of std, through which the shim sees each `Mutex` being locked and unlocked. Each is the symbol's
- * value in the executable's symbol table.
- */
-export interface LockHook {
-  /** `std::panicking::panic_count::GLOBAL_PANIC_COUNT` */
-  readonly panicCount: number;
-  /** `std::panicking::panic_count::is_zero_slow_path` */
-  readonly slowPath: number;
-}
-
 /** A built program. It survives `structuredClone`. All paths are absolute. */
 export interface RustProgram {
   readonly language: "rust";
@@ -18,8 +7,8 @@ export interface RustProgram {
   readonly executable: string;
   /** The compiled shim, for `LD_PRELOAD`, which allows no space or colon in a path. */
   readonly shim: string;
-  /** Null if the executable lacks the symbols. Then no thread is paused at a lock. */
-  readonly lockHook: LockHook | null;
+  /** Whether the compiler has put in the hooks. If not, no lines are listed, and no thread is paused at a lock. */
+  readonly hasHooks: boolean;
   /** All variables that the program would have had as a process. */
   readonly environment: Readonly<Record<string, string>>;
   readonly args: readonly string[];

@@ -25,3 +25,36 @@ export function listShimArguments(output: string): string[] {
     output,
   ];
 }
+
+/** Returns the arguments with which rustc compiles the object that defines the hooks. */
+export function listHooksArguments(output: string): string[] {
+  return [
+    join(SHIM_FOLDER, "hooks.rs"),
+    "--crate-name=glomers_hooks",
+    "--crate-type=lib",
+    "--emit=obj",
+    "--edition=2021",
+    "--cap-lints=allow",
+    "-Copt-level=2",
+    "-Ccodegen-units=1",
+    "-Cpanic=abort",
+    "-Cforce-unwind-tables=yes",
+    "-o",
+    output,
+  ];
+}
+
+/** Returns the flags with which rustc makes a crate call the hooks in this object. */
+export function listHookFlags(object: string): string[] {
+  return [
+    // No function asks for the thread sanitizer, so its pass replaces only the atomic operations.
+    "-Cpasses=function(tsan)",
+    "-Cllvm-args=-tsan-instrument-func-entry-exit=0",
+    // Level 2 stands for basic blocks. Pruning would leave out those whose execution follows from others.
+    "-Cpasses=sancov-module",
+    "-Cllvm-args=-sanitizer-coverage-level=2",
+    "-Cllvm-args=-sanitizer-coverage-trace-pc",
+    "-Cllvm-args=-sanitizer-coverage-prune-blocks=0",
+    `-Clink-arg=${object}`,
+  ];
+}

@@ -36,7 +36,7 @@ export type CreateNodes = (onStep: (node: string) => void) => Nodes;
 export interface LoadedProgram {
   /** Called once per run. */
   prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateNodes;
-  /** Absent if no recorder can follow the program: it is native code, or each process has a thread of its own. */
+  /** Absent if no recorder can follow the program: it is Rust without the hooks, or each process has a thread of its own. */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
@@ -88,6 +88,10 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
       return {
         prepareRun: ({ preemptMs }, omitsSourceLines = false) =>
           asProcesses(prepareRun(preemptMs ?? 0, omitsSourceLines)),
+        ...(program.hasHooks && {
+          prepareRecording: async ({ preemptMs }, recorder) =>
+            asProcesses(prepareRun(preemptMs ?? 0, false, recorder)),
+        }),
         describeStack: () => [],
         close,
       };

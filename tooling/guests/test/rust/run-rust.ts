@@ -1,17 +1,17 @@
 /** Builds the programs in `fixtures`, and runs them in this thread. */
 import { execFile } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { canTest } from "@gossip-glomers/config/languages";
 import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomers/engine";
 import { onTestFinished } from "vitest";
 import { readSource } from "../../src/files.ts";
 import { asGuests } from "../../src/host/environment.ts";
-import { examineExecutable } from "../../src/rust/build/examine-executable.ts";
+import { hasHooks } from "../../src/rust/build/examine-executable.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { loadRust } from "../../src/rust/run/rust-guest.ts";
-import { listShimArguments, SHIM_FOLDER } from "../../src/rust/shim.ts";
+import { listHookFlags, listHooksArguments, listShimArguments, SHIM_FOLDER } from "../../src/rust/shim.ts";
 
 const FIXTURES = join(import.meta.dirname, "fixtures");
 
@@ -29,17 +29,23 @@ async function execute(command: string, args: readonly string[], cwd: string): P
   await promisify(execFile)(command, args, { cwd });
 }
 
-/** Returns the path of the shim. */
+/** Returns the path of the shim. The object with the hooks lies beside it. */
 export async function compileShim(folder: string): Promise<string> {
   const shim = join(folder, "shim.so");
   await execute("rustc", listShimArguments(shim), SHIM_FOLDER);
+  await execute("rustc", listHooksArguments(locateHooks(shim)), SHIM_FOLDER);
   return shim;
+}
+
+function locateHooks(shim: string): string {
+  return join(dirname(shim), "hooks.o");
 }
 
 /** Compiles `fixtures/NAME/main.rs` in an empty folder. */
 export async function compileFixture(name: string, root: string, shim: string): Promise<RustProgram> {
   cpSync(join(FIXTURES, name), root, { recursive: true });
-  await execute("rustc", ["main.rs", "--edition=2021", "-g", "--cap-lints=allow"], root);
+  const flags = listHookFlags(locateHooks(shim));
+  await execute("rustc", ["main.rs", "--edition=2021", "-g", "--cap-lints=allow", ...flags], root);
   return describeFixture(join(root, "main"), root, shim);
 }
 
@@ -52,7 +58,11 @@ export async function buildCrates(folder: string, shim: string): Promise<RustPro
     const config = `source.crates-io.replace-with = "debian"\nsource.debian.directory = "${DEBIAN_CRATES}"\n`;
     writeFileSync(join(root, ".cargo/config.toml"), config);
   }
-  await execute("cargo", ["build", "--quiet", "--target-dir", "target"], root);
+  await execute(
+    "cargo",
+    ["rustc", "--quiet", "--target-dir", "target", "--", ...listHookFlags(locateHooks(shim))],
+    root,
+  );
   return describeFixture(join(root, "target/debug/crates"), root, shim);
 }
 
@@ -64,7 +74,7 @@ function describeFixture(executable: string, root: string, shim: string): RustPr
     language: "rust",
     executable,
     shim,
-    lockHook: examineExecutable(readFileSync(executable)),
+    hasHooks: hasHooks(readFileSync(executable)),
     environment: {},
     args: [],
     directory: root,

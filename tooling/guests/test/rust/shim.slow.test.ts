@@ -111,7 +111,8 @@ describe.runIf(canTestRust)("a Rust program", () => {
   describe("whose threads are paused", () => {
     test.each([
       ["two-sections", "duplicate-id"],
-      ["allocation", "duplicate-id"],
+      ["read-then-write", "duplicate-id"],
+      ["load-then-store", "duplicate-id"],
       ["either-order", "blocked-handler"],
     ])("fails if it has a race (%s), and passes without pauses", async (variant, finding) => {
       const run = load(threads, "race", variant);
@@ -123,11 +124,6 @@ describe.runIf(canTestRust)("a Rust program", () => {
       const outcome = await load(threads, "race", variant)(BUSY);
       expect(describeEnd(outcome)).toBe("valid");
       expect(outcome.events.some(({ kind }) => kind === "preempt")).toBe(true);
-    });
-
-    test("still has its race at an allocation found without the hook at locks", async () => {
-      const run = load({ ...threads, lockHook: null }, "race", "allocation");
-      expect(await findFailure(run)).toBe("duplicate-id");
     });
   });
 
@@ -154,17 +150,32 @@ describe.runIf(canTestRust)("a Rust program", () => {
     expect(normalizeLog(log)).toEqual(normalizeLog(real.stderr.split("\n")));
   });
 
-  test.each(["clock", "yield", "sleep", "lock", "handoff"])(
-    "passes beside a thread that never waits (%s)",
+  test.each(["clock", "yield", "sleep", "round", "lock", "atomic", "channel", "allocation"])(
+    "passes without a warning beside a loop that only waits (%s)",
     async (variant) => {
       const outcome = await load(threads, "loop", variant)("--rate 20");
-      expect(outcome).toMatchObject({ judged: { valid: true } });
+      expect(outcome).toMatchObject({ judged: { valid: true, findings: [] } });
     },
   );
 
-  test("gets no warning for a loop that polls only during the last millisecond of a wait", async () => {
-    const outcome = await load(threads, "loop", "round")("--rate 20");
+  test("repeats its trace with a paused loop that only waits, also under another fork server", async () => {
+    const run = (): Promise<RunOutcome> => load(threads, "loop", "channel")("--rate 50 --preempt 5");
+    expect(listTrace(await run())).toEqual(listTrace(await run()));
+  });
+
+  test.each(["handoff", "rounds"])(
+    "passes with a warning beside a loop that may work (%s)",
+    async (variant) => {
+      const outcome = await load(threads, "loop", variant)("--rate 20");
+      expect(outcome).toMatchObject({ judged: { valid: true } });
+      expect(listTrace(outcome).join()).toContain("polls at full speed");
+    },
+  );
+
+  test.each(["work-in-static", "work-on-heap"])("is not slowed while it computes (%s)", async (variant) => {
+    const outcome = await load(threads, "loop", variant)("--rate 20");
     expect(outcome).toMatchObject({ judged: { valid: true, findings: [] } });
+    expect(readReports(outcome).elapsed).toBe("0");
   });
 
   describe("needs real time, and is not blamed,", () => {

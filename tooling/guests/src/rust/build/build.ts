@@ -2,7 +2,7 @@
 import type { RunSelfTest } from "../../self-test.ts";
 import type { RustProgram } from "../program.ts";
 import { describeProgram, type ProgramPlace, type RustBuild } from "./describe-program.ts";
-import { prepareShim } from "./prepare-shim.ts";
+import { prepareHooks, prepareShim } from "./prepare-shim.ts";
 import { findToolchain } from "./toolchain.ts";
 
 export { findToolchain, prepareShim };
@@ -14,23 +14,30 @@ interface RustBuildOptions extends ProgramPlace {
 
 /**
  * @param folder - that of the program's crate
+ * @param build - gives the flags to the workspace's crates, unless they do not build with them
  * @throws {NeedsRealTime} if this machine, the compiler or the executable does not support the shim
  */
 export async function buildRustProgram(
   folder: string,
-  build: () => Promise<RustBuild>,
+  build: (hookFlags: readonly string[] | null) => Promise<RustBuild>,
   args: readonly string[],
   options: RustBuildOptions,
 ): Promise<RustProgram> {
   const toolchain = await findToolchain(folder);
-  const [built, shim] = await Promise.allSettled([build(), prepareShim(toolchain, options.runSelfTest)]);
+  const hookFlags = await prepareHooks(toolchain);
+  // The hooks nearly always pass their self-test, so the build does not wait for it.
+  const [built, shim] = await Promise.allSettled([
+    build(hookFlags),
+    prepareShim(toolchain, options.runSelfTest),
+  ]);
   // An error in the user's code matters more than one of ours.
   if (built.status === "rejected") throw built.reason;
   if (shim.status === "rejected") throw shim.reason;
-  const program = describeProgram(built.value, shim.value, args, options);
-  if (program.lockHook === null) {
+  const isUsable = hookFlags === null || shim.value.supportsHooks;
+  const program = describeProgram(isUsable ? built.value : await build(null), shim.value.path, args, options);
+  if (!program.hasHooks) {
     options.notify(
-      "races between two uses of a lock are not tested, as this build does not show where std takes one",
+      `races at locks and atomics are not tested, and no executed lines are listed, as the program does not build with our hooks under Rust ${toolchain.version}`,
     );
   }
   return program;

@@ -2,7 +2,7 @@ import { readFileSync, realpathSync } from "node:fs";
 import { dirname } from "node:path";
 import { readSources } from "../../files.ts";
 import type { RustProgram } from "../program.ts";
-import { examineExecutable } from "./examine-executable.ts";
+import { assertControllable, hasHooks } from "./examine-executable.ts";
 
 /** The result of a build with symbols and line tables. All paths are absolute. */
 export interface RustBuild {
@@ -29,11 +29,13 @@ export function describeProgram(
   // Cargo resolves the links in its paths.
   const directory = realpathSync(place.directory);
   const variables = Object.entries({ ...process.env, ...place.env });
+  const file = readFileSync(executable);
+  assertControllable(file);
   return {
     language: "rust",
     executable,
     shim,
-    lockHook: examineExecutable(readFileSync(executable)),
+    hasHooks: hasHooks(file),
     environment: Object.fromEntries(variables.map(([name, value = ""]) => [name, value])),
     args,
     directory,

@@ -4,11 +4,6 @@ const MAGIC = "\x7fELF\x02\x01";
 const EM_X86_64 = 62;
 const PT_INTERP = 3;
 const SHT_SYMTAB = 2;
-const SHT_RELA = 4;
-const R_X86_64_RELATIVE = 8;
-
-/** The size of both `Elf64_Sym` and `Elf64_Rela`. */
-const ENTRY_BYTES = 24;
 
 interface Section {
   readonly type: number;
@@ -23,21 +18,18 @@ export function isElfForX86(file: Buffer): boolean {
 
 export class Elf {
   readonly #file: Buffer;
-  readonly #sections: readonly Section[];
-  /** Empty if the executable is stripped. */
-  readonly #symbols: Buffer;
+  /** The names of the symbols. Empty if the executable is stripped. */
   readonly #names: Buffer;
 
   constructor(file: Buffer) {
     this.#file = file;
-    this.#sections = this.#listHeaders(40, 58).map((header) => ({
+    const sections: readonly Section[] = this.#listHeaders(40, 58).map((header) => ({
       type: header.readUInt32LE(4),
       bytes: this.#slice(readAddress(header, 24), readAddress(header, 32)),
       link: header.readUInt32LE(40),
     }));
-    const table = this.#sections.find(({ type }) => type === SHT_SYMTAB);
-    this.#symbols = table?.bytes ?? Buffer.alloc(0);
-    this.#names = (table && this.#sections[table.link]?.bytes) ?? Buffer.alloc(0);
+    const table = sections.find(({ type }) => type === SHT_SYMTAB);
+    this.#names = (table && sections[table.link]?.bytes) ?? Buffer.alloc(0);
   }
 
   /** The path of the dynamic loader, or null for a static executable. */
@@ -50,28 +42,6 @@ export class Elf {
   /** Whether the name of any symbol contains this text. */
   hasSymbol(part: string): boolean {
     return this.#names.includes(part);
-  }
-
-  /** Returns the value of the first symbol whose name contains this text, or null. */
-  findSymbol(part: string): number | null {
-    const found = this.#names.indexOf(part);
-    if (found === -1) return null;
-    const nameOffset = this.#names.lastIndexOf(0, found) + 1;
-    for (let offset = 0; offset < this.#symbols.length; offset += ENTRY_BYTES) {
-      if (this.#symbols.readUInt32LE(offset) === nameOffset) return readAddress(this.#symbols, offset + 8);
-    }
-    return null;
-  }
-
-  /** Whether the loader writes this address into some table, such as the global offset table. */
-  hasPointerTo(address: number): boolean {
-    for (const { bytes } of this.#sections.filter(({ type }) => type === SHT_RELA)) {
-      for (let offset = 0; offset < bytes.length; offset += ENTRY_BYTES) {
-        const isRelative = bytes.readUInt32LE(offset + 8) === R_X86_64_RELATIVE;
-        if (isRelative && readAddress(bytes, offset + 16) === address) return true;
-      }
-    }
-    return false;
   }
 
   /** The file's header has the start of a table at `startField`, and its entries' size and number at `sizeField`. */

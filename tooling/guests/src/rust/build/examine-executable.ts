@@ -1,7 +1,6 @@
-/** Checks that the shim can control an executable, and finds the symbols with which it sees locks. */
+/** Checks that the shim can control an executable, and whether it has the hooks. */
 import { basename } from "node:path";
 import { createUnsupportedError } from "../../unsupported.ts";
-import type { LockHook } from "../program.ts";
 import { Elf, isElfForX86 } from "./elf.ts";
 
 const GLIBC_LOADER = "ld-linux-x86-64.so.2";
@@ -9,12 +8,8 @@ const GLIBC_LOADER = "ld-linux-x86-64.so.2";
 /** These crates read the processor's own counter. The shim sees every system call, but would not see that clock. */
 const REAL_CLOCK_CRATES = ["quanta", "minstant", "fastant"];
 
-/**
- * Returns null if the executable has no hook for locks.
- *
- * @throws {NeedsRealTime}
- */
-export function examineExecutable(file: Buffer): LockHook | null {
+/** @throws {NeedsRealTime} */
+export function assertControllable(file: Buffer): void {
   if (!isElfForX86(file))
     throw createUnsupportedError("Virtual time runs only an executable for x86-64 Linux.");
   const elf = new Elf(file);
@@ -26,18 +21,19 @@ export function examineExecutable(file: Buffer): LockHook | null {
   const crate = REAL_CLOCK_CRATES.find((name) => elf.hasSymbol(mangle(name)));
   if (crate !== undefined)
     throw createUnsupportedError(`The program uses the crate ${crate}, whose clock bypasses virtual time.`);
-  return findLockHook(elf);
 }
 
-function findLockHook(elf: Elf): LockHook | null {
-  const panicCount = elf.findSymbol(mangle("panic_count", "GLOBAL_PANIC_COUNT"));
-  const slowPath = elf.findSymbol(mangle("panic_count", "is_zero_slow_path"));
-  if (panicCount === null || slowPath === null) return null;
-  // The shim replaces the pointer through which the function is called. A direct call has none.
-  return elf.hasPointerTo(slowPath) ? { panicCount, slowPath } : null;
+/** The hooks look up this function of the shim, so even a stripped executable has its name. */
+export function hasHooks(file: Buffer): boolean {
+  return file.includes("glomers_attach_hooks");
+}
+
+/** The linker keeps the hook only if some code calls it. */
+export function callsBlockHook(file: Buffer): boolean {
+  return new Elf(file).hasSymbol("__sanitizer_cov_trace_pc");
 }
 
 /** Both of Rust's schemes of mangling write each name of a path after its length. */
-function mangle(...names: readonly string[]): string {
-  return names.map((name) => `${name.length}${name}`).join("");
+function mangle(name: string): string {
+  return `${name.length}${name}`;
 }

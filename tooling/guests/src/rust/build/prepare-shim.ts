@@ -1,9 +1,9 @@
 /**
- * Compiles the shim with the user's rustc, and tests it. Both results are cached by the shim's source and the compiler.
- * A compiled shim appears atomically and never changes, so concurrent commands need no lock.
+ * Compiles the shim and the hooks with the user's rustc, and tests them. The results are cached by their source and the
+ * compiler. A compiled file appears atomically and never changes, so concurrent commands need no lock.
  */
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { TraceEvent } from "@gossip-glomers/history";
 import { BuildCache, findCacheFolder } from "../../build-cache.ts";
@@ -11,38 +11,57 @@ import { hashFolder } from "../../files.ts";
 import { passesSelfTest, type RunSelfTest } from "../../self-test.ts";
 import { createUnsupportedError } from "../../unsupported.ts";
 import type { RustProgram } from "../program.ts";
-import { listShimArguments, SHIM_FOLDER } from "../shim.ts";
+import { listHookFlags, listHooksArguments, listShimArguments, SHIM_FOLDER } from "../shim.ts";
 import { describeProgram } from "./describe-program.ts";
+import { callsBlockHook } from "./examine-executable.ts";
 import { runRustc, type Toolchain } from "./toolchain.ts";
 
 const SELF_TEST_PATH = join(SHIM_FOLDER, "self_test.rs");
 
-/**
- * Returns the path of the compiled shim.
- *
- * @throws {NeedsRealTime} if it does not compile, or does not work
- */
-export async function prepareShim(toolchain: Toolchain, run: RunSelfTest<RustProgram>): Promise<string> {
+export interface PreparedShim {
+  readonly path: string;
+  /** Whether the hooks work with this compiler. Rust promises nothing about them. */
+  readonly supportsHooks: boolean;
+}
+
+/** Returns the flags with which rustc puts the hooks into a crate, or null if it cannot compile them. */
+export function prepareHooks(toolchain: Toolchain): Promise<readonly string[] | null> {
+  return compile(toolchain, listHooksArguments, "o").then(listHookFlags, () => null);
+}
+
+/** @throws {NeedsRealTime} if the shim does not compile, or does not work */
+export async function prepareShim(
+  toolchain: Toolchain,
+  run: RunSelfTest<RustProgram>,
+): Promise<PreparedShim> {
   const { version } = toolchain;
-  const shim = await compileShim(toolchain).catch((error: unknown) => {
+  const path = await compile(toolchain, listShimArguments, "so").catch((error: unknown) => {
     throw createUnsupportedError(
       `Virtual time cannot compile its library with Rust ${version} (${summarize(error)}).`,
     );
   });
   const cache = new BuildCache(join(findCacheFolder("rust"), "self-tests"));
-  if (await passesSelfTest([shim], () => runSelfTest(toolchain, shim, run), cache)) return shim;
+  const passesWith = (hookFlags: readonly string[] | null): Promise<boolean> =>
+    passesSelfTest([path, hookFlags], () => runSelfTest(toolchain, path, hookFlags, run), cache);
+  const hookFlags = await prepareHooks(toolchain);
+  if (hookFlags !== null && (await passesWith(hookFlags))) return { path, supportsHooks: true };
+  if (await passesWith(null)) return { path, supportsHooks: false };
   throw createUnsupportedError(`Virtual time has failed its self-test with Rust ${version}.`);
 }
 
-async function compileShim({ folder, description }: Toolchain): Promise<string> {
-  const flags = listShimArguments("").filter((argument) => !argument.startsWith(SHIM_FOLDER));
+async function compile(
+  { folder, description }: Toolchain,
+  listArguments: (output: string) => string[],
+  extension: string,
+): Promise<string> {
+  const flags = listArguments("").filter((argument) => !argument.startsWith(SHIM_FOLDER));
   const inputs = JSON.stringify([description, flags, hashFolder(SHIM_FOLDER)]);
   const key = createHash("sha256").update(inputs).digest("hex").slice(0, 32);
-  const path = join(findCacheFolder("rust"), "shims", `${key}.so`);
+  const path = join(findCacheFolder("rust"), "shims", `${key}.${extension}`);
   if (existsSync(path)) return path;
   await withScratchFolder(async (scratch) => {
-    const output = join(scratch, "shim.so");
-    await runRustc(listShimArguments(output), folder);
+    const output = join(scratch, `shim.${extension}`);
+    await runRustc(listArguments(output), folder);
     renameSync(output, path);
   });
   return path;
@@ -51,11 +70,18 @@ async function compileShim({ folder, description }: Toolchain): Promise<string> 
 function runSelfTest(
   { folder }: Toolchain,
   shim: string,
+  hookFlags: readonly string[] | null,
   run: RunSelfTest<RustProgram>,
 ): Promise<readonly TraceEvent[]> {
   return withScratchFolder(async (scratch) => {
     const executable = join(scratch, "self_test");
-    await runRustc([SELF_TEST_PATH, "--edition=2021", "--cap-lints=allow", "-o", executable], folder);
+    const flags = hookFlags === null ? [] : [...hookFlags, "--cfg=has_hooks"];
+    await runRustc(
+      [SELF_TEST_PATH, "--edition=2021", "--cap-lints=allow", ...flags, "-o", executable],
+      folder,
+    );
+    if (hookFlags !== null && !callsBlockHook(readFileSync(executable)))
+      throw new Error("the compiler has put no hook into the basic blocks");
     return run(
       describeProgram({ executable, root: scratch, sourcePaths: [] }, shim, [], { directory: scratch }),
     );

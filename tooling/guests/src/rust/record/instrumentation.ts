@@ -8,32 +8,47 @@
  *     read                         it has read from stdin
  *     pause MS, resume STACK       it is preempted; it goes on
  *     inspecting, inspected        between these, the run is over, and each thread reports:
- *     blocked STACK TIMED LOCKS    where it waits, 1 if it has a deadline, and how often it has locked or unlocked
+ *     blocked STACK TIMED          where it waits, and 1 if it has a deadline
+ *
+ * A recording has these too:
+ *
+ *     ask OFFSET                   wants the byte 1 if the basic block at this offset has a line of the author's
+ *     blocks OFFSETS               the thread has begun these blocks
+ *     stops STACK                  it is about to wait or to be paused
+ *     started THREAD               it has started another
+ *     timer                        a timer is due in this turn
  */
 import type { SourceLocation } from "@gossip-glomers/history";
 import type { Chunk, GuestSystem } from "../../host/guest.ts";
 import type { PlannedPause, ProcessInstrumentation } from "../../process/instrumentation.ts";
 import { Pauses } from "../../process/pauses.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
+import type { Recorder } from "../../record/recorder.ts";
 import { type FrameTable, findCall, type Stack } from "./frames.ts";
+import { ProcessRecorder } from "./process-recorder.ts";
 import { Senders, type SourceReader } from "./senders.ts";
+import type { StatementTable } from "./statements.ts";
 import { Threads } from "./threads.ts";
 import { findBlockedThreads, type Waiter } from "./waits.ts";
 
-/** The shim's `pauses.rs` divides these among the kinds of site. A turn passes a hundred allocations or more. */
-const SITE_COUNT = 600;
+/** A turn passes a hundred allocations or more, and on tokio as many atomic operations. */
+const SITE_COUNT = 300;
 
 export interface InstrumentationOptions {
   readonly frames: FrameTable;
   readonly reader: SourceReader;
+  readonly statements: StatementTable;
   readonly maxPauseMs: number;
+  readonly recorder: Recorder | undefined;
 }
 
 export class RustInstrumentation implements ProcessInstrumentation {
   readonly #system: GuestSystem;
   readonly #frames: FrameTable;
   readonly #senders: Senders;
+  readonly #statements: StatementTable;
   readonly #pauses: Pauses;
+  readonly #recorder: ProcessRecorder | undefined;
   readonly #threads = new Threads();
   readonly #stacks = new Map<number, Stack>();
   #running = 0;
@@ -42,20 +57,25 @@ export class RustInstrumentation implements ProcessInstrumentation {
   /** Whether any thread has a deadline at the end, even one that waits within a runtime. */
   #hasTimer = false;
 
-  constructor(system: GuestSystem, { frames, reader, maxPauseMs }: InstrumentationOptions) {
+  constructor(system: GuestSystem, options: InstrumentationOptions) {
+    const { frames, reader, statements, maxPauseMs, recorder } = options;
     this.#system = system;
     this.#frames = frames;
     this.#senders = new Senders(reader);
+    this.#statements = statements;
     this.#pauses = new Pauses(system, maxPauseMs);
+    this.#recorder = recorder?.addProcess(system, (log) => new ProcessRecorder(log, statements));
   }
 
   beginTurn(input: Chunk): PlannedPause | null {
     this.#threads.beginTurn(this.#system.now(), input);
+    this.#recorder?.attribution.beginTurn(input.messages);
     return this.#pauses.plan(SITE_COUNT);
   }
 
   locate(effect: Effect): SourceLocation | undefined {
     this.#threads.noteSend();
+    this.#recorder?.noteWrite(this.#running);
     if (effect[2] === undefined) return undefined;
     return this.#senders.find(readString(effect, 1), this.#readStack(effect, 2));
   }
@@ -64,8 +84,9 @@ export class RustInstrumentation implements ProcessInstrumentation {
     return findCall(this.#readStack(effect, 2))?.source;
   }
 
-  answer(): never {
-    throw new ProtocolError("the shim asks nothing");
+  answer(effect: Effect): Uint8Array {
+    const statements = this.#statements.list(this.#frames.resolve([readNumber(effect, 1)]));
+    return Uint8Array.of(Number(statements.length > 0));
   }
 
   apply(effect: Effect): void {
@@ -79,13 +100,29 @@ export class RustInstrumentation implements ProcessInstrumentation {
         break;
       case "read":
         this.#threads.noteRead();
+        this.#recorder?.attribution.noteRead(this.#running);
+        break;
+      case "blocks":
+        for (const offset of readOffsets(effect, 1))
+          this.#recorder?.addBlock(this.#running, this.#frames.resolve([offset]));
+        break;
+      case "stops":
+        this.#recorder?.noteStop(this.#running, this.#readStack(effect, 1));
+        break;
+      case "started":
+        this.#recorder?.attribution.noteStart(this.#running, readNumber(effect, 1));
+        break;
+      case "timer":
+        this.#recorder?.attribution.noteTimer();
         break;
       case "pause":
         this.#pauses.begin(readNumber(effect, 1));
         this.#threads.beginPause();
+        this.#recorder?.attribution.beginPause(this.#running);
         break;
       case "resume":
         this.#reportPause(this.#readStack(effect, 1));
+        this.#recorder?.endPause(this.#running);
         break;
       case "inspecting":
         this.#waiters = [];
@@ -115,8 +152,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
     this.#hasTimer ||= hasDeadline;
     const call = findCall(this.#readStack(effect, 1));
     if (call === undefined) return;
-    const seemsToHoldLock = readNumber(effect, 3) % 2 === 1;
-    this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline, seemsToHoldLock });
+    this.#waiters?.push({ ...this.#threads.summarize(this.#running), call, hasDeadline });
   }
 
   #readStack(effect: Effect, index: number): Stack {

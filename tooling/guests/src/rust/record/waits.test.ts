@@ -12,7 +12,6 @@ function waitAt(line: number, callee: string, more: Partial<Waiter> = {}, caller
     message: line,
     since: 0,
     hasDeadline: false,
-    seemsToHoldLock: false,
     isInCall: false,
     isReader: false,
     queued: [],
@@ -34,13 +33,6 @@ it("lists each line at which threads wait for a lock, and last those where they 
     waitAt(3, LOCK, { since: 1 }),
   ];
   expect(list(...waiters)).toEqual(["1 mutex 3", "1 mutex 2", "2 mutex 1"]);
-});
-
-it("lists a thread that holds a lock before a bystander that has waited longer", () => {
-  expect(list(waitAt(1, LOCK), waitAt(2, LOCK, { since: END - 1e9, seemsToHoldLock: true }))).toEqual([
-    "1 mutex 2",
-    "1 mutex 1",
-  ]);
 });
 
 it("lists a wait for a channel only if the thread should be reading stdin, or has sent a request", () => {

@@ -14,8 +14,6 @@ export interface Waiter extends ThreadSummary {
   readonly call: Call;
   /** Whether a timer may still end the wait. */
   readonly hasDeadline: boolean;
-  /** The lock hook cannot tell a lock from an unlock, and has other callers. So this only orders the waits. */
-  readonly seemsToHoldLock: boolean;
 }
 
 /**
@@ -60,8 +58,7 @@ export function findBlockedThreads(waiters: readonly Waiter[], now: Nanoseconds)
 
 /** The threads of a deadlock each hold a lock, and so each is alone at its line. Bystanders hold none, and pile up. */
 function compareLines(a: readonly Waiter[], b: readonly Waiter[]): number {
-  const hasHolder = (group: readonly Waiter[]): boolean => group.some((waiter) => waiter.seemsToHoldLock);
-  return Number(hasHolder(b)) - Number(hasHolder(a)) || a.length - b.length;
+  return a.length - b.length;
 }
 
 function classify({ call }: Waiter): ThreadWait["on"] | undefined {

@@ -5,36 +5,45 @@ import { createIdentities } from "../../process/identities.ts";
 import { DATA_DIRECTORY, ProcessGuest } from "../../process/process-guest.ts";
 import { ProtocolError, readString } from "../../process/protocol.ts";
 import { ServerPool } from "../../process/server-pool.ts";
+import type { Recorder } from "../../record/recorder.ts";
 import type { RustProgram } from "../program.ts";
 import { FrameTable } from "../record/frames.ts";
 import { RustInstrumentation } from "../record/instrumentation.ts";
 import { SourceReader } from "../record/senders.ts";
+import { StatementTable } from "../record/statements.ts";
 
 export interface LoadedRust {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is paused. */
-  prepareRun(maxPauseMs: number, omitsSourceLines: boolean): CreateGuest;
+  prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest;
   /** Ends the fork servers. The end of the thread does that too. */
   close(): void;
 }
+
+/** What the shim reports beyond the messages. Each level includes the one before, and is slower. */
+type Detail = "none" | "senders" | "blocks";
 
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
   // This server forks no node. So the debug information that it loads is in no node's memory.
-  const getDescriber = (): ForkServer => servers.get("describer", () => describeServer(program, false));
+  const getDescriber = (): ForkServer => servers.get("describer", () => describeServer(program, "none"));
   const frames = new FrameTable(program, (offset) => describeOffset(getDescriber(), offset));
   const reader = new SourceReader(program.sources.values());
+  const statements = new StatementTable();
 
-  function getServer(notesSenders: boolean): ForkServer {
-    return servers.get(String(notesSenders), () => describeServer(program, notesSenders));
-  }
-
-  function prepareRun(maxPauseMs: number, omitsSourceLines: boolean): CreateGuest {
+  function prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest {
     const chooseIdentity = createIdentities();
+    const detail = chooseDetail(omitsSourceLines, recorder);
     return (system) => {
-      const server = getServer(!omitsSourceLines);
+      const server = servers.get(detail, () => describeServer(program, detail));
       const identity = chooseIdentity(system);
-      const instrumentation = new RustInstrumentation(system, { frames, reader, maxPauseMs });
+      const instrumentation = new RustInstrumentation(system, {
+        frames,
+        reader,
+        statements,
+        maxPauseMs,
+        recorder,
+      });
       return new ProcessGuest(system, { fork: () => server.fork(identity), instrumentation, directory });
     };
   }
@@ -42,17 +51,22 @@ export function loadRust(program: RustProgram): LoadedRust {
   return { prepareRun, close: () => servers.close() };
 }
 
+function chooseDetail(omitsSourceLines: boolean, recorder: Recorder | undefined): Detail {
+  if (recorder !== undefined) return "blocks";
+  return omitsSourceLines ? "none" : "senders";
+}
+
 /** The shim's `settings.rs` reads its variables, and hides them from the program. */
-function describeServer(program: RustProgram, notesSenders: boolean): ServerCommand {
-  const { executable, args, lockHook } = program;
+function describeServer(program: RustProgram, detail: Detail): ServerCommand {
+  const { executable, args } = program;
   const env = {
     TZ: "UTC",
     ...program.environment,
     ...program.env,
     GLOMERS_DATA_DIR: DATA_DIRECTORY,
     LD_PRELOAD: program.shim,
-    GLOMERS_SHIM_SENDERS: notesSenders ? "1" : "0",
-    GLOMERS_SHIM_LOCK_HOOK: lockHook === null ? "" : `${lockHook.panicCount} ${lockHook.slowPath}`,
+    GLOMERS_SHIM_SENDERS: detail === "none" ? "0" : "1",
+    GLOMERS_SHIM_RECORDS: detail === "blocks" ? "1" : "0",
   };
   return { executable, args, directory: program.workingDirectory ?? program.directory, env };
 }

@@ -88,7 +88,7 @@ impl Clocks {
         }
     }
 
-    fn show(&self, clock: Clock) -> Nanoseconds {
+    pub fn show(&self, clock: Clock) -> Nanoseconds {
         match clock {
             Clock::Monotonic => self.now + UPTIME_NS,
             Clock::Wall => self.now + self.wall_offset,

@@ -4,6 +4,8 @@
 //! This is segregated storage. Each *class*, a power of two, has a region of its own. So a block needs no header, and
 //! is aligned to its size.
 
+use std::ops::Range;
+
 /// Far from where Linux puts executables, libraries and stacks.
 pub const HEAP_START: usize = 0x20_0000_0000;
 pub const HEAP_BYTES: usize = CLASS_COUNT * REGION_BYTES;
@@ -14,6 +16,7 @@ const MIN_BLOCK_BYTES: usize = 16;
 const CLASS_COUNT: usize = 17;
 
 struct Region {
+    skipped_bytes: usize,
     used_bytes: usize,
     free_blocks: Vec<usize>,
 }
@@ -28,7 +31,8 @@ impl Heap {
         let regions = std::array::from_fn(|class| {
             let block_bytes = MIN_BLOCK_BYTES << class;
             let skipped_blocks = seed as usize % (REGION_BYTES / 2 / block_bytes);
-            Region { used_bytes: skipped_blocks * block_bytes, free_blocks: Vec::new() }
+            let skipped_bytes = skipped_blocks * block_bytes;
+            Region { skipped_bytes, used_bytes: skipped_bytes, free_blocks: Vec::new() }
         });
         Self { regions }
     }
@@ -47,6 +51,14 @@ impl Heap {
         let block = HEAP_START + class * REGION_BYTES + region.used_bytes;
         region.used_bytes += block_bytes;
         Some(block)
+    }
+
+    /// Lists the addresses of all blocks that have ever been given out.
+    pub fn list_used(&self) -> impl Iterator<Item = Range<usize>> + '_ {
+        self.regions.iter().enumerate().map(|(class, region)| {
+            let start = HEAP_START + class * REGION_BYTES;
+            start + region.skipped_bytes..start + region.used_bytes
+        })
     }
 
     pub fn free(&mut self, block: usize) {

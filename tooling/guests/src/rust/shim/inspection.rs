@@ -19,8 +19,7 @@ pub fn begin(node: &mut Node) {
 pub fn report_wait(node: &mut Node, wait: Wait) {
     let stack = stacks::capture(node);
     let has_deadline = i64::from(wait.deadline.is_some());
-    let lock_count = node.running_thread().lock_count;
-    node.effects.add("blocked", &[stack, has_deadline, lock_count].map(Item::Number));
+    node.effects.add("blocked", &[stack, has_deadline].map(Item::Number));
 }
 
 /// Called once all of them have reported.

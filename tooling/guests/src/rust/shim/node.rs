@@ -12,6 +12,7 @@ use crate::pauses::Pauses;
 use crate::polling::Effort;
 use crate::protocol::{Effects, Identity, Item};
 use crate::random::Random;
+use crate::recording;
 use crate::scheduler::{Scheduler, ThreadId, MAIN_THREAD};
 use crate::senders::Senders;
 use crate::settings::Settings;
@@ -29,8 +30,8 @@ pub struct Thread {
     /// Whether the deadline has ended its latest wait.
     pub has_timed_out: bool,
     pub effort: Effort,
-    /// How often it has locked or unlocked, as far as the lock hook can tell.
-    pub lock_count: i64,
+    /// Whether it has ever been slowed so much that the run diverges from real time.
+    pub has_diverged: bool,
 }
 
 pub struct Node {
@@ -40,6 +41,8 @@ pub struct Node {
     pub last_thread: ThreadId,
     pub scheduler: Scheduler,
     pub turn_count: u64,
+    /// Grows whenever a thread does something for which an idle one may be waiting.
+    pub activity: u64,
     /// Whether the run is over, and the threads only tell where they wait.
     pub is_inspected: bool,
     pub clocks: Clocks,
@@ -51,6 +54,8 @@ pub struct Node {
     pub effects: Effects,
     pub stacks: Stacks,
     pub senders: Senders,
+    /// In a recording, the basic blocks that have not been reported yet.
+    pub blocks: Vec<usize>,
 }
 
 impl Node {
@@ -64,6 +69,7 @@ impl Node {
 
     /// Ends the process with a last effect.
     pub fn finish(&mut self, kind: &str, items: &[Item]) -> ! {
+        recording::flush(self);
         self.effects.add(kind, items);
         self.reply(None);
         kernel::exit()
@@ -79,6 +85,7 @@ pub fn create(identity: Identity, settings: &Settings) {
         last_thread: MAIN_THREAD,
         scheduler: Scheduler::new(),
         turn_count: 0,
+        activity: 0,
         is_inspected: false,
         clocks: Clocks::default(),
         stdin: Stdin::default(),
@@ -86,6 +93,7 @@ pub fn create(identity: Identity, settings: &Settings) {
         effects: Effects::default(),
         stacks: Stacks::default(),
         senders: Senders::new(settings.notes_senders),
+        blocks: Vec::new(),
     };
     *NODE.lock().expect("a panic ends the process") = Some(node);
 }

@@ -1,26 +1,36 @@
 //! Preempts threads. A *site* is a place where a thread may lose the processor. The simulator plans at most one pause
 //! for a turn, by a number of steps, and the thread that takes the last step sleeps while other messages arrive.
 
-use crate::clocks::{Timeout, NS_PER_MS};
+use crate::clocks::{Nanoseconds, Timeout, NS_PER_MS};
+use crate::polling::Effort;
 use crate::protocol::{Item, PlannedPause};
-use crate::scheduler::Event;
-use crate::{node, stacks, turns};
+use crate::random::Random;
+use crate::scheduler::{Event, ThreadId};
+use crate::{node, recording, stacks, turns};
 
 #[derive(Clone, Copy, PartialEq)]
 pub enum Site {
     /// After the thread has woken or started another, or has written a line.
     Call,
     Allocation,
-    /// After a `Mutex` is locked, and before it is unlocked. The same goes for the write lock of an `RwLock`.
-    Lock,
+    /// Before an atomic operation in the workspace's crates. Every kind of lock is taken and released by one, inlined.
+    Atomic,
 }
 
-/// A turn has far more allocations than other sites, so a plan counts the sites of one kind only. Threads share most
-/// of their data under locks, so those get half of the plans.
-const KINDS: [Site; 4] = [Site::Lock, Site::Call, Site::Lock, Site::Allocation];
+/// A plan counts the sites of one kind only, as their numbers differ widely. Of this many plans, one is for calls and
+/// one for allocations. The rest are for atomic operations, through which threads share their data.
+const PLAN_CHOICES: usize = 12;
+
+/// The simulator prefers the first steps, but a reader and a dispatcher may take dozens before a handler begins. So
+/// the threads of a turn are dealt into *lanes*, and a plan counts the atomic operations of one lane.
+const LANE_COUNT: usize = 3;
+
+/// A turn passes about this many times as many atomic operations as calls.
+const ATOMICS_PER_CALL: usize = 4;
 
 struct Plan {
     site: Site,
+    lane: usize,
     steps_left: usize,
     duration_ms: i64,
 }
@@ -28,20 +38,35 @@ struct Plan {
 #[derive(Default)]
 pub struct Pauses {
     plan: Option<Plan>,
+    /// The threads of this turn, in the order of their first atomic operations.
+    threads: Vec<ThreadId>,
+    is_pausing: bool,
 }
 
 impl Pauses {
-    pub fn plan(&mut self, pause: Option<PlannedPause>) {
-        self.plan = pause.map(|PlannedPause { steps, duration_ms }| Plan {
-            site: KINDS[steps % KINDS.len()],
-            steps_left: steps / KINDS.len(),
-            duration_ms,
+    pub fn plan(&mut self, pause: Option<PlannedPause>, now: Nanoseconds) {
+        self.threads.clear();
+        self.plan = pause.map(|PlannedPause { steps, duration_ms }| {
+            let mut random = Random::new(now as u64 + steps as u64);
+            let (site, steps_left) = match random.draw_below(PLAN_CHOICES) {
+                0 => (Site::Call, steps / ATOMICS_PER_CALL),
+                1 => (Site::Allocation, steps),
+                _ => (Site::Atomic, steps),
+            };
+            Plan { site, lane: random.draw_below(LANE_COUNT), steps_left, duration_ms }
         });
     }
 
+    pub fn is_pausing(&self) -> bool {
+        self.is_pausing
+    }
+
     /// Returns the length of the pause in milliseconds, if it is due at this site.
-    fn take_step(&mut self, site: Site) -> Option<i64> {
+    fn take_step(&mut self, site: Site, thread: ThreadId) -> Option<i64> {
         let plan = self.plan.as_mut().filter(|plan| plan.site == site)?;
+        if site == Site::Atomic && find_lane(&mut self.threads, thread) != plan.lane {
+            return None;
+        }
         if plan.steps_left > 0 {
             plan.steps_left -= 1;
             return None;
@@ -54,9 +79,22 @@ impl Pauses {
     }
 }
 
+fn find_lane(threads: &mut Vec<ThreadId>, thread: ThreadId) -> usize {
+    let index = threads.iter().position(|&known| known == thread).unwrap_or_else(|| {
+        threads.push(thread);
+        threads.len() - 1
+    });
+    index % LANE_COUNT
+}
+
 pub fn pass_site(site: Site) {
-    // Nothing could overtake a program's only thread.
-    let due = node::with(|node| if node.threads.len() > 1 { node.pauses.take_step(site) } else { None });
+    let due = node::with(|node| {
+        // Nothing could overtake a program's only thread.
+        if node.threads.len() == 1 {
+            return None;
+        }
+        node.pauses.take_step(site, node.scheduler.running())
+    });
     if let Some(duration_ms) = due {
         pause(duration_ms);
     } else if site == Site::Call && node::with(|node| node.scheduler.draw_switch()) {
@@ -65,11 +103,20 @@ pub fn pass_site(site: Site) {
 }
 
 fn pause(duration_ms: i64) {
-    node::with(|node| node.effects.add("pause", &[Item::Number(duration_ms)]));
+    node::with(|node| {
+        recording::note_stop(node);
+        node.effects.add("pause", &[Item::Number(duration_ms)]);
+        node.pauses.is_pausing = true;
+    });
     turns::suspend(Event::Deadline, Timeout::After(duration_ms * NS_PER_MS));
     node::with(|node| {
-        // No site lies between two critical sections. So a thread that has waited for this one's lock must get it as
-        // soon as it is released, and go on from there.
+        node.pauses.is_pausing = false;
+        // The others may have spun while they waited for this one.
+        for thread in node.threads.values_mut() {
+            thread.effort = Effort::default();
+        }
+        node.activity += 1;
+        // A thread that has waited for this one's lock gets it as soon as it is released.
         node.scheduler.demote();
         let stack = stacks::capture(node);
         node.effects.add("resume", &[Item::Number(stack)]);

@@ -139,6 +139,11 @@ impl Scheduler {
         self.timers.keys().next().map(|&(deadline, _)| deadline)
     }
 
+    /// Whether a wait other than a nap ends by this time.
+    pub fn has_timer_by(&self, time: Nanoseconds) -> bool {
+        self.timers.range(..=(time, Ticket::MAX)).any(|(_, thread)| self.waits[thread].0.event != Event::NextTurn)
+    }
+
     pub fn list_waits(&self) -> impl Iterator<Item = (ThreadId, Wait)> + '_ {
         self.waits.iter().map(|(&thread, &(wait, _))| (thread, wait))
     }

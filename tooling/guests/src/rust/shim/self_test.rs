@@ -1,6 +1,7 @@
 //! An echo node that waits in each way that the shim replaces. Together, the waits for one reply take 0.4 s.
 //! It is a program of its own, and no part of the shim.
 
+use std::sync::atomic::{AtomicBool, Ordering};
 use std::sync::{mpsc, Condvar, Mutex};
 use std::thread;
 use std::time::{Duration, Instant, SystemTime};
@@ -15,7 +16,16 @@ fn wait() {
     assert!(receiver.recv_timeout(WAIT).is_err());
     let lock = Mutex::new(());
     drop(Condvar::new().wait_timeout_while(lock.lock().unwrap(), WAIT, |_| true));
-    thread::spawn(|| thread::sleep(WAIT)).join().unwrap();
+    let is_done = AtomicBool::new(false);
+    thread::scope(|scope| {
+        scope.spawn(|| {
+            thread::sleep(WAIT);
+            is_done.store(true, Ordering::SeqCst);
+        });
+        // Only the hook at atomic operations can take the processor from this loop.
+        while cfg!(has_hooks) && !is_done.load(Ordering::SeqCst) {}
+    });
+    thread::spawn(|| {}).join().unwrap();
     assert!(start.elapsed() >= 3 * WAIT, "the clock has not followed the waits");
     assert!(wall_start.elapsed().unwrap() >= 3 * WAIT, "the wall clock has not followed the waits");
 }

@@ -3,36 +3,25 @@
 use std::env;
 
 const SENDERS: &str = "GLOMERS_SHIM_SENDERS";
-const LOCK_HOOK: &str = "GLOMERS_SHIM_LOCK_HOOK";
-
-/// The offsets of two private symbols of std in the executable.
-pub struct LockHook {
-    pub panic_count: usize,
-    pub slow_path: usize,
-}
+const RECORDS: &str = "GLOMERS_SHIM_RECORDS";
 
 pub struct Settings {
     /// Whether to find the stack behind each message, which is slow.
     pub notes_senders: bool,
-    pub lock_hook: Option<LockHook>,
+    /// Whether to report the basic blocks that the threads execute.
+    pub records: bool,
 }
 
 impl Settings {
     /// Returns `None` if the simulator has not started this process.
     pub fn read() -> Option<Self> {
-        Some(Self { notes_senders: env::var(SENDERS).ok()? == "1", lock_hook: read_lock_hook() })
+        Some(Self { notes_senders: env::var(SENDERS).ok()? == "1", records: env::var(RECORDS).ok()? == "1" })
     }
 
     /// Leaves the environment that the program would have had without the shim.
     pub fn hide() {
-        for name in [SENDERS, LOCK_HOOK, "LD_PRELOAD"] {
+        for name in [SENDERS, RECORDS, "LD_PRELOAD"] {
             env::remove_var(name);
         }
     }
-}
-
-fn read_lock_hook() -> Option<LockHook> {
-    let text = env::var(LOCK_HOOK).ok()?;
-    let (panic_count, slow_path) = text.split_once(' ')?;
-    Some(LockHook { panic_count: panic_count.parse().ok()?, slow_path: slow_path.parse().ok()? })
 }

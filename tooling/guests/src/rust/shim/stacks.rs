@@ -36,10 +36,5 @@ pub fn capture(node: &mut Node) -> StackId {
 
 /// Whether the program's own code has called the shim, as opposed to libc or another library.
 pub fn is_called_by_executable() -> bool {
-    let mut caller = 0;
-    unwind::walk(&mut |address| {
-        caller = address;
-        images::shim().contains(address)
-    });
-    images::executable().contains(caller)
+    unwind::find_caller().is_some_and(|caller| images::executable().contains(caller.address))
 }

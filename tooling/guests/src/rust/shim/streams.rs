@@ -6,10 +6,9 @@ use std::io::Read;
 use crate::clocks::Timeout;
 use crate::node::{self, Node};
 use crate::pauses::{self, Site};
-use crate::polling::Effort;
 use crate::protocol::Item;
 use crate::scheduler::Event;
-use crate::{channel, senders, turns};
+use crate::{channel, polling, recording, senders, turns};
 
 /// More are sent ahead, so that the simulator can end a loop that prints for ever.
 const MAX_UNSENT_BYTES: usize = 1 << 18;
@@ -22,6 +21,8 @@ pub fn read_stdin(buffer: &mut [u8]) -> usize {
         turns::wait(Event::Input, Timeout::Never);
     }
     node::with(|node| {
+        polling::note_progress(node);
+        recording::flush(node);
         node.effects.add("read", &[]);
         // A queue that wraps around would yield only its first part.
         node.stdin.make_contiguous();
@@ -31,11 +32,12 @@ pub fn read_stdin(buffer: &mut [u8]) -> usize {
 
 pub fn write_stdout(bytes: &[u8]) {
     node::with(|node| {
+        recording::flush(node);
         match senders::locate_write(node, bytes) {
             Some(stack) => node.effects.add("out", &[Item::Bytes(bytes), Item::Number(stack)]),
             None => node.effects.add("out", &[Item::Bytes(bytes)]),
         }
-        node.running_thread().effort = Effort::default();
+        polling::note_progress(node);
     });
     finish_write(bytes);
 }

@@ -6,15 +6,18 @@
 use std::sync::Arc;
 
 use crate::baton::Baton;
-use crate::clocks::{Nanoseconds, Timeout};
+use crate::clocks::{Nanoseconds, Timeout, NS_PER_MS};
 use crate::node::{self, Node, Thread};
-use crate::polling::{self, Effort, Work};
+use crate::polling::{self, Work};
 use crate::protocol::{Item, Request, Turn};
 use crate::scheduler::{Event, ThreadId, Wait};
-use crate::{channel, inspection};
+use crate::{channel, inspection, recording};
 
 /// A turn's choices depend on its time only to this precision, because readings of the clocks shift that time.
 const CHOICE_PERIOD_NS: Nanoseconds = 100_000;
+
+/// tokio rounds its waits up by as much as this, and fires the timers that are due whenever it is woken.
+const TIMER_PRECISION_NS: Nanoseconds = NS_PER_MS;
 
 #[derive(PartialEq)]
 pub enum WaitResult {
@@ -28,11 +31,12 @@ pub fn wait(event: Event, timeout: Timeout) -> WaitResult {
         polling::spend(Work::Poll);
         return WaitResult::TimedOut;
     }
+    node::with(recording::note_stop);
     let turn = node::with(|node| node.turn_count);
     let result = suspend(event, timeout);
     node::with(|node| {
         if node.turn_count != turn {
-            node.running_thread().effort = Effort::default();
+            polling::note_progress(node);
         }
     });
     polling::spend(Work::Handoff);
@@ -84,6 +88,7 @@ pub fn add_thread(handle: usize, baton: Arc<Baton>) {
         let thread = node.last_thread;
         node.threads.insert(thread, Thread { baton, handle, ..Thread::default() });
         node.scheduler.add_ready(thread);
+        recording::note(node, "started", &[Item::Number(thread.into())]);
     });
 }
 
@@ -122,6 +127,7 @@ fn switch() {
 }
 
 fn choose_next(node: &mut Node) -> ThreadId {
+    recording::flush(node);
     loop {
         if let Some(thread) = node.scheduler.choose() {
             node.effects.add("ran", &[Item::Number(thread.into())]);
@@ -151,7 +157,10 @@ fn begin_turn(node: &mut Node, turn: Turn, input: &[u8]) {
     node.turn_count += 1;
     node.clocks.advance_to(turn.now);
     node.clocks.set_wall_offset(turn.wall_time - turn.now);
-    node.pauses.plan(turn.pause);
+    node.pauses.plan(turn.pause, turn.now);
+    if recording::is_on() && node.scheduler.has_timer_by(node.clocks.now() + TIMER_PRECISION_NS) {
+        recording::note(node, "timer", &[]);
+    }
     // The choices do not depend on earlier turns, so a turn keeps its order when the shrinker removes others.
     node.scheduler.begin_turn(node.identity.seed ^ (turn.now / CHOICE_PERIOD_NS) as u64);
     while let Some(id) = node.scheduler.wake_overdue(node.clocks.now()) {

@@ -23,6 +23,7 @@ export function describeUntested(
     describeMissingHardRuns(hardRuns),
     describeSlowRun(hardRuns),
     describeRaces(official),
+    describeGapOfBuild(official),
     unconfirmed && `a run as a process, as ${unconfirmed}`,
   ];
   const known = gaps.filter((gap) => gap !== null);
@@ -54,6 +55,11 @@ function describeSlowRun(hardRuns: readonly Evidence[]): string | null {
   const slow = hardRuns.find(({ excuse }) => excuse === "too slow");
   if (slow === undefined) return null;
   return `much of the ${slow.run} run, as the nodes broke down under a delay that the official run lacks`;
+}
+
+function describeGapOfBuild({ subject }: CompletedRun): string | null {
+  if (subject.kind !== "guest") return null;
+  return subject.runtime.describeUntested?.(subject.pool.program) ?? null;
 }
 
 function describeRaces({ options: { subject } }: CompletedRun): string | null {

@@ -6,7 +6,7 @@ import type { CargoBinary } from "./crate.ts";
 import { locateTargetFolder } from "./target-folder.ts";
 
 /**
- * Virtual time needs lines for its reports, and the symbols of std for its pauses at locks, which LTO would remove.
+ * Virtual time needs lines for its reports, and the names of std's functions to tell what a thread waits for.
  * None of these changes what a program computes.
  */
 const GUEST_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false"];

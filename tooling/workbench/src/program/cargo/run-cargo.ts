@@ -1,4 +1,4 @@
-/** Builds a Cargo binary for `--module`. One build usually serves both clocks. */
+/** Builds a Cargo binary for `--module`. Both clocks usually share the compiled dependencies. */
 import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { findRealTimeNeed, type RealTimeNeed, type Subject } from "@gossip-glomers/engine";
@@ -9,21 +9,28 @@ import { type BuildControls, runCargoBuild } from "../run-build.ts";
 import type { CargoBinary } from "./crate.ts";
 import { planGuestBuild, planPlainBuild, planProcessLaunch } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";
+import { writeWrapper } from "./wrapper.ts";
 
 /** rustc puts a file and a line beneath an error in the code. */
 const ERROR_IN_CODE = /^error.*\n +--> /m;
 
 /**
+ * @param hookFlags - for the workspace's crates. If the build fails with them, it is repeated without.
  * @throws {OptionError} with the compiler's errors
  * @throws {NeedsRealTime} if only the owner's own build succeeds
  */
-export async function buildCargoGuest(binary: CargoBinary, controls: BuildControls): Promise<RustBuild> {
+export async function buildCargoGuest(
+  binary: CargoBinary,
+  hookFlags: readonly string[] | null,
+  controls: BuildControls,
+): Promise<RustBuild> {
   try {
-    const built = await runGuestBuild(binary, controls);
+    const built = await runGuestBuild(binary, hookFlags, controls);
     return { ...built, executable: keepVersion(binary, built.executable) };
   } catch (error) {
     if (!(error instanceof Error) || controls.signal?.aborted || ERROR_IN_CODE.test(error.message))
       throw error;
+    if (hookFlags !== null) return buildCargoGuest(binary, null, controls);
     // Our settings or our folder may be the cause, as with a build script that looks for `target`, or a full cache.
     await runCargo(binary, planProcessLaunch(binary, controls.directory).build, controls);
     const cause = /^error.*/m.exec(error.message)?.[0] ?? error.message.split("\n")[0];
@@ -32,7 +39,8 @@ export async function buildCargoGuest(binary: CargoBinary, controls: BuildContro
 }
 
 /**
- * Returns the executable for a run that moves to real time, with the command that builds it.
+ * Returns the executable for a run that moves to real time, with the command that builds it. It has no hooks, which
+ * would slow it.
  *
  * @throws {OptionError} with the compiler's errors
  */
@@ -43,16 +51,22 @@ export async function buildCargoProcess(
   const controls = { directory, env: process.env };
   const isSupported = (await findToolchainNeed(binary)) === null;
   // If this build fails, the owner's either succeeds or shows the error.
-  const guest = isSupported ? await runGuestBuild(binary, controls).catch(() => null) : null;
+  const guest = isSupported ? await runGuestBuild(binary, null, controls).catch(() => null) : null;
   if (guest !== null && !dependsOnItsPlace(guest))
     return { file: guest.executable, build: formatBuild(planGuestBuild(binary, directory)) };
   const { build } = planProcessLaunch(binary, directory);
   return { file: await runCargo(binary, build, controls), build: formatBuild(build) };
 }
 
-async function runGuestBuild(binary: CargoBinary, controls: BuildControls): Promise<RustBuild> {
+async function runGuestBuild(
+  binary: CargoBinary,
+  hookFlags: readonly string[] | null,
+  controls: BuildControls,
+): Promise<RustBuild> {
   claimTargetFolder(binary);
-  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), controls);
+  const env = { ...controls.env };
+  if (hookFlags !== null) env.RUSTC_WORKSPACE_WRAPPER = writeWrapper(binary, hookFlags, controls.env);
+  const executable = await runCargo(binary, planGuestBuild(binary, controls.directory), { ...controls, env });
   const root = binary.workspace;
   const target = realpathSync(locateTargetFolder(binary));
   const isAuthors = (path: string): boolean =>

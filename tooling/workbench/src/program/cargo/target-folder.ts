@@ -85,7 +85,7 @@ function locateVersions(binary: NamedBinary): string {
   return join(locateTargetFolder(binary), "versions", binary.name);
 }
 
-function writeAtomically(path: string, content: string | Buffer, mode = 0o644): void {
+export function writeAtomically(path: string, content: string | Buffer, mode = 0o644): void {
   const temporary = `${path}.${randomUUID()}`;
   writeFileSync(temporary, content, { mode });
   renameSync(temporary, path);

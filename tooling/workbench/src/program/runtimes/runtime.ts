@@ -97,6 +97,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
   findCodeRoot?(path: string): string;
   chooseSourceLines(program: Built): SourceLines;
+  /** Says what virtual time cannot test in this build, though it usually can. It continues `not tested:`. */
+  describeUntested?(program: Built): string | null;
   /** Returns an idle worker of another program that can run this one too. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
   /** Present if nodes share their globals and packages. Returns the runtime for a guest whose nodes cannot. */

@@ -32,6 +32,8 @@ export const RUST: Runtime<RustProgram> = {
   // `--bin` takes the main file too, and plans its build.
   suggestProcess: ({ subject, path }, directory) => ({ ...subject, file: displayPath(path, directory) }),
   chooseSourceLines: () => "on repeat",
+  describeUntested: ({ hasHooks }) =>
+    hasHooks ? null : "races at locks and atomics, as the program does not build with our hooks",
   process: {
     plan: planProcess,
     findWorkspace: (path, directory) => tryCargoBinary(path, directory)?.workspace ?? null,
@@ -44,7 +46,7 @@ async function build({ subject, path }: LocatedGuest, options: BuildOptions): Pr
   const { buildRustProgram } = await loadRustBuild();
   return buildRustProgram(
     binary.folder,
-    () => buildCargoGuest(binary, options.controls),
+    (hookFlags) => buildCargoGuest(binary, hookFlags, options.controls),
     subject.args,
     options,
   );

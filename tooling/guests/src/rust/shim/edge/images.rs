@@ -6,7 +6,7 @@ use std::slice;
 use std::sync::OnceLock;
 
 const PT_LOAD: u32 = 1;
-const PT_GNU_RELRO: u32 = 0x6474_e552;
+const PF_W: u32 = 0x2;
 
 /// `Elf64_Phdr`.
 #[repr(C)]
@@ -43,13 +43,18 @@ pub struct Image {
     /// An address in memory is this plus the address in the file.
     pub base: usize,
     loaded: Vec<Range<usize>>,
-    /// The tables that the loader has filled with addresses, and then made read-only.
-    pub relocated: Option<Range<usize>>,
+    /// The segments with its statics.
+    pub writable: Vec<Range<usize>>,
 }
 
 impl Image {
     pub fn contains(&self, address: usize) -> bool {
         self.loaded.iter().any(|range| range.contains(&address))
+    }
+
+    /// Returns the offset at which its last segment ends.
+    pub fn measure(&self) -> usize {
+        self.loaded.last().map_or(0, |range| range.end - self.base)
     }
 }
 
@@ -76,16 +81,14 @@ fn list() -> &'static [Image] {
 extern "C" fn add_image(object: &LoadedObject, _size: usize, images: &mut Vec<Image>) -> c_int {
     // SAFETY: The loader has mapped this many program headers.
     let segments = unsafe { slice::from_raw_parts(object.segments, object.segment_count.into()) };
-    let find_ranges = |kind| {
-        segments.iter().filter(move |segment| segment.kind == kind).map(|segment| {
-            let start = object.base + segment.address;
-            start..start + segment.size
-        })
+    let find_ranges = |flags| {
+        segments.iter().filter(move |segment| segment.kind == PT_LOAD && segment.flags & flags == flags).map(
+            |segment| {
+                let start = object.base + segment.address;
+                start..start + segment.size
+            },
+        )
     };
-    images.push(Image {
-        base: object.base,
-        loaded: find_ranges(PT_LOAD).collect(),
-        relocated: find_ranges(PT_GNU_RELRO).next(),
-    });
+    images.push(Image { base: object.base, loaded: find_ranges(0).collect(), writable: find_ranges(PF_W).collect() });
     0
 }

@@ -2,9 +2,9 @@
 
 use std::ffi::{c_char, c_int};
 
-use super::{allocator, gate, kernel, lock_hook, process, signals};
+use super::{allocator, gate, kernel, process, signals};
 use crate::settings::Settings;
-use crate::{fork_server, node, turns, unsupported};
+use crate::{fork_server, node, recording, turns, unsupported};
 
 #[used]
 #[link_section = ".init_array"]
@@ -22,9 +22,8 @@ unsafe extern "C" fn start(_count: c_int, arguments: *const *const c_char) {
         eprintln!("the addresses for its heap cannot be reserved: {error}");
         kernel::exit();
     }
-    if let Some(hook) = &settings.lock_hook {
-        // SAFETY: The build has read the offsets from this executable.
-        unsafe { lock_hook::install(hook) };
+    if settings.records {
+        recording::turn_on();
     }
 
     let identity = fork_server::serve();

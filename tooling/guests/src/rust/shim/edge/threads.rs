@@ -81,7 +81,7 @@ unsafe extern "C" fn pthread_detach(handle: usize) -> c_int {
 
 /// For the main thread, libc parses `/proc/self/maps`, with allocations that depend on the lengths of paths.
 #[no_mangle]
-unsafe extern "C" fn pthread_getattr_np(handle: usize, attributes: Pointer) -> c_int {
+pub unsafe extern "C" fn pthread_getattr_np(handle: usize, attributes: Pointer) -> c_int {
     let _entry = gate::enter();
     // SAFETY: The type is that of libc's function, whose contract the caller keeps.
     unsafe { original!(pthread_getattr_np: fn(usize, Pointer) -> c_int)(handle, attributes) }

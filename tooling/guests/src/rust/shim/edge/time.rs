@@ -73,7 +73,14 @@ pub fn sleep(timeout: Timeout) -> Outcome {
 
 fn read(clock: Clock) -> Nanoseconds {
     polling::spend(Work::Poll);
-    node::with(|node| node.clocks.read(clock))
+    node::with(|node| {
+        let is_stopped = node.running_thread().effort.stops_clock();
+        if is_stopped {
+            node.clocks.show(clock)
+        } else {
+            node.clocks.read(clock)
+        }
+    })
 }
 
 fn find_clock(id: i32) -> Clock {

@@ -2,13 +2,18 @@
 
 use std::ffi::{c_int, c_void};
 
-/// Gets a return address, and says whether to go on.
-type Visitor<'a> = &'a mut dyn FnMut(usize) -> bool;
+use super::images;
+
+/// Gets a return address and the unwinder's frame, and says whether to go on.
+type Visitor<'a> = &'a mut dyn FnMut(usize, *mut c_void) -> bool;
+
+/// DWARF's numbers of the registers that survive a call: rbx, rbp, and r12 to r15.
+const SAVED_REGISTERS: [c_int; 6] = [3, 6, 12, 13, 14, 15];
 
 const GO_ON: c_int = 0;
 const STOP: c_int = 4;
 
-// `symbols.rs` has the linker wrap the first function, and the prefix names the original.
+// `symbols.rs` has the linker wrap two of these functions, and the prefix names the original.
 #[allow(improper_ctypes)] // The unwinder only passes the visitor on.
 extern "C" {
     fn __real__Unwind_Backtrace(
@@ -16,10 +21,40 @@ extern "C" {
         visitor: &mut Visitor,
     ) -> c_int;
     fn _Unwind_GetIPInfo(frame: *mut c_void, is_interrupted: &mut c_int) -> usize;
+    fn _Unwind_GetGR(frame: *mut c_void, register: c_int) -> usize;
+    fn __real__Unwind_GetCFA(frame: *mut c_void) -> usize;
+}
+
+/// The frame that has called the shim.
+pub struct Caller {
+    pub address: usize,
+    pub stack_pointer: usize,
+    pub registers: [usize; SAVED_REGISTERS.len()],
+}
+
+pub fn find_caller() -> Option<Caller> {
+    let shim = images::shim();
+    let mut caller = None;
+    walk_frames(&mut |address, frame| {
+        if shim.contains(address) {
+            return true;
+        }
+        // SAFETY: The frame comes from the unwinder, which knows these registers in each.
+        caller = Some(unsafe {
+            let registers = SAVED_REGISTERS.map(|register| _Unwind_GetGR(frame, register));
+            Caller { address, stack_pointer: __real__Unwind_GetCFA(frame), registers }
+        });
+        false
+    });
+    caller
 }
 
 /// Visits the frames from the innermost outwards, beginning with the shim's own.
-pub fn walk(mut visitor: Visitor) {
+pub fn walk(visit: &mut dyn FnMut(usize) -> bool) {
+    walk_frames(&mut |address, _| visit(address));
+}
+
+fn walk_frames(mut visitor: Visitor) {
     // SAFETY: The unwinder passes the visitor on to `visit_frame`, and does not keep it.
     unsafe { __real__Unwind_Backtrace(visit_frame, &mut visitor) };
 }
@@ -30,7 +65,7 @@ extern "C" fn visit_frame(frame: *mut c_void, visitor: &mut Visitor) -> c_int {
     let address = unsafe { _Unwind_GetIPInfo(frame, &mut is_interrupted) };
     // A return address is looked up one byte earlier, in its call. But a frame that a signal has interrupted stands at
     // its own instruction, and the one before may belong to any other line.
-    if visitor(address + usize::from(is_interrupted != 0)) {
+    if visitor(address + usize::from(is_interrupted != 0), frame) {
         GO_ON
     } else {
         STOP

@@ -1,0 +1,136 @@
+/**
+ * Decides for which execution a thread works, and gives none where that would be a guess.
+ *
+ * A thread that was started for a message is a *handler*, and keeps its execution. Any other is *shared*, as a main loop
+ * or a worker of tokio is. It takes its work from a queue that we cannot see. But a turn lasts until all threads wait, so
+ * if a turn has only one *cause*, the shared threads work for that.
+ */
+import { bodyField } from "@gossip-glomers/history";
+import type { Draft } from "../../record/drafts.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+
+/** `timer` stands for an execution without a message, which is created only if it gets a line. */
+type Cause = Draft | "timer" | null;
+
+interface Turn {
+  readonly hasInput: boolean;
+  cause: Cause;
+  hasTimer: boolean;
+  /** Whether it has read a message that is no reply. */
+  hasRequest: boolean;
+  hasSent: boolean;
+}
+
+/** The pause of a shared thread. Work may pile up behind it. */
+interface Pause {
+  readonly turn: Turn;
+  readonly draft: Draft | null;
+  isOvertaken: boolean;
+}
+
+export class Attribution {
+  readonly #log: ProcessLog;
+  /** Null for a thread whose message is not known. */
+  readonly #handlers = new Map<number, Draft | null>();
+  /** The value of `#silentCount` when each execution last sent a message. */
+  readonly #silentCounts = new Map<Draft, number>();
+  /** The number of turns that read a request and sent nothing. Each may have left its request in a queue. */
+  #silentCount = 0;
+  #unread: number[] = [];
+  #turn: Turn = createTurn(false, null);
+  #pause: Pause | null = null;
+  #reader: number | null = null;
+
+  constructor(log: ProcessLog) {
+    this.#log = log;
+  }
+
+  beginTurn(messages: readonly number[]): void {
+    if (this.#turn.hasRequest && !this.#turn.hasSent) this.#silentCount += 1;
+    const hasInput = messages.length > 0;
+    const pause = this.#pause;
+    if (pause !== null && (hasInput || pause.turn !== this.#turn)) pause.isOvertaken = true;
+    this.#unread.push(...messages);
+    this.#turn = createTurn(hasInput, hasInput || pause !== null ? null : "timer");
+  }
+
+  noteTimer(): void {
+    this.#turn.hasTimer = true;
+  }
+
+  noteRead(thread: number): void {
+    this.#reader = thread;
+    this.#handlers.delete(thread);
+    const [id, ...others] = this.#unread;
+    if (id === undefined) return;
+    const turn = this.#turn;
+    turn.hasRequest = this.#unread.some((unread) => !this.#isReply(unread));
+    const draft = this.#log.receive(others.length === 0 ? id : undefined);
+    this.#unread = [];
+    const isOnlyCause = others.length === 0 && turn.hasInput && !turn.hasTimer && this.#pause === null;
+    // A thread that has waited for this reply goes on to whatever has been queued meanwhile.
+    const mayEndBacklog = !turn.hasRequest && this.#silentCounts.get(draft) !== this.#silentCount;
+    turn.cause = isOnlyCause && !mayEndBacklog ? draft : null;
+  }
+
+  noteStart(parent: number, child: number): void {
+    const draft = this.find(parent);
+    // The threads that a node starts while it is set up usually serve all later messages.
+    if (draft?.isSetup !== true) this.#handlers.set(child, draft);
+  }
+
+  /** @param draft - null if nobody knows which execution has sent the message */
+  noteSend(draft: Draft | null): void {
+    this.#turn.hasSent = true;
+    if (draft !== null) this.#silentCounts.set(draft, this.#silentCount);
+  }
+
+  beginPause(thread: number): void {
+    if (this.#handlers.has(thread)) return;
+    this.#pause = { turn: this.#turn, draft: this.find(thread), isOvertaken: false };
+  }
+
+  /** Returns the execution that the thread was in the middle of, if it cannot be followed further. */
+  endPause(thread: number): Draft | null {
+    const pause = this.#pause;
+    this.#pause = null;
+    if (pause === null) {
+      // The shared threads that run now have waited for this handler, with work of their own.
+      this.#turn.cause = null;
+    } else if (!pause.isOvertaken) {
+      this.#turn.cause = pause.draft;
+    } else if (thread === this.#reader) {
+      // It gets no other work before it reads again.
+      this.#handlers.set(thread, pause.draft);
+    } else {
+      return pause.draft;
+    }
+    return null;
+  }
+
+  /** Returns the execution for which a running thread works, or null. */
+  find(thread: number): Draft | null {
+    const own = this.#handlers.get(thread);
+    if (own === undefined) return this.findCause();
+    const { cause, hasRequest } = this.#turn;
+    if (!hasRequest || cause === null || cause === own) return own;
+    // Another request has woken it. It may have waited for that one's lock, or be a worker that was started late.
+    this.#handlers.set(thread, null);
+    return null;
+  }
+
+  findCause(): Draft | null {
+    const turn = this.#turn;
+    if (turn.cause === "timer") turn.cause = this.#log.createDraft();
+    return turn.cause;
+  }
+
+  #isReply(id: number): boolean {
+    const message = this.#log.run.messages.get(id);
+    return message !== undefined && (bodyField(message, "in_reply_to") ?? null) !== null;
+  }
+}
+
+function createTurn(hasInput: boolean, cause: Cause): Turn {
+  return { hasInput, cause, hasTimer: false, hasRequest: false, hasSent: false };
+}

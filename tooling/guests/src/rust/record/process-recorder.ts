@@ -1,0 +1,121 @@
+/** Sorts the basic blocks of a Rust process into executions. A block stands for the statements at its start. */
+import { getOrAdd, type SendEvent } from "@gossip-glomers/history";
+import {
+  covers,
+  createSendStatement,
+  type Draft,
+  type DraftLine,
+  MAIN_GOROUTINE,
+  type Statement,
+} from "../../record/drafts.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+import type { ProcessObserver } from "../../record/recorder.ts";
+import { Attribution } from "./attribution.ts";
+import { findCall, type Stack } from "./frames.ts";
+import type { StatementTable } from "./statements.ts";
+
+/** The lines of Go's main goroutine may count as plumbing, so no thread gets its number. */
+const FIRST_THREAD = MAIN_GOROUTINE + 1;
+
+/** Where a thread stood when it was last seen in a compiled function, into which others may be inlined. */
+interface Position {
+  readonly statements: readonly Statement[];
+  readonly draft: Draft | null;
+}
+
+interface Thread {
+  readonly positions: Map<string | undefined, Position>;
+  hasLines: boolean;
+}
+
+export class ProcessRecorder implements ProcessObserver {
+  latestDraft: Draft | undefined;
+  readonly attribution: Attribution;
+  readonly #log: ProcessLog;
+  readonly #table: StatementTable;
+  readonly #threads = new Map<number, Thread>();
+  #initialization: Draft | undefined;
+  /** The latest write to stdout. The message is sent once its line is complete. */
+  #write: { readonly draft: Draft | null; readonly thread: number } | undefined;
+
+  constructor(log: ProcessLog, table: StatementTable) {
+    this.attribution = new Attribution(log);
+    this.#log = log;
+    this.#table = table;
+  }
+
+  /** @param frames - those of the block's address */
+  addBlock(id: number, frames: Stack): void {
+    const thread = getOrAdd(this.#threads, id, () => ({ positions: new Map(), hasLines: false }));
+    const draft = this.attribution.find(id);
+    const statements = this.#table.list(frames);
+    const compiledFunction = frames.at(-1)?.name;
+    const previous = thread.positions.get(compiledFunction);
+    thread.positions.set(compiledFunction, { statements, draft });
+    thread.hasLines = true;
+    this.latestDraft = draft ?? undefined;
+    if (draft === null) return;
+    // A call is listed once, and not again for each of its blocks, or when it returns.
+    let start = statements.findIndex((statement, depth) => statement !== previous?.statements[depth]);
+    if (start === -1 && previous?.draft === draft) return;
+    if (start === -1) start = statements.length - 1;
+    for (const statement of statements.slice(start)) this.#addLine(draft, statement, id);
+  }
+
+  /** Adds the line at which a thread stops, if no block has begun with it. */
+  noteStop(id: number, stack: Stack): void {
+    const source = findCall(stack)?.source;
+    const statement = source && this.#table.list(stack).findLast((candidate) => covers(candidate, source));
+    if (statement === undefined) return;
+    const positions = [...(this.#threads.get(id)?.positions.values() ?? [])];
+    if (positions.some(({ statements }) => statements.includes(statement))) return;
+    const draft = this.attribution.find(id);
+    if (draft !== null) this.#addLine(draft, statement, id);
+  }
+
+  noteWrite(thread: number): void {
+    // A thread without lines only writes for others, as that of tokio's stdout does.
+    const isWriter = this.#threads.get(thread)?.hasLines !== true;
+    const draft = isWriter ? this.attribution.findCause() : this.attribution.find(thread);
+    this.#write = { draft, thread };
+  }
+
+  noteSend(message: SendEvent): void {
+    if (this.#write === undefined) return;
+    const { draft, thread } = this.#write;
+    this.attribution.noteSend(draft);
+    const line = draft && this.#findSender(draft, thread, message);
+    if (line) this.#log.noteSend(line, message);
+  }
+
+  /** A listing that breaks off would look like a handler that has returned early. */
+  endPause(thread: number): void {
+    const draft = this.attribution.endPause(thread);
+    if (draft === null) return;
+    const others = draft.lines.filter((line) => line.thread !== FIRST_THREAD + thread);
+    draft.lines.splice(0, Infinity, ...others);
+  }
+
+  /** A message without a line of its own follows the last line that has run before it was written. */
+  #findSender(draft: Draft, thread: number, { source }: SendEvent): DraftLine | undefined {
+    const { lines } = draft;
+    if (source === undefined)
+      return lines.findLast(({ statement }) => this.#isWork(statement)) ?? lines.at(-1);
+    const listed = lines.findLast(({ statement }) => covers(statement, source));
+    return listed ?? this.#log.addLine(draft, createSendStatement(source), FIRST_THREAD + thread);
+  }
+
+  #isWork(statement: Statement): boolean {
+    return statement.role === "normal" && !this.#log.run.plumbing.has(statement);
+  }
+
+  #addLine(draft: Draft, statement: Statement, thread: number): void {
+    if (draft.type === "init") this.#initialization = draft;
+    // A statement that runs both for `init` and for other messages only reads, dispatches or answers them.
+    if (!draft.isSetup && draft.message !== null && this.#initialization?.counts.has(statement))
+      this.#log.run.plumbing.add(statement);
+    // No hook tells that a handler has returned.
+    draft.running.add(thread);
+    this.#log.addLine(draft, statement, FIRST_THREAD + thread);
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * Finds the author's statements that an address is executing. The compiler also gives lines to code that no statement
+ * stands for: the entry of a function, the switches of an `async` block, the drops at the end of a scope, and the test
+ * of a pattern that may not match.
+ */
+import { getOrAdd, type LineAction, type SourceFile, type SourceLine } from "@gossip-glomers/history";
+import { type Statement, toLineKey } from "../../record/drafts.ts";
+import type { Place, Stack } from "./frames.ts";
+import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
+
+/** We never know whether a condition held or a loop had a pass, so no line is a `guard`, a `check` or a `loop`. */
+const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
+  [/^(return|continue|break)\b/, "jump"],
+  [/^('\w+: )?(for|while|loop)\b/, "pass"],
+];
+
+const LOGGING = /^(eprint(ln)?|dbg|(\w+::)?(trace|debug|info|warn))!/;
+
+/** The keywords that begin a declaration. A derived or default implementation has the lines of its type. */
+const TYPE_KEYWORDS = ["struct", "enum"];
+
+/** There is one for all processes of a program. */
+export class StatementTable {
+  readonly #trees = new Map<SourceFile, readonly TokenTree[]>();
+  readonly #byPlace = new Map<Place, Statement | null>();
+  readonly #byLine = new Map<string, Statement>();
+
+  /** Lists them outermost first: a call comes before the lines of the function that it has called. */
+  list(stack: Stack): Statement[] {
+    return stack.flatMap(({ place }) => (place && this.#find(place)) ?? []).reverse();
+  }
+
+  #find(place: Place): Statement | null {
+    return getOrAdd(this.#byPlace, place, () => {
+      const { file, offset, source, isInLibrary } = place;
+      const trees = getOrAdd(this.#trees, file, () => parseTokenTrees(file.text));
+      if (isInLibrary || !isInStatement(trees, offset)) return null;
+      return getOrAdd(this.#byLine, toLineKey(source), () => createStatement(source));
+    });
+  }
+}
+
+function createStatement({ file, line, text }: SourceLine): Statement {
+  const action = ACTIONS.find(([pattern]) => pattern.test(text))?.[1] ?? "compute";
+  const role = LOGGING.test(text) ? "minor" : "normal";
+  return { file, line, lastLine: line, role, action, reads: [], writes: [], declares: [] };
+}
+
+export function isInStatement(trees: readonly TokenTree[], offset: number): boolean {
+  const index = trees.findIndex(({ start, end }) => start <= offset && offset < end);
+  const tree = trees[index];
+  // No token is there if the offset is that of a closing bracket, or of the indentation before a function.
+  if (tree === undefined || isOneOf(tree, ";", ",", "async")) return false;
+  if (isInDeclaration(trees, index) || isInPattern(trees, index)) return false;
+  return tree.kind !== "group" || offset === tree.start || isInStatement(tree.trees, offset);
+}
+
+/** Whether the tree belongs to a type, or to the signature of a function. */
+function isInDeclaration(trees: readonly TokenTree[], index: number): boolean {
+  const isEnd = (tree: TokenTree): boolean => isOneOf(tree, "{", ";");
+  const start = trees.slice(0, index).findLastIndex(isEnd) + 1;
+  const length = trees.slice(start).findIndex(isEnd);
+  const head = trees.slice(start, length === -1 ? undefined : start + length);
+  if (head.some((tree) => isOneOf(tree, ...TYPE_KEYWORDS))) return true;
+  const isFunction = head.some((tree, at) => isOneOf(tree, "fn") && head[at + 1]?.kind === "name");
+  return isFunction && !isOneOf(trees[index], "{");
+}
+
+/** Whether the tree stands before the `=>` of an arm, and not in its guard. */
+function isInPattern(trees: readonly TokenTree[], index: number): boolean {
+  const isBody = isOneOf(trees[index], "{") && isOneOf(trees[index - 1], "=>");
+  const next = trees.slice(index).find((tree) => isOneOf(tree, "=>", ",", ";"));
+  const previous = trees.slice(0, index).findLast((tree) => isOneOf(tree, "=>", ",", "if"));
+  return !isBody && isOneOf(next, "=>") && !isOneOf(previous, "if");
+}

@@ -1,0 +1,21 @@
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { createProject } from "../files/project.fixture.ts";
+import { findOwnersWrapper } from "./wrapper.ts";
+
+const configure = (wrapper: string): string => `[build]\nrustc-workspace-wrapper = "${wrapper}"`;
+
+it("takes the owner's wrapper from a variable, the nearest configuration or Cargo's home, in this order", () => {
+  const root = createProject({
+    "home/config.toml": configure("from-home"),
+    "project/.cargo/config.toml": configure("tools/wrap"),
+    "project/member/.cargo/config.toml": "[build]\njobs = 1",
+  });
+  const member = join(root, "project/member");
+  const env = { CARGO_HOME: join(root, "home") };
+  expect(findOwnersWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "named" })).toBe("named");
+  expect(findOwnersWrapper(member, { ...env, RUSTC_WORKSPACE_WRAPPER: "" })).toBe("");
+  expect(findOwnersWrapper(member, env)).toBe(join(root, "project/tools/wrap"));
+  expect(findOwnersWrapper(root, env)).toBe("from-home");
+  expect(findOwnersWrapper(root, { CARGO_HOME: root })).toBe("");
+});
