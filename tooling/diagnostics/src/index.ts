@@ -27,7 +27,6 @@ export {
 export { getTraits, isStormFinding } from "./finding/traits.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
-export { abbreviateMiddle, abbreviateToDifference } from "./model/abbreviate.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
 export {
@@ -55,6 +54,7 @@ export { explainStorm } from "./triage/explain-storm.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
+export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";

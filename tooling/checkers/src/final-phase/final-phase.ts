@@ -27,7 +27,13 @@ import { isAskedAgain, isOnlySlow } from "./asking-again.ts";
 /** A key that an answer lacks, although the node must have it. */
 export type Omission =
   | { readonly kind: "lost-commit"; readonly key: Datum }
-  | { readonly kind: "unread-write"; readonly key: Datum; readonly write: CompletedCall };
+  | {
+      readonly kind: "unread-write";
+      readonly key: Datum;
+      readonly write: CompletedCall;
+      /** The earlier write whose value the read returned in its place. */
+      readonly overwritten?: CompletedCall;
+    };
 
 /** Two nodes' final reads of one key that differ, each with the write that it returned, if any. */
 export interface Divergence {

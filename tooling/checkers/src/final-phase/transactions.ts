@@ -29,7 +29,8 @@ export function inspectFinalReads(
       // Any other value is from a write of unknown outcome, which may have taken effect last.
       const isOutdated = (element: Datum) => due.some((write) => isSameDatum(write.value, element));
       if (latest !== undefined && elementsOf(value).every(isOutdated)) {
-        return { kind: "unread-write", key, write: latest.call };
+        const overwritten = due.findLast((write) => isSameDatum(write.value, value))?.call;
+        return { kind: "unread-write", key, write: latest.call, ...(overwritten && { overwritten }) };
       }
     }
     return undefined;

@@ -33,7 +33,7 @@ import {
 } from "../evidence/service-calls.ts";
 import { mayConcernKey } from "../evidence/service-keys.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { bodyValue, phrase } from "../wording/phrase.ts";
 import { explainStaleServiceRead } from "./service-reads.ts";
 
 /** Maelstrom's error code for a cas that found another value. */
@@ -74,7 +74,7 @@ function explainUndoneCas(run: Run, calls: readonly ServiceCall[]): Cause | unde
         phrase("write-undid-cas", { ...overwrite, from: bodyValue(first.from), to: bodyValue(first.value) }),
       ],
       cited: [first.reply, second.reply, write.request],
-      effect: describeEffect(write, write.previousUpdate),
+      endsInOverwrite: true,
     };
   }
   return undefined;
@@ -103,27 +103,20 @@ function describeOverwrite(update: ServiceCall, overwritten: ServiceCall): Cause
   if (wasOvertaken(update, overwritten))
     return { facts: [phrase("writes-reordered", params)], cited: [overwritten.request, request] };
 
-  const effect = describeEffect(update, overwritten);
   if (lastRead === undefined) {
     const blindWrite = phrase("overwrote-value", { ...params, isBlind: true });
-    return { facts: [blindWrite], cited: [overwritten.request, request], effect };
+    return { facts: [blindWrite], cited: [overwritten.request, request], endsInOverwrite: true };
   }
   const isUnchangedSinceRead = lastRead.previousUpdate === overwritten;
   const fact = isUnchangedSinceRead
     ? phrase("overwrote-value", { ...params, isBlind: false })
     : phrase("overwrote-newer-value", { ...params, read: bodyValue(lastRead.value) });
-  return { facts: [fact], cited: [overwritten.request, lastRead.reply, request], effect };
+  return { facts: [fact], cited: [overwritten.request, lastRead.reply, request], endsInOverwrite: true };
 }
 
 /** Whether the overwritten update was sent later, but arrived first. Message ids grow in the order of sending. */
 function wasOvertaken(update: ServiceCall, overwritten: ServiceCall): boolean {
   return overwritten.request.id > update.request.id;
-}
-
-/** The step of an overwrite says what was lost, because the body of the write does not show it. */
-function describeEffect(update: ServiceCall, overwritten: ServiceCall): Phrase {
-  const { node, by, value, lost } = getOverwriteParams(update, overwritten);
-  return phrase("step-overwrites", { node, by, value, lost });
 }
 
 function getOverwriteParams(update: ServiceCall, overwritten: ServiceCall) {
@@ -177,7 +170,7 @@ export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | 
   return {
     facts: [fact],
     cited: [overwritten.request, input, request],
-    effect: describeEffect(update, overwritten),
+    endsInOverwrite: true,
     advice: phrase("advice-relayed-value-is-old"),
   };
 }

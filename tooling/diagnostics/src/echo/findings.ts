@@ -1,4 +1,5 @@
 /** Explains echoes with the wrong text, and echo requests that a node refused. */
+
 import { type CompletedCall, type EchoAnalysis, echoOf } from "@gossip-glomers/checkers";
 import { bodyField, exchangeOf, printExactJson, type Run } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
@@ -6,6 +7,7 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
+import { focusStep } from "../steps/focus.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { historyValue, type Operand, phrase } from "../wording/phrase.ts";
 
@@ -27,7 +29,7 @@ function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
   const wrongReply = replyStep(run, completion, { isWrong: true, isGuilty: true });
   return buildCase({
     headline: phrase("echo-mismatch", { node, text: historyValue(invocation.value), echo }),
-    steps: [requestStep(run, completion), { ...wrongReply, phrase: phrase("step-echoes", { node, echo }) }],
+    steps: [requestStep(run, completion), focusStep(run, wrongReply, { on: "echo" })],
     ...locateCall(run, call),
   });
 }

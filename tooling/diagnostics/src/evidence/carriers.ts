@@ -12,6 +12,7 @@ import {
   isExactRecord,
   isRecord,
   isVector,
+  printEdn,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { ENVELOPE_FIELDS } from "./message-body.ts";
@@ -47,4 +48,11 @@ function listTokens(json: ExactJson | undefined): readonly string[] {
 /** A name such as "log-9" also stands for its number. */
 function isTokenOf(token: string, scalar: string): boolean {
   return token === scalar || /^[a-z]{2,}[-_:/]?(\d+)$/i.exec(token)?.[1] === scalar;
+}
+
+/** The numbers inside an element that should have been a number: 5 for `"5"`, and 1 and 2 for `[1, 2]`. */
+export function listEmbeddedNumbers(element: Datum): readonly number[] {
+  if (typeof element === "string") return [Number(element)];
+  if (typeof element !== "object") return [];
+  return (printEdn(element).match(/-?\b\d+/g) ?? []).map(Number);
 }

@@ -17,3 +17,8 @@ const indexInvocationsByCompletion = perRun(
 export function findInvocation(run: Run, operation: Operation): Operation {
   return indexInvocationsByCompletion(run).get(operation.index) ?? operation;
 }
+
+/** A history without a trace has no clients, so this names the process instead. */
+export function nameClient(run: Run, { index, process }: Operation): string {
+  return run.operationEvents.get(index)?.client ?? `process ${process}`;
+}

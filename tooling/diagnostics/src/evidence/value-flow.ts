@@ -129,6 +129,11 @@ export class ValueFlow {
     return isBetweenNodes(message) && this.#getCarrierTypes().has(typeOf(message));
   }
 
+  /** Whether a message carries a value, and none of its type has several. It then has no room for another. */
+  isForOneValue(message: SendEvent): boolean {
+    return this.carriedBy(message).length === 1 && this.#getCarrierTypes().get(typeOf(message)) === 1;
+  }
+
   /** Every delivery to a node, in order, including those without values. */
   receiptsAt(node: string): readonly Receipt[] {
     return getOrAdd(this.#receiptsByNode, node, () =>
@@ -265,13 +270,16 @@ export class ValueFlow {
     return [...found];
   }
 
-  #findCarrierTypes(): ReadonlySet<string> {
+  /** Maps each type that carries values to the most that one message has. Counting stops at two. */
+  #findCarrierTypes(): ReadonlyMap<string, number> {
     // Messages without a type cannot be told apart, so all of them count as carriers. `typeOf` returns
     // the empty string for them.
-    const types = new Set([""]);
+    const types = new Map([["", 0]]);
     for (const message of this.run.messages.values()) {
-      if (!isBetweenNodes(message) || types.has(typeOf(message))) continue;
-      if (this.carriedBy(message).length > 0) types.add(typeOf(message));
+      const most = types.get(typeOf(message)) ?? 0;
+      if (!isBetweenNodes(message) || most > 1) continue;
+      const { length } = this.carriedBy(message);
+      if (length > most) types.set(typeOf(message), length);
     }
     return types;
   }

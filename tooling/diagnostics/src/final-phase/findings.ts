@@ -5,25 +5,19 @@ import {
   type Divergence,
   type FinalPhaseAnalysis,
   formatValue,
+  identityOf,
   isAskedAgain,
   type OpenQuestion,
 } from "@gossip-glomers/checkers";
-import {
-  type Datum,
-  exchangeOf,
-  type Operation,
-  type Run,
-  type SendEvent,
-  typeOf,
-} from "@gossip-glomers/history";
+import { type Datum, exchangeOf, type Operation, type Run, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
+import { listAcknowledged } from "../evidence/log-exchanges.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Step } from "../finding/story.ts";
-import { listAcknowledged } from "../kafka/exchanges.ts";
-import { messageStep, replyStep, requestStep, type StepOverrides } from "../steps/steps.ts";
-import { excerptBody } from "../wording/body-excerpt.ts";
+import { type Focus, focusStep } from "../steps/focus.ts";
+import { messageStep, replyStep, requestStep, type StepMarks } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -53,15 +47,12 @@ export function explainFinalPhase(run: Run, analysis: FinalPhaseAnalysis): reado
 function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const { node, first, last, attemptCount, omission } = question;
   const duration = last.completion.time - first.invocation.time;
-  const describe = (
-    headline: HeadlinePhrase,
-    earlier: readonly Step[],
-    wrong: StepOverrides = {},
-  ): FindingCase => {
-    const steps = [...earlier, ...listCallSteps(run, last, { ...wrong, isWrong: true })];
+  const repeated = phrase("final-question-repeated", { attemptCount, duration });
+  const describe = (headline: HeadlinePhrase, earlier: readonly Step[], focus?: Focus): FindingCase => {
+    const steps = [...earlier, ...listCallSteps(run, last, focus, { isWrong: true })];
     return {
       headline,
-      because: [phrase("final-question-repeated", { attemptCount, duration })],
+      because: [repeated],
       steps,
       at: last.completion.time,
       node,
@@ -74,17 +65,27 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   }
   const key = formatValue(omission.key);
   if (omission.kind === "unread-write") {
-    const writer = findNode(run, omission.write);
-    const headline = phrase("final-write-unread", { node, key, writer });
-    return describe(headline, listCallSteps(run, omission.write), describeRead(run, last, key, null));
+    const { write, overwritten } = omission;
+    const headline = phrase("final-write-unread", { node, key, writer: findNode(run, write) });
+    const writes = overwritten === undefined ? [write] : [overwritten, write];
+    const writeSteps = writes.flatMap((call) => listCallSteps(run, call));
+    const unread = describe(headline, writeSteps, focusOnKey(omission.key));
+    if (overwritten === undefined) return unread;
+    const stale = phrase("final-overwrite-unread", { node, writer: findNode(run, overwritten) });
+    return { ...unread, because: [stale, repeated] };
   }
   const logKey = String(omission.key);
   const commit = listAcknowledged(run, "commit_offsets", logKey).findLast(
     (exchange) => exchange.node === node && exchange.reply.at <= first.invocation.time,
   );
-  const commitSteps = commit ? [quoteRequest(run, commit.request), messageStep(run, commit.reply)] : [];
-  const listsNothing = phrase("step-lists-offset", { node, key: logKey, offset: null });
-  return describe(phrase("final-commit-unlisted", { node, key }), commitSteps, { phrase: listsNothing });
+  // A commit is no operation of its own, so its default step would not say which offsets it has.
+  const commitSteps = commit
+    ? [focusStep(run, messageStep(run, commit.request), { on: "body" }), messageStep(run, commit.reply)]
+    : [];
+  return describe(phrase("final-commit-unlisted", { node, key }), commitSteps, {
+    on: "listed-offset",
+    key: logKey,
+  });
 }
 
 function nameRequest(run: Run, invocation: Operation): string {
@@ -92,24 +93,12 @@ function nameRequest(run: Run, invocation: Operation): string {
   return isAskedAgain(invocation) && request !== undefined ? typeOf(request) : invocation.f;
 }
 
-/** A commit is no operation of its own, so its default step would not say which offsets it has. */
-function quoteRequest(run: Run, request: SendEvent): Step {
-  const quoted = phrase("step-sends-body", {
-    from: request.src,
-    to: request.dest,
-    body: excerptBody(request),
-  });
-  return messageStep(run, request, { phrase: quoted });
-}
-
 function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
   const [first, second] = reads;
   const writes = [first.write, second.write].filter((call) => call !== undefined);
   const steps = [
     ...writes.flatMap((write) => listCallSteps(run, write)),
-    ...reads.flatMap((read) =>
-      listCallSteps(run, read, describeRead(run, read, formatValue(key), read.value)),
-    ),
+    ...reads.flatMap((read) => listCallSteps(run, read, focusOnKey(key))),
   ];
   return {
     headline: phrase("txn-replicas-diverge", {
@@ -142,19 +131,12 @@ function explainStaleSource(run: Run, reads: readonly CompletedCall[]): readonly
   return undefined;
 }
 
-/** A read of null completes with the value of its request, which the default step takes for a confirmation. */
-function describeRead(run: Run, read: CompletedCall, key: string, value: Datum): StepOverrides {
-  const { index, process } = read.completion;
-  const parties = {
-    node: findNode(run, read),
-    client: run.operationEvents.get(index)?.client ?? `process ${process}`,
-  };
-  const reads = [{ key, result: toReadResult(value) }];
-  return { phrase: phrase("step-txn-returns", { ...parties, hasWrites: false, reads }) };
+function focusOnKey(key: Datum): Focus {
+  return { on: "keys", keys: new Set([identityOf(key)]) };
 }
 
-function listCallSteps(run: Run, call: CompletedCall, reply: StepOverrides = {}): readonly Step[] {
-  return [requestStep(run, call.invocation), replyStep(run, call.completion, reply)];
+function listCallSteps(run: Run, call: CompletedCall, focus?: Focus, marks?: StepMarks): readonly Step[] {
+  return [requestStep(run, call.invocation), focusStep(run, replyStep(run, call.completion, marks), focus)];
 }
 
 function findNode(run: Run, { completion }: CompletedCall): string {

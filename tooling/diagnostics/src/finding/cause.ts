@@ -27,8 +27,8 @@ interface StatedCause {
 export interface Cause extends StatedCause {
   /** The messages that show the facts. They become steps, and the last is marked as the root cause. */
   readonly cited?: readonly SendEvent[];
-  /** Words the step of the last cited message, if its body does not show what it did. */
-  readonly effect?: Phrase | undefined;
+  /** Whether the last cited message overwrote a value. Its step then says which, because its body does not. */
+  readonly endsInOverwrite?: boolean | undefined;
   /** Whether the mistake is inside a node, so that no message is the root cause. */
   readonly isInternal?: boolean;
   /** Whether the last cited message is marked for what its receiver then failed to do. */
@@ -46,7 +46,7 @@ export function joinCauses(first: Cause, second: Cause): Cause {
   return {
     facts: [...first.facts, ...second.facts],
     cited: [...(first.cited ?? []), ...cited],
-    effect: cited.length > 0 ? second.effect : first.effect,
+    endsInOverwrite: (cited.length > 0 ? second : first).endsInOverwrite,
     signature: first.signature,
     lines: [...(first.lines ?? []), ...(second.lines ?? [])],
   };

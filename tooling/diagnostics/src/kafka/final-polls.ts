@@ -7,11 +7,11 @@
 import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
+import { nameReplier } from "../steps/describe-record.ts";
+import { recordParams } from "../steps/log-records.ts";
 import { phrase } from "../wording/phrase.ts";
-import { nameReplier } from "./log-steps.ts";
 import { explainOmission } from "./missing-records.ts";
 import { buildRecordCase } from "./record-case.ts";
-import { recordParams } from "./records.ts";
 
 export function explainUnseenAtEnd({ log, unseenAtEnd, isByDefinition }: KafkaAnalysis): readonly Finding[] {
   const cases = unseenAtEnd.map((logCase) => () => buildUnseenCase(log, logCase));

@@ -16,6 +16,7 @@ import type { Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
+import { wasPolled } from "../steps/log-records.ts";
 import { explainUnseenAtEnd } from "./final-polls.ts";
 import { explainInventedCommits } from "./invented-commits.ts";
 import { explainHugeOffsets, explainMaelstromFailure } from "./maelstrom-failures.ts";
@@ -34,7 +35,6 @@ import {
   explainPrecommittedRead,
 } from "./ordering.ts";
 import { findPollPattern } from "./poll-patterns.ts";
-import { wasPolled } from "./records.ts";
 import { explainAllowedJumps, explainBlindSpot } from "./unchecked.ts";
 
 /** Each explanation searches the trace, and nobody reads more than these. Further cases are only counted. */

@@ -1,12 +1,13 @@
 /** Explains a listed offset that no client has committed. */
+
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
+import { groupExchangesByKey } from "../evidence/log-exchanges.ts";
 import type { Finding } from "../finding/finding.ts";
+import { focusStep } from "../steps/focus.ts";
 import { messageStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
-import { groupExchangesByKey } from "./exchanges.ts";
-import { keyParam } from "./records.ts";
 
 export function explainInventedCommits({
   log,
@@ -24,10 +25,9 @@ export function explainInventedCommits({
       advice: phrase("advice-list-what-was-committed"),
       steps: [
         ...context.map((message) => messageStep(run, message)),
-        messageStep(run, reply, {
-          phrase: phrase("step-lists-offset", { node: reply.src, key: keyParam(key), offset }),
-          isWrong: true,
-          isGuilty: true,
+        focusStep(run, messageStep(run, reply, { isWrong: true, isGuilty: true }), {
+          on: "listed-offset",
+          key,
         }),
       ],
       at: reply.at,

@@ -8,18 +8,20 @@
  * only if it is below every commit that was requested before. No deadline is set for replicating a commit,
  * so another node's is expected only in the final phase, and only if it is old.
  */
+
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
-import type { Finding } from "../finding/finding.ts";
-import { messageStep } from "../steps/steps.ts";
-import { phrase } from "../wording/phrase.ts";
 import {
   type AcknowledgedExchange,
   groupExchangesByKey,
   listAcknowledged,
   listsLessThan,
-} from "./exchanges.ts";
+} from "../evidence/log-exchanges.ts";
+import type { Finding } from "../finding/finding.ts";
+import { focusStep } from "../steps/focus.ts";
+import { messageStep } from "../steps/steps.ts";
+import { phrase } from "../wording/phrase.ts";
 
 /** A final phase may begin at once, when a node that shares its commits periodically has yet to do so. */
 const MIN_FOREIGN_COMMIT_AGE_NS: Nanoseconds = 10e9;
@@ -90,8 +92,10 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
   const context = [commit.request, commit.reply, listing.request];
   const messages = [...context, reply].map(({ id }) => id);
   // The history does not have these offsets, so the default step cannot say them.
-  const lists = phrase("step-lists-offset", { node: reply.src, key, offset: listing.offset });
-  const wrong = { phrase: lists, isWrong: true, isGuilty: true };
+  const wrong = focusStep(run, messageStep(run, reply, { isWrong: true, isGuilty: true }), {
+    on: "listed-offset",
+    key,
+  });
   const params = { node, key, offset: commit.offset ?? 0 };
   const isOwn = commit.node === node;
   return buildCase({
@@ -99,7 +103,7 @@ function buildLostCommitCase(run: Run, { commit, listing }: LostCommit): Finding
       ? phrase("commit-forgotten", params)
       : phrase("commit-unshared", { ...params, committer: commit.node }),
     advice: phrase(isOwn ? "advice-consumer-rereads" : "advice-share-commits"),
-    steps: [...context.map((message) => messageStep(run, message)), messageStep(run, reply, wrong)],
+    steps: [...context.map((message) => messageStep(run, message)), wrong],
     at: reply.at,
     node,
     operations: [],

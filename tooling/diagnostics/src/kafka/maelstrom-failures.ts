@@ -22,11 +22,11 @@ import {
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleInput } from "../causes/missed-write.ts";
 import type { Finding } from "../finding/finding.ts";
+import { nameReplier } from "../steps/describe-record.ts";
+import { keyParam, type LogRecord, recordParams } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";
-import { keyParam, type LogRecord, recordParams } from "./records.ts";
 
 interface FailureReport {
   readonly severity: Finding["severity"];

@@ -20,14 +20,21 @@ import {
 import { getOrAdd, isExactList, type Nanoseconds, type Operation, type Run } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
+import { findPoll, listAcknowledged, listPolls, readOffset } from "../evidence/log-exchanges.ts";
+import { nameClient } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
+import { nameReplier } from "../steps/describe-record.ts";
+import {
+  findSentRecord,
+  type LogRecord,
+  recordParams,
+  type SentRecord,
+  wasPolled,
+} from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { findPoll, listAcknowledged, listPolls, readOffset } from "./exchanges.ts";
-import { nameClient, nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";
-import { findSentRecord, type LogRecord, recordParams, type SentRecord, wasPolled } from "./records.ts";
 
 /** A record that was sent. An acknowledged send in Jepsen's histories need not have an offset. */
 interface DueRecord extends Omit<SentRecord, "offset"> {
@@ -110,7 +117,10 @@ export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): 
   const poll = omittingPoll ?? record.skippingPoll ?? (hasTrace ? undefined : record.laterPoll);
   if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
 
-  const skipped = phrase("record-skipped", { ...recordParams(record), client: nameClient(analysis, poll) });
+  const skipped = phrase("record-skipped", {
+    ...recordParams(record),
+    client: nameClient(analysis.run, poll),
+  });
   const anomaly = {
     record,
     operations: [record.send, poll],

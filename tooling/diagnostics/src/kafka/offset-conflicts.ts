@@ -12,10 +12,16 @@ import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { explainLostUpdate } from "../causes/service-updates.ts";
 import { findHandling } from "../evidence/handling.ts";
 import type { Cause } from "../finding/cause.ts";
+import { nameReplier } from "../steps/describe-record.ts";
+import {
+  findSentRecord,
+  keyParam,
+  type LogRecord,
+  recordParams,
+  type SentRecord,
+} from "../steps/log-records.ts";
 import { phrase } from "../wording/phrase.ts";
-import { nameReplier } from "./log-steps.ts";
 import { buildRecordCase } from "./record-case.ts";
-import { findSentRecord, keyParam, type LogRecord, recordParams, type SentRecord } from "./records.ts";
 
 /** A poll that returned a record at an offset. */
 interface Observation {

@@ -6,14 +6,15 @@
 import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { findPoll, readOffset } from "../evidence/log-exchanges.ts";
+import { nameClient } from "../evidence/operations.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
+import { nameReplier } from "../steps/describe-record.ts";
+import { keyParam, type LogRecord, recordParams, valueParam } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { findPoll, readOffset } from "./exchanges.ts";
-import { nameClient, nameReplier } from "./log-steps.ts";
 import { buildRecordCase, labelRecord } from "./record-case.ts";
-import { keyParam, type LogRecord, recordParams, valueParam } from "./records.ts";
 
 /** Stands for the record in an anomaly that concerns no single one. */
 const WHOLE_RUN: LogRecord = { key: null, value: null };
@@ -26,7 +27,7 @@ export function explainNonmonotonicPoll(analysis: LogAnalysis, logCase: LogCase)
   const { key, values, operations } = logCase;
   const [previousValue = null, value = null] = values;
   const poll = operations.at(-1);
-  const client = poll === undefined ? "a client" : nameClient(analysis, poll);
+  const client = poll === undefined ? "a client" : nameClient(analysis.run, poll);
   const params = { ...recordParams({ key, value }), client };
   const headline = isRepetition(logCase)
     ? phrase("record-polled-again", params)

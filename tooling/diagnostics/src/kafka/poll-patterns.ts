@@ -11,11 +11,10 @@
  * A pattern must hold without exception, because it replaces all other findings. To add one, write a function
  * that returns its case, and call it in `findPollPattern`.
  */
+
 import { bodyField, groupBy, isExactList, type Run } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
-import { messageStep } from "../steps/steps.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import {
   type AcknowledgedExchange,
   type Exchange,
@@ -24,7 +23,10 @@ import {
   isDueAtSameNode,
   listAcknowledged,
   listPolls,
-} from "./exchanges.ts";
+} from "../evidence/log-exchanges.ts";
+import { focusStep } from "../steps/focus.ts";
+import { messageStep } from "../steps/steps.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 
 /** Fewer records or polls may fit a pattern by chance. */
 const MIN_EXAMPLES = 3;
@@ -101,7 +103,7 @@ function explainEmptyPolls(run: Run): FindingCase | undefined {
   // The final phase asks for a missing record a hundred times, which is still one example.
   if (last === undefined || Math.min(pollCount, recordCount) < MIN_EXAMPLES) return undefined;
 
-  return buildPatternCase(run, last, phrase("polled-nothing", { key: last.poll.key }), {
+  return buildPatternCase(run, last, 0, {
     headline: phrase("all-polls-empty"),
     facts: [phrase("polls-asked-for-acknowledged-records", { pollCount })],
   });
@@ -132,7 +134,7 @@ function explainSwappedPairs(
   const [first] = examples;
   if (first === undefined || countRecords(examples) < MIN_EXAMPLES) return undefined;
 
-  return buildPatternCase(run, first, quotePair(first), {
+  return buildPatternCase(run, first, findPairIndex(first), {
     headline: phrase("all-pairs-swapped"),
     facts: [describePair(first)],
     advice: phrase("advice-offset-comes-first"),
@@ -166,7 +168,7 @@ function explainShiftedOffsets(
   if (first === undefined || !isShiftedUniformly) return undefined;
   if (countRecords(examples) < MIN_EXAMPLES) return undefined;
 
-  return buildPatternCase(run, first, quotePair(first), {
+  return buildPatternCase(run, first, findPairIndex(first), {
     headline: phrase("all-offsets-shifted", { shift }),
     facts: [describePair(first)],
     advice: phrase("advice-count-offsets-alike"),
@@ -208,29 +210,24 @@ function describePair({ send, poll, offset, value }: PairExample): Phrase {
   });
 }
 
-function quotePair({ poll, offset, value }: PolledPair): Phrase {
-  return phrase("polled-pair", { key: poll.key, pair: bodyValue([offset, value]) });
+function findPairIndex({ poll, offset, value }: PolledPair): number {
+  return poll.pairs.findIndex((pair) => isExactList(pair) && pair[0] === offset && pair[1] === value);
 }
 
-/** @param content what the example's poll returned */
+/** @param index the pair of the example's poll to show */
 function buildPatternCase(
   run: Run,
   { send, poll }: Example,
-  content: Phrase,
+  index: number,
   pattern: Pick<CaseDraft, "headline" | "facts" | "advice">,
 ): FindingCase {
-  const pollReply = phrase("step-poll-reply", {
-    node: poll.reply.src,
-    client: poll.request.src,
-    fromOffset: poll.offset,
-    content,
-  });
+  const wrong = messageStep(run, poll.reply, { isWrong: true });
   return buildCase({
     ...pattern,
     steps: [
       messageStep(run, send.request),
       messageStep(run, send.reply),
-      messageStep(run, poll.reply, { phrase: pollReply, isWrong: true }),
+      focusStep(run, wrong, { on: "polled-pair", key: poll.key, index }),
     ],
     at: poll.reply.at,
   });

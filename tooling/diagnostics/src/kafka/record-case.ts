@@ -6,20 +6,20 @@ import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
+import { describeOperation, type RecordFocus } from "../steps/describe-record.ts";
+import { keyParam, type LogRecord, recordParams } from "../steps/log-records.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { describeOperation, type Focus } from "./log-steps.ts";
-import { keyParam, type LogRecord, recordParams } from "./records.ts";
 
 interface RecordAnomaly {
   readonly headline: HeadlinePhrase;
   /** Its value is null if the anomaly concerns a whole key, and its key too if it concerns the whole run. */
-  readonly record: Focus;
+  readonly record: RecordFocus;
   /** The operations that contradict each other. The last one reveals the anomaly, and is marked as wrong. */
   readonly operations: readonly Operation[];
   /** The operations whose steps are about another record. */
-  readonly focusOf?: ReadonlyMap<Operation, Focus>;
+  readonly focusOf?: ReadonlyMap<Operation, RecordFocus>;
   readonly cause?: CauseWithFaults | undefined;
   /** The default names the record. */
   readonly label?: Phrase;

@@ -27,7 +27,7 @@ import {
 } from "@gossip-glomers/history";
 import { findHandling, type Handling, nameHandler } from "../evidence/handling.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
-import type { StepOverrides } from "../steps/steps.ts";
+import type { StepMarks } from "../steps/steps.ts";
 import type { WitnessOperation } from "../steps/witness-steps.ts";
 import type { OperationSummary } from "../wording/phrases/linearizability.ts";
 
@@ -122,7 +122,7 @@ export function summarizeCall(
 /** An operation of unknown outcome has no reply to show. */
 export function describeCall(
   { outcome, invocation, end }: RegisterCall,
-  reply: StepOverrides = {},
+  reply: StepMarks = {},
 ): WitnessOperation {
   return { operation: outcome === "info" ? invocation : end, reply };
 }

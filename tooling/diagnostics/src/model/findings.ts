@@ -20,14 +20,20 @@ import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Quote } from "../finding/story.ts";
+import {
+  abbreviateOutcome,
+  describeCall,
+  describeCalls,
+  MAX_VALUE_CHARS,
+  nodeOf,
+} from "../steps/describe-call.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
+import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
-import { abbreviateMiddle, abbreviateToDifference } from "./abbreviate.ts";
 import { type DuplicatedCarrier, endIndex, endTime, findDuplicatedUpdate } from "./carriers.ts";
 import { buildLinearization } from "./linearization.ts";
-import { abbreviateOutcome, describeCall, describeCalls, MAX_VALUE_CHARS, nodeOf } from "./steps.ts";
 import { identifyViolation, identifyWrongCall } from "./symptom.ts";
 
 /** With more alternatives than this, a headline only says that the result is not among them. */
@@ -140,9 +146,9 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   if (refused !== undefined) because = describeRefusal(refused);
   const operations = failure === null ? calls : [failure, ...calls];
   const suspects: WitnessOperation[] = [];
-  if (duplicate !== null && !calls.includes(duplicate.call)) suspects.push(describeCall(run, duplicate.call));
-  if (failure !== null) suspects.push(describeCall(run, failure, { isGuilty: true }));
-  const shown = describeCalls(run, calls).toSpliced(1, 0, ...suspects);
+  if (duplicate !== null && !calls.includes(duplicate.call)) suspects.push(describeCall(duplicate.call));
+  if (failure !== null) suspects.push(describeCall(failure, { isGuilty: true }));
+  const shown = describeCalls(calls).toSpliced(1, 0, ...suspects);
   return {
     headline,
     because,
@@ -283,7 +289,7 @@ function explainViolation(run: Run, { message, calls }: ViolatedInvariant): Find
   const last = sorted.at(-1);
   return {
     headline: phrase("invariant-violated", { message }),
-    steps: listWitnessSteps(run, { operations: describeCalls(run, sorted) }),
+    steps: listWitnessSteps(run, { operations: describeCalls(sorted) }),
     operations: sorted.map(endIndex),
     ...(last !== undefined && { at: endTime(last) }),
   };

@@ -7,9 +7,9 @@ import type { DeadEnd, DescribedCall, DescribedOutcome } from "@gossip-glomers/c
 import type { Nanoseconds, Run } from "@gossip-glomers/history";
 import type { FaultRow, Linearization, OperationRow } from "../finding/model-evidence.ts";
 import { faultSteps } from "../steps/fault-steps.ts";
+import { abbreviateMiddle } from "../wording/abbreviate-middle.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
-import { abbreviateMiddle } from "./abbreviate.ts";
 
 /** A thousand rows with a large state each would dominate a page or `--json`. */
 const MAX_ROW_VALUE_CHARS = 160;

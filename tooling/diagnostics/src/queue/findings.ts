@@ -14,7 +14,7 @@ import { type Call, type Datum, groupBy, printEdn, type Run } from "@gossip-glom
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
-import { describeCall } from "../model/steps.ts";
+import { describeCall } from "../steps/describe-call.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -57,8 +57,8 @@ function buildQueueCase(
   wrong: Call,
   related: Call | undefined,
 ): FindingCase {
-  const operations = [describeCall(run, printCall(wrong), { isWrong: true })];
-  if (related !== undefined) operations.push(describeCall(run, printCall(related)));
+  const operations = [describeCall(printCall(wrong), { isWrong: true })];
+  if (related !== undefined) operations.push(describeCall(printCall(related)));
   return buildCase({
     headline,
     label: phrase("label-element", { value: abbreviate(value, MAX_ELEMENT_CHARS) }),

@@ -17,7 +17,7 @@ import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { bodyValue, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 
 type Mismatch = Pick<CaseDraft, "headline" | "facts" | "advice">;
 
@@ -35,12 +35,6 @@ function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
   const { request, reply } = unmatched;
   const { src, dest, body } = reply;
   const isMisaddressed = src !== request.dest || dest !== request.src;
-  const inReplyTo = bodyField(reply, "in_reply_to");
-  const replyPhrase = phrase("step-unmatched-reply", {
-    node: src,
-    to: dest === request.src ? null : dest,
-    inReplyTo: inReplyTo === undefined ? null : bodyValue(inReplyTo),
-  });
   const completion = [...run.operationEvents.values()].find(
     (event) => event.request === request.id && event.op.type !== "invoke",
   );
@@ -50,7 +44,7 @@ function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
     steps: listWitnessSteps(run, {
       messages: [request],
       symptom: reply,
-      describeMessage: (message) => (message === reply ? { phrase: replyPhrase } : undefined),
+      viewMessage: (message) => (message === reply ? { focus: { on: "in-reply-to", request } } : {}),
     }),
     at: reply.at,
     node: request.dest,

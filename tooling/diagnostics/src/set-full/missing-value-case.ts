@@ -4,6 +4,7 @@ import { abbreviate, type ElementTimeline, type SetRead } from "@gossip-glomers/
 import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
+import { listEmbeddedNumbers } from "../evidence/carriers.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import { stateCause } from "../finding/cause.ts";
@@ -16,7 +17,7 @@ import { type Absence, MAX_ELEMENT_CHARS } from "../wording/phrases/set-full.ts"
 import { findCause } from "./causes/find-cause.ts";
 import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
 import { buildMissingValueWitness, listSetOperations } from "./missing-value-witness.ts";
-import { listEmbeddedNumbers, type NodeReads } from "./node-reads.ts";
+import type { NodeReads } from "./node-reads.ts";
 
 /** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
 export function createMissingValueExplainer(

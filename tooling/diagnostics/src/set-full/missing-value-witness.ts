@@ -1,13 +1,12 @@
 /** The witness of a missing value: its add, the reads with and without it, and the route that it took. */
+
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
-import { type Datum, type Operation, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
-import { appendDeliveryOutcome } from "../steps/quoted-steps.ts";
+import type { Datum, Operation, Run, SendEvent } from "@gossip-glomers/history";
+import type { Focus } from "../steps/focus.ts";
 import { findMistakableReply } from "../steps/reused-ids.ts";
-import type { MessageWording, Witness, WitnessOperation } from "../steps/witness-steps.ts";
-import { historyValue, phrase } from "../wording/phrase.ts";
+import type { MessageView, Witness, WitnessOperation } from "../steps/witness-steps.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
 import type { MissingValue } from "./missing-value.ts";
-import { listEmbeddedNumbers } from "./node-reads.ts";
 
 /** In a larger cluster, a story shows only the route to the node that dropped the value. */
 const MAX_NODES_FOR_ALL_ROUTES = 7;
@@ -20,15 +19,14 @@ export function listSetOperations(
   { element, add, lastPresent }: ElementTimeline,
   readsWithout: readonly SetRead[],
 ): readonly WitnessOperation[] {
-  const params = getStepParams(run, add.invocation, element);
-  const { node } = params;
-  const addition = {
+  const node = findNode(run, add.invocation);
+  const addition: WitnessOperation = {
     operation: add.completion?.type === "ok" ? add.completion : add.invocation,
-    request: { phrase: phrase("step-gives-value", params), ...(node === null ? {} : { gives: [node] }) },
-    reply: { phrase: phrase("step-acknowledges", { node }) },
+    focus: { on: "element", element },
+    request: node === undefined ? {} : { gives: [node] },
   };
   // If the origin's own read were left out, the diagram would suggest that it still has the element.
-  const rank = ({ completion }: SetRead) => (getStepParams(run, completion, element).node === node ? 0 : 1);
+  const rank = ({ completion }: SetRead) => (findNode(run, completion) === node ? 0 : 1);
   const reads = readsWithout.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_READS_WITHOUT);
   if (lastPresent !== null) reads.push(lastPresent);
   return [addition, ...reads.map((read) => describeRead(run, read, element, read === lastPresent))];
@@ -55,8 +53,10 @@ export function buildMissingValueWitness(
     cause: { ...cause, cited },
     rootCause: cause.rootCause,
     messages: [...messages, ...listRoute(missing, cause.node), ...listContext(missing, cause, operations)],
-    describeMessage: (message) =>
-      message === omission ? describeOmission(missing, message) : describeCarrier(missing, message),
+    viewMessage: (message) =>
+      message === omission
+        ? { focus: { on: "spread", spread: missing.spread } }
+        : describeCarrier(missing, message),
   };
 }
 
@@ -84,54 +84,30 @@ function isReadAt({ readsAt }: MissingValue, node: string, id: number): boolean 
   return readsAt(node).some(({ request }) => request.id === id);
 }
 
-function describeRead(run: Run, read: SetRead, element: Datum, isPresent: boolean): WitnessOperation {
-  const params = getStepParams(run, read.completion, element);
-  const nodes = params.node === null ? [] : [params.node];
-  const found = isPresent ? "present" : classifyAbsence(read.values, element);
-  const marks = isPresent ? { gives: nodes } : { takes: nodes, isWrong: true };
-  const reply = { phrase: phrase("step-reads-value", { ...params, found }), ...marks };
-  return { operation: read.completion, request: null, reply };
+function describeRead(
+  run: Run,
+  { completion }: SetRead,
+  element: Datum,
+  isPresent: boolean,
+): WitnessOperation {
+  const node = findNode(run, completion);
+  const nodes = node === undefined ? [] : [node];
+  const reply = isPresent ? { gives: nodes } : { takes: nodes, isWrong: true };
+  return { operation: completion, focus: { on: "element", element }, request: null, reply };
 }
 
-function classifyAbsence(values: readonly Datum[], element: Datum): "missing" | "string" | "nested" {
-  if (typeof element !== "number") return "missing";
-  if (values.includes(String(element))) return "string";
-  const isNested = values.some(
-    (value) => typeof value === "object" && listEmbeddedNumbers(value).includes(element),
-  );
-  return isNested ? "nested" : "missing";
+function findNode(run: Run, { index }: Operation): string | undefined {
+  return run.operationEvents.get(index)?.node;
 }
 
-/** The node is null in a history without a trace. */
-function getStepParams(run: Run, { index, process }: Operation, element: Datum) {
-  const { client = `process ${process}`, node = null } = run.operationEvents.get(index) ?? {};
-  return { client, node, value: historyValue(element) };
-}
-
-/** `n1 tells n0`. A message that is not certain to carry the value is quoted instead. */
-function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: SendEvent) {
-  const { run } = flow;
-  if (!spread.isCertain || !spread.messages.includes(message)) return undefined;
-  const { id, src: from, dest: to } = message;
-  const isRepeat = spread.messages.some(
-    (earlier) =>
-      earlier.src === from &&
-      earlier.dest === to &&
-      flow.journal.arrivalPosition(earlier) < flow.journal.sendPosition(message),
-  );
-  const carries = phrase(isRepeat ? "step-carries-value-again" : "step-carries-value", { from, to });
-  const tells = appendDeliveryOutcome(run, id, carries);
-  if (!run.deliveries.has(id)) return { phrase: tells };
+/** A message that is not certain to carry the value is quoted instead. */
+function describeCarrier({ flow, spread, lackingNodes }: MissingValue, message: SendEvent): MessageView {
+  if (!spread.isCertain || !spread.messages.includes(message)) return {};
+  const focus: Focus = { on: "spread", spread };
+  if (!flow.run.deliveries.has(message.id)) return { focus };
+  const gives = [message.dest];
   // Why a node ignored a message may depend on the rest of its body.
-  return lackingNodes.includes(to) ? { gives: [to] } : { phrase: tells, gives: [to] };
-}
-
-function describeOmission({ flow, value }: MissingValue, message: SendEvent): MessageWording | undefined {
-  // The node may have meant to send the value. A JavaScript `Set`, for example, shows as `{}` in a quotation.
-  if (!flow.hasCarrierType(message)) return undefined;
-  const { id, src: from, dest: to } = message;
-  const omits = phrase("step-sends-without", { from, to, type: typeOf(message), value });
-  return { phrase: appendDeliveryOutcome(flow.run, id, omits) };
+  return lackingNodes.includes(message.dest) ? { gives } : { focus, gives };
 }
 
 /** The messages that brought the value from its origin to a node, the last one first. */

@@ -1,6 +1,6 @@
 /** Indexes the reads of a set by the node that answered them. */
 import { type ElementTimeline, type Identity, identityOf, type SetRead } from "@gossip-glomers/checkers";
-import { type Datum, groupBy, type Operation, printEdn, type Run } from "@gossip-glomers/history";
+import { groupBy, type Operation, type Run } from "@gossip-glomers/history";
 
 interface LastRead {
   readonly read: SetRead;
@@ -41,11 +41,4 @@ export class NodeReads {
       .filter(({ read, elements }) => read.invocation.index > known.index && !elements.has(identity))
       .map(({ read }) => read);
   }
-}
-
-/** The numbers inside an element that should have been a number: 5 for `"5"`, and 1 and 2 for `[1, 2]`. */
-export function listEmbeddedNumbers(element: Datum): readonly number[] {
-  if (typeof element === "string") return [Number(element)];
-  if (typeof element !== "object") return [];
-  return (printEdn(element).match(/-?\b\d+/g) ?? []).map(Number);
 }

@@ -6,11 +6,11 @@ import type { Identity, SetAnalysis, UnexpectedValue } from "@gossip-glomers/che
 import type { Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { listEmbeddedNumbers } from "../evidence/carriers.ts";
 import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { nodeValue, phrase } from "../wording/phrase.ts";
 import type { UnexpectedValueKind } from "../wording/phrases/set-full.ts";
-import { listEmbeddedNumbers } from "./node-reads.ts";
 
 /** The order of the findings: the gravest first. */
 const KINDS: readonly UnexpectedValueKind[] = [

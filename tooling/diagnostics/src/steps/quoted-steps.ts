@@ -37,7 +37,7 @@ export function quotedStep(
   const quoted =
     describeServiceMessage(run, message, key, written) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
-  return messageStep(run, message, { phrase: appendDeliveryOutcome(run, id, quoted) });
+  return { ...messageStep(run, message), phrase: appendDeliveryOutcome(run, id, quoted) };
 }
 
 /** Appends "but the message is lost" or "is late" to a step's phrase, unless the message was delivered. */

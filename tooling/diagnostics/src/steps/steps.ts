@@ -1,11 +1,11 @@
 /**
  * Turns events of a run into the steps of a story. This file has the basic ones: a client's request, its
- * reply, and a message between nodes. Each comes with a default phrase, which an explanation may override:
+ * reply, and a message between nodes. Each takes its words from what it cites, and the caller adds only marks:
  *
  *     const steps = [
  *       requestStep(run, add, { gives: ["n0"] }),
  *       messageStep(run, lostMessage, { isGuilty: true }),
- *       replyStep(run, read, { phrase: phrase("step-read-without", { node, value }), isWrong: true }),
+ *       focusStep(run, replyStep(run, read, { isWrong: true }), { on: "element", element: 5 }),
  *     ];
  *
  * List the most important steps first. `buildFindings` drops the surplus, adds context, and sorts them.
@@ -27,7 +27,7 @@ import {
   toName,
   typeOf,
 } from "@gossip-glomers/history";
-import { findInvocation } from "../evidence/operations.ts";
+import { findInvocation, nameClient } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
@@ -43,21 +43,21 @@ const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
   ASK_AGAIN,
 ]);
 
-type OverridableField = "phrase" | "gives" | "takes" | "isWrong" | "isGuilty";
+type Mark = "gives" | "takes" | "isWrong" | "isGuilty";
 
 /**
  * The other fields come from the run. They are forbidden, so that a spread cannot overwrite them by accident.
  */
-export type StepOverrides = Partial<Pick<Step, OverridableField>> & {
-  readonly [Field in Exclude<keyof Step, OverridableField>]?: never;
+export type StepMarks = Partial<Pick<Step, Mark>> & {
+  readonly [Field in Exclude<keyof Step, Mark>]?: never;
 };
 
 /** `c4 asks n0 to write 7`. Accepts the operation's invocation or its completion. */
-export function requestStep(run: Run, operation: Operation, overrides: StepOverrides = {}): Step {
+export function requestStep(run: Run, operation: Operation, marks: StepMarks = {}): Step {
   const invocation = findInvocation(run, operation);
   const event = run.operationEvents.get(operation.index);
   const node = event?.node;
-  const client = event?.client ?? `process ${operation.process}`;
+  const client = nameClient(run, operation);
   // A history without a trace names no nodes: `process 1 reads key 0` instead of `c1 asks n0 to read key 0`.
   const isThirdPerson = node === undefined;
   const request = describeRequest(invocation, isThirdPerson);
@@ -72,13 +72,13 @@ export function requestStep(run: Run, operation: Operation, overrides: StepOverr
     ...(node === undefined ? {} : { node }),
     operation: invocation.index,
     ...(event?.request === undefined ? {} : { message: event.request }),
-    ...overrides,
+    ...marks,
   };
 }
 
 /** `c4 writes 7`, for a view that shows the node in another way. */
 export function describeInvocation(run: Run, operation: Operation): Phrase {
-  const client = run.operationEvents.get(operation.index)?.client ?? `process ${operation.process}`;
+  const client = nameClient(run, operation);
   return phrase("step-invokes", { client, request: describeRequest(findInvocation(run, operation), true) });
 }
 
@@ -93,7 +93,7 @@ function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
 }
 
 /** `n0 answers 7`, or `n0 gives no answer`. */
-export function replyStep(run: Run, completion: Operation, overrides: StepOverrides = {}): Step {
+export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}): Step {
   const event = run.operationEvents.get(completion.index);
   // An operation may make several RPCs, such as a poll and its commit. If a later one failed, that is shown.
   const followUp = findFailedFollowUp(run, completion);
@@ -115,7 +115,7 @@ export function replyStep(run: Run, completion: Operation, overrides: StepOverri
     ...(node === undefined ? {} : { node }),
     operation: completion.index,
     ...(replyId === undefined ? {} : { message: replyId }),
-    ...overrides,
+    ...marks,
   };
 }
 
@@ -132,7 +132,7 @@ function describeSilence(node: string, followUp: SendEvent | undefined, isLate: 
 }
 
 /** An operation without a result, such as a write, completes with the value that it was invoked with. */
-export function isAcknowledgement(run: Run, completion: Operation): boolean {
+function isAcknowledgement(run: Run, completion: Operation): boolean {
   const { f, type, value } = completion;
   if (type !== "ok" || f === "read" || value === null) return false;
   // So does a transaction whose reads found nothing, but that is a result.
@@ -166,32 +166,32 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
 /**
  * `n0 sends n1 "gossip"`, and why it did not arrive. A client's message becomes the step of its operation.
  */
-export function messageStep(run: Run, messageOrId: SendEvent | number, overrides: StepOverrides = {}): Step {
+export function messageStep(run: Run, messageOrId: SendEvent | number, marks: StepMarks = {}): Step {
   const message = typeof messageOrId === "number" ? run.messages.get(messageOrId) : messageOrId;
   if (message === undefined) throw new Error(`messageStep: the run has no message ${messageOrId}`);
   const { id, src, dest, at } = message;
-  if (isClient(src) || isClient(dest)) return clientMessageStep(run, message, overrides);
+  if (isClient(src) || isClient(dest)) return clientMessageStep(run, message, marks);
 
   const type = bodyField(message, "type");
   const sends = phrase("step-sends", { from: src, to: dest, type: typeof type === "string" ? type : null });
   const common = { at, node: src, to: dest };
   const deliveredAt = run.deliveries.get(id);
   if (deliveredAt !== undefined) {
-    return { role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...overrides };
+    return { role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...marks };
   }
 
   // A message that was still in flight when the run ended was not dropped, and has no reason.
   const reason = run.drops.get(id)?.reason ?? null;
   const undelivered = phrase("step-undelivered", { step: sends, to: dest, reason });
-  return { role: "lost", phrase: undelivered, ...common, message: id, ...overrides };
+  return { role: "lost", phrase: undelivered, ...common, message: id, ...marks };
 }
 
-function clientMessageStep(run: Run, message: SendEvent, overrides: StepOverrides): Step {
+function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step {
   const { id, src, dest, at, body } = message;
   for (const { op, request, reply } of run.operationEvents.values()) {
-    if (request === id) return requestStep(run, op, overrides);
+    if (request === id) return requestStep(run, op, marks);
     // If the operation failed in a later RPC, its outcome does not describe this reply.
-    if (reply === id && findFailedFollowUp(run, op) === undefined) return replyStep(run, op, overrides);
+    if (reply === id && findFailedFollowUp(run, op) === undefined) return replyStep(run, op, marks);
   }
   // The message belongs to no operation. Examples are `init` and a misaddressed reply.
   const isRequest = isClient(src);
@@ -208,6 +208,6 @@ function clientMessageStep(run: Run, message: SendEvent, overrides: StepOverride
     at,
     node: isRequest ? dest : src,
     message: id,
-    ...overrides,
+    ...marks,
   };
 }

@@ -8,6 +8,7 @@
  * service's reply also stands for its request, if it repeats what that asked. The exception is a client's read at
  * another node, if that node sends nothing before the failure.
  */
+
 import {
   exchangeOf,
   findDisturbance,
@@ -28,13 +29,13 @@ import type { Finding } from "../finding/finding.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
 import type { Step } from "../finding/story.ts";
 import { renderStep } from "../finding/story.ts";
-import { excerptBody } from "../wording/body-excerpt.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { formatTime } from "../wording/time.ts";
 import { annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
+import { focusStep } from "./focus.ts";
 import { type Fold, type Foldable, foldRepeats } from "./fold-repeats.ts";
 import { quotedStep, repeatsRequest } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
@@ -197,11 +198,11 @@ function listOperations(run: Run, end: Step, cited: readonly Step[]): readonly F
   // An operation may make further calls, such as the commit after a poll.
   // Calls before the first operation are the setup.
   for (const message of run.messages.values()) {
-    const { id, src, dest } = message;
+    const { id } = message;
     if (!involvesClient(message) || id < firstRequest || drawnIds.has(id)) continue;
     if (isSentAfter(run, message, end)) continue;
-    const quoted = phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
-    events.push({ ...toFoldable(run, message), draw: () => messageStep(run, message, { phrase: quoted }) });
+    const draw = () => focusStep(run, messageStep(run, message), { on: "body" });
+    events.push({ ...toFoldable(run, message), draw });
   }
   return events;
 }

@@ -5,6 +5,7 @@
  * each was forwarded, and the messages and faults that a cause rests on. A crash, a storm or a race has no such
  * operations, and names messages and events instead. complete-story.ts then adds what the handlers sent.
  */
+
 import {
   exchangeOf,
   isClient,
@@ -17,18 +18,22 @@ import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
+import { type Focus, focusStep } from "./focus.ts";
 import { quotedStep } from "./quoted-steps.ts";
-import { isAcknowledgement, messageStep, replyStep, requestStep, type StepOverrides } from "./steps.ts";
+import { messageStep, replyStep, requestStep, type StepMarks } from "./steps.ts";
 
 export interface WitnessOperation {
   /** The completion, or the invocation if there is no reply to show. */
   readonly operation: Operation;
+  readonly focus?: Focus;
   /** Null if the reply's step says all that the request's would. */
-  readonly request?: StepOverrides | null;
-  readonly reply?: StepOverrides;
+  readonly request?: StepMarks | null;
+  readonly reply?: StepMarks;
 }
 
-export type MessageWording = Partial<Pick<Step, "phrase" | "gives">>;
+export interface MessageView extends Pick<Step, "gives"> {
+  readonly focus?: Focus;
+}
 
 export interface Witness {
   /** The most important first, because a story has room for only a few. */
@@ -44,8 +49,8 @@ export interface Witness {
   readonly rootCause?: SendEvent | undefined;
   /** The key that the story is about. A long object in a message is abbreviated to that field. */
   readonly key?: string | undefined;
-  /** Words a message between nodes. If it returns undefined, the message is quoted. */
-  readonly describeMessage?: (message: SendEvent) => MessageWording | undefined;
+  /** Says how to show a message. Without a focus, it is quoted. */
+  readonly viewMessage?: (message: SendEvent) => MessageView;
 }
 
 /** Returns the most important steps first. */
@@ -59,7 +64,7 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
 
   function drawMessage(message: SendEvent): Step {
     const drawn = operationSteps.find((step) => step.message === message.id);
-    const step = drawn ?? describeMessage(run, witness, message);
+    const step = drawn ?? showMessage(run, witness, message);
     if (message !== rootCause) return step;
     return cause?.endsInSilence
       ? { ...step, isGuilty: true, precedesSilence: true }
@@ -75,16 +80,13 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
     ...otherSteps.flat(),
     ...messages.map(drawMessage),
   ];
-  return steps.map((step) => nameConfirmedClient(run, witness, step, operationSteps));
+  return steps.map((step) => nameConfirmedClient(run, step, operationSteps));
 }
 
 /** If another client's step comes between a request and its reply, "n0 confirms it" would not say which. */
-function nameConfirmedClient(run: Run, witness: Witness, step: Step, operationSteps: readonly Step[]): Step {
-  const completion = step.operation === undefined ? undefined : run.operationEvents.get(step.operation)?.op;
-  if (step.role !== "answer" || completion === undefined || !isAcknowledgement(run, completion)) return step;
-  const ownWording = witness.operations?.find(({ operation }) => operation.index === completion.index)?.reply;
-  if (ownWording?.phrase !== undefined) return step;
-  const { request, reply } = exchangeOf(run, completion.index);
+function nameConfirmedClient(run: Run, step: Step, operationSteps: readonly Step[]): Step {
+  if (step.phrase.id !== "step-confirms" || step.operation === undefined) return step;
+  const { request, reply } = exchangeOf(run, step.operation);
   if (request === undefined || reply === undefined) return step;
   const isInterrupted = operationSteps.some(
     ({ role, message = reply.id }) => role !== "told" && request.id < message && message < reply.id,
@@ -93,14 +95,17 @@ function nameConfirmedClient(run: Run, witness: Witness, step: Step, operationSt
   return { ...step, phrase: phrase("step-confirms-update", { node: reply.src, client: request.src }) };
 }
 
-function listOperationSteps(run: Run, { operation, request = {}, reply }: WitnessOperation): readonly Step[] {
+function listOperationSteps(
+  run: Run,
+  { operation, focus, request = {}, reply }: WitnessOperation,
+): readonly Step[] {
   const steps: Step[] = [];
-  if (request !== null) steps.push(requestStep(run, operation, request));
-  if (operation.type !== "invoke") steps.push(replyStep(run, operation, reply));
+  if (request !== null) steps.push(focusStep(run, requestStep(run, operation, request), focus));
+  if (operation.type !== "invoke") steps.push(focusStep(run, replyStep(run, operation, reply), focus));
   for (const { firstAttempt } of findHandling(run, operation)?.forwards ?? []) {
     const forwarding = phrase("step-forwards", { from: firstAttempt.src, to: firstAttempt.dest });
     if (run.deliveries.has(firstAttempt.id))
-      steps.push(messageStep(run, firstAttempt, { phrase: forwarding }));
+      steps.push({ ...messageStep(run, firstAttempt), phrase: forwarding });
     else steps.push(quotedStep(run, firstAttempt));
   }
   return steps;
@@ -113,9 +118,9 @@ function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly 
   return isClient(blamed.src) ? Journal.of(run).replyTo(blamed) : blamed;
 }
 
-function describeMessage(run: Run, witness: Witness, message: SendEvent): Step {
-  const { cited, effect } = witness.cause ?? {};
-  const hasEffect = effect !== undefined && message === cited?.at(-1);
-  const wording = hasEffect ? { phrase: effect } : witness.describeMessage?.(message);
-  return { ...quotedStep(run, message, witness.key), ...wording };
+function showMessage(run: Run, witness: Witness, message: SendEvent): Step {
+  const { focus, ...marks } = witness.viewMessage?.(message) ?? {};
+  const isOverwrite = witness.cause?.endsInOverwrite && message === witness.cause.cited?.at(-1);
+  const quoted = { ...quotedStep(run, message, witness.key), ...marks };
+  return focusStep(run, quoted, isOverwrite ? { on: "overwrite" } : focus);
 }

@@ -19,7 +19,7 @@ import {
   findAlteredReply,
   findFutureRead,
 } from "./read-anomalies.ts";
-import { describeTransaction, labelRequests, summarizeMessage } from "./steps.ts";
+import { describeTransaction, labelRequests } from "./steps.ts";
 
 /**
  * A longer cycle does not fit the diagram, so its dependencies would name transactions that are not shown.
@@ -99,13 +99,13 @@ export function explainAnomaly(context: TransactionContext, anomaly: Anomaly): E
   const key = String(anomaly.missedWrites?.[0]?.toStep.key ?? anomaly.microOps[0]?.key);
   const steps = listWitnessSteps(context.run, {
     operations: [
-      describeTransaction(context, victim, keys, { isWrong: true }),
-      ...others.map((txn) => describeTransaction(context, txn, keys)),
+      describeTransaction(victim, keys, { isWrong: true }),
+      ...others.map((txn) => describeTransaction(txn, keys)),
     ],
     cause,
     rootCause: findCarrierOfPart(context, anomaly),
     key,
-    describeMessage: (message) => summarizeMessage(context.run, message, key),
+    viewMessage: () => ({ focus: { on: "carried-key", key } }),
   });
   const definition = phenomenon === null ? [] : [phrase("detail-phenomenon", { phenomenon })];
   const dependencies = listedCycle.map((dependency) => describeDependency(context, dependency));

@@ -157,7 +157,7 @@ function explainMissedWrite(context: TransactionContext, miss: MissedWrite): Fin
     details: [phrase("detail-allowed-by-model")],
     steps: listWitnessSteps(context.run, {
       operations: accesses.map((access) =>
-        describeTransaction(context, access.transaction, keys, { isWrong: access === read }),
+        describeTransaction(access.transaction, keys, { isWrong: access === read }),
       ),
     }),
     at: read.transaction.completion.time,

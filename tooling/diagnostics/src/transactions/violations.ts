@@ -97,7 +97,7 @@ function explainScalarRead(context: TransactionContext, { read }: ReadViolation)
     because: [phrase("advice-read-returns-list")],
     at: transaction.completion.time,
     steps: listWitnessSteps(context.run, {
-      operations: [describeTransaction(context, transaction, new Set([step.keyIdentity]), { isWrong: true })],
+      operations: [describeTransaction(transaction, new Set([step.keyIdentity]), { isWrong: true })],
     }),
     operations: [transaction.completion.index],
   };
@@ -113,7 +113,7 @@ function explainOrder(context: TransactionContext, violation: OrderViolation, mo
   const keys = new Set(collectDataDependencies(cycle).map(({ toStep }) => toStep.keyIdentity));
   // If the diagram has no room for all transactions, those of the main cycle matter most.
   const byRelevance = new Set([...cycle.map(({ from }) => from), ...transactions]);
-  const operations = [...byRelevance].map((txn) => describeTransaction(context, txn, keys));
+  const operations = [...byRelevance].map((txn) => describeTransaction(txn, keys));
   const allSteps = listWitnessSteps(context.run, { operations });
   const dependencies = cycle.map((dependency) => describeDependency(context, dependency));
   return {

@@ -25,7 +25,7 @@ import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { sketchReply } from "../exceptions/reply-shapes.ts";
 import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-violation.ts";
 import type { Finding } from "../finding/finding.ts";
-import { listWitnessSteps } from "../steps/witness-steps.ts";
+import { listWitnessSteps, type MessageView } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -57,13 +57,8 @@ function explainFromTrace(
 ): FindingCase {
   const expected = sketchReply(`${typeOf(request)}_ok`, invalid.shape);
   // An operation can have another name than its request: Kafka's `assign` sends `list_committed_offsets`.
-  const sends = phrase("step-client-message", {
-    from: request.src,
-    to: request.dest,
-    body: { type: typeOf(request) },
-  });
-  const describeMessage = (message: SendEvent) =>
-    message === request && typeOf(request) !== op.f ? { phrase: sends } : undefined;
+  const viewMessage = (message: SendEvent): MessageView =>
+    message === request && typeOf(request) !== op.f ? { focus: { on: "type" } } : {};
   return buildCase({
     headline: describeViolation(request, reply, invalid),
     facts: describeExtraField(invalid),
@@ -72,7 +67,7 @@ function explainFromTrace(
       // Only a user's own workload brings its replies along, and Maelstrom does not know that workload.
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
-    steps: listWitnessSteps(run, { messages: [request], symptom: reply, describeMessage }),
+    steps: listWitnessSteps(run, { messages: [request], symptom: reply, viewMessage }),
     details: [quoteReply(reply), phrase("detail-expected-reply", { text: expected })],
     at: op.time,
     signature: identifyViolation(request, invalid),

@@ -24,7 +24,6 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { KEY_DOES_NOT_EXIST } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { excerptBody } from "../wording/body-excerpt.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
 
@@ -132,7 +131,6 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
     ? phrase("service-request-lacks-field", { node, service, type, name })
     : phrase("service-type-unknown", { node, service, type: firstWords(type, 3) });
   const types = (RPCS_BY_SERVICE.get(service) ?? []).map((known) => known.type);
-  const sends = phrase("step-sends-body", { from: node, to: service, body: excerptBody(request) });
   return buildCase({
     headline,
     advice: [
@@ -141,7 +139,7 @@ function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
         : phrase("advice-service-types", { service, types }),
       phrase("advice-service-reference", { service }),
     ],
-    steps: listWitnessSteps(run, { rootCause: request, describeMessage: () => ({ phrase: sends }) }),
+    steps: listWitnessSteps(run, { rootCause: request, viewMessage: () => ({ focus: { on: "body" } }) }),
     details: [
       phrase("detail-sent-request", { text: truncateLine(printExactJson(request.body)) }),
       phrase("detail-expected-reply", { text: truncateLine(correctRequest(malformed)) }),

@@ -19,6 +19,9 @@ export const LOST_WRITE_PROOFS: Proofs = {
   "no-messages-between-nodes": ({ node }, raw) =>
     raw.nodes.includes(node) && raw.messages.every(({ src, dest }) => isClient(src) || isClient(dest)),
 
+  "other-value-sent": ({ node, to }, _raw, shown) =>
+    shown.some(({ src, dest, values }) => src === node && dest === to && values.length === 1),
+
   "write-never-sent": exempting(
     { isPassedOn: "Without it, the fact only says less." },
     (fact, raw, shown) => {

@@ -27,7 +27,7 @@ import type { MissingValueCause } from "./missing-value-cause.ts";
 const MAX_QUOTED_LOG_WORDS = 9;
 
 export function explainNeverSent(missing: MissingValue): MissingValueCause | undefined {
-  const { origin, request, lackingNodes, losses } = missing;
+  const { flow, origin, request, arrivals, lackingNodes, losses } = missing;
   const neverSent = losses.filter(({ fate }) => fate.kind === "never-sent");
   const [loss] = neverSent;
   if (loss === undefined || neverSent.length < lackingNodes.length) return undefined;
@@ -35,7 +35,19 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
   const silence = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
-  return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
+  if (omission === undefined || !flow.isForOneValue(omission))
+    return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
+
+  // A message for another value has done nothing wrong. The handler that was given this one is to blame.
+  const { src: node, dest: to } = omission;
+  const arrival = arrivals.get(node);
+  return {
+    ...joinCauses(silence, { facts: [phrase("other-value-sent", { node, to })] }),
+    node,
+    messages: [omission],
+    rootCause: arrival ?? request,
+    endsInSilence: arrival !== undefined,
+  };
 }
 
 /** Finds the first message to a lacking node from one that had the value. A type that carries values is best. */

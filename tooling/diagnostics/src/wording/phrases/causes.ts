@@ -130,6 +130,8 @@ export const CAUSE_WORDING = {
     p.isPassedOn
       ? `Several nodes were told of ${formatWrite(p)}, but none had told ${p.to} of it.`
       : `${formatOrigin(p)}, but no node had told ${p.to} of it.`,
+  "other-value-sent": (p: { node: string; to: string }): string =>
+    `${p.node} did send ${p.to} another value afterwards.`,
   "write-lost": (p: LostAttempts): string => formatLostAttempts(p),
   "write-also-lost": (p: WriteName & { senders: readonly string[]; to: string }): string =>
     `The network also lost it on the way from ${p.senders.length === 1 ? p.senders[0] : `${p.senders.length} other nodes`}.`,

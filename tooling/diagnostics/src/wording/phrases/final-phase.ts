@@ -19,6 +19,8 @@ export const FINAL_PHASE_WORDING = {
     `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
     `${p.node} never showed ${p.writer}'s write to key ${p.key}, made at the end without faults.`,
+  "final-overwrite-unread": (p: { node: string; writer: string }): string =>
+    `That write was an overwrite: ${p.node} still returned the older value, which ${p.writer} had written.`,
   "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>
     `After the recovery, it was asked ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
   "txn-replicas-diverge": (p: TwoReads): string =>

@@ -5,6 +5,7 @@
  * c2's poll from offset 3 with offsets 3 and 5". A history without a trace has no nodes, and there the step is
  * "process 2's poll returns offsets 3 and 5 of key 7".
  */
+
 import {
   type Identity,
   identityOf,
@@ -12,28 +13,24 @@ import {
   type Message,
   messagesOf,
 } from "@gossip-glomers/checkers";
-import { type Datum, itemsOf, type Operation } from "@gossip-glomers/history";
-import { describeLogRequest } from "../steps/describe-log-request.ts";
-import { describeError } from "../steps/describe-operation.ts";
-import type { WitnessOperation } from "../steps/witness-steps.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { type Datum, itemsOf, type Operation, type Run, type SendEvent } from "@gossip-glomers/history";
+import { findPoll, listAcknowledged } from "../evidence/log-exchanges.ts";
+import { nameClient } from "../evidence/operations.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import type { OffsetRange, SentOffset } from "../wording/phrases/kafka.ts";
-import { findPoll } from "./exchanges.ts";
-import { findSentRecord, keyParam, type LogRecord, valueParam } from "./records.ts";
+import { describeLogRequest } from "./describe-log-request.ts";
+import { describeError } from "./describe-operation.ts";
+import { findSentRecord, keyParam, type LogRecord, valueParam } from "./log-records.ts";
+import type { WitnessOperation } from "./witness-steps.ts";
 
 /** The record that a step is about. */
-export interface Focus extends LogRecord {
+export interface RecordFocus extends LogRecord {
   /** Further values of its key that take part in the anomaly. */
   readonly otherValues?: readonly Identity[];
 }
 
 /** The offsets of a poll with more gaps are counted instead of listed. */
 const MAX_LISTED_RANGES = 4;
-
-/** A history without a trace has no clients, so this names the process instead. */
-export function nameClient({ run }: LogAnalysis, { index, process }: Operation): string {
-  return run.operationEvents.get(index)?.client ?? `process ${process}`;
-}
 
 /** Names the node that replied to an operation. A history without a trace has no nodes. */
 export function nameReplier({ run }: LogAnalysis, operation: Operation | undefined): string | null {
@@ -45,40 +42,77 @@ export function nameReplier({ run }: LogAnalysis, operation: Operation | undefin
 export function describeOperation(
   analysis: LogAnalysis,
   operation: Operation,
-  focus: Focus,
+  record: RecordFocus,
   isWrong: boolean,
 ): WitnessOperation {
-  const marks = isWrong ? { isWrong } : {};
+  // The step of a poll's reply repeats the requested offset, so the request needs no step.
+  const isReplyEnough =
+    nameReplier(analysis, operation) === null
+      ? describeInvocation(analysis, operation, record) === undefined
+      : isPollOfKey(operation, record);
+  const focus = { on: "record", analysis, record } as const;
+  return { operation, focus, request: isReplyEnough ? null : {}, reply: isWrong ? { isWrong } : {} };
+}
+
+function isPollOfKey({ f, type }: Operation, { key }: RecordFocus): boolean {
+  return f === "poll" && type === "ok" && key !== null;
+}
+
+export function describeRecord(
+  analysis: LogAnalysis,
+  operation: Operation,
+  focus: RecordFocus,
+): Phrase | undefined {
   const node = nameReplier(analysis, operation);
   if (node === null) {
-    const reply = { phrase: describeCompletion(analysis, operation, focus), ...marks };
-    const request = describeInvocation(analysis, operation, focus);
-    return { operation, request: request === undefined ? null : { phrase: request }, reply };
+    const describe = operation.type === "invoke" ? describeInvocation : describeCompletion;
+    return describe(analysis, operation, focus);
   }
-  const isSuccessfulPoll = operation.f === "poll" && operation.type === "ok";
-  if (!isSuccessfulPoll || focus.key === null) return { operation, reply: marks };
-
-  // The step of a poll's reply repeats the requested offset, so the request needs no step.
+  if (!isPollOfKey(operation, focus)) return undefined;
   const polls = analysis.logOperationAt.get(operation.index)?.polls ?? [];
-  const reply = phrase("step-poll-reply", {
+  return phrase("step-poll-reply", {
     node,
-    client: nameClient(analysis, operation),
+    client: nameClient(analysis.run, operation),
     fromOffset: findPoll(analysis.run, operation.index, String(focus.key))?.offset ?? null,
     content: summarizePoll(analysis, messagesOf(polls, focus.key) ?? [], focus),
   });
-  return { operation, request: null, reply: { phrase: reply, ...marks } };
+}
+
+/** Quotes one pair of a poll's reply as the node wrote it, or says that the reply has none for the key. */
+export function describePolledPair(
+  run: Run,
+  reply: SendEvent,
+  key: string,
+  index: number,
+): Phrase | undefined {
+  const poll = listAcknowledged(run, "poll", key).find((exchange) => exchange.reply === reply);
+  if (poll === undefined) return undefined;
+  const content =
+    poll.pairs.length === 0
+      ? phrase("polled-nothing", { key })
+      : phrase("polled-pair", { key, pair: bodyValue(poll.pairs[index]) });
+  return phrase("step-poll-reply", {
+    node: reply.src,
+    client: poll.request.src,
+    fromOffset: poll.offset,
+    content,
+  });
 }
 
 /** Returns undefined for a poll, whose invocation says nothing. */
-function describeInvocation(analysis: LogAnalysis, operation: Operation, focus: Focus): Phrase | undefined {
+function describeInvocation(
+  analysis: LogAnalysis,
+  operation: Operation,
+  focus: RecordFocus,
+): Phrase | undefined {
   if (operation.f === "poll") return undefined;
   const isRelevant = (key: Datum, message: Datum) =>
     analysis.identifyKey(key) === focus.key && isInFocus(identityOf(message), focus);
   const request = describeLogRequest(operation.value, true, isRelevant);
-  return request && phrase("step-invokes", { client: nameClient(analysis, operation), request });
+  return request && phrase("step-invokes", { client: nameClient(analysis.run, operation), request });
 }
 
-function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: Focus): Phrase {
+function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: RecordFocus): Phrase {
   const { index, type, f, error } = operation;
   const { sends = [], polls = [] } = analysis.logOperationAt.get(index) ?? {};
   const isSingle = itemsOf(operation.value)?.length === 1;
@@ -90,7 +124,7 @@ function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: 
   const polled = messagesOf(polls, focus.key) ?? [];
   const hasPolled = polled.length > 0 || (type === "ok" && f === "poll" && focus.key !== null);
   return phrase("step-log-completion", {
-    client: nameClient(analysis, operation),
+    client: nameClient(analysis.run, operation),
     noun: f === "poll" || (f === "send" && isSingle) ? f : "transaction",
     type,
     key: keyParam(focus.key),
@@ -100,7 +134,7 @@ function describeCompletion(analysis: LogAnalysis, operation: Operation, focus: 
   });
 }
 
-function isInFocus(value: Identity, focus: Focus): boolean {
+function isInFocus(value: Identity, focus: RecordFocus): boolean {
   return value === focus.value || focus.otherValues?.includes(value) === true;
 }
 

@@ -1,0 +1,77 @@
+/** Words what an operation or a message has of one written value, or of one key. */
+import { isSameDatum } from "@gossip-glomers/checkers";
+import {
+  type Datum,
+  isBetweenNodes,
+  itemsOf,
+  type Operation,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { listEmbeddedNumbers } from "../evidence/carriers.ts";
+import { nameClient } from "../evidence/operations.ts";
+import { type Spread, ValueFlow } from "../evidence/value-flow.ts";
+import { hasShortBody } from "../wording/body-excerpt.ts";
+import { historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { appendDeliveryOutcome } from "./quoted-steps.ts";
+
+/** `c1 gives 5 to n0`, or `c2 reads from n1: 5 is missing`. The node is null in a history without a trace. */
+export function describeElement(run: Run, operation: Operation, element: Datum): Phrase | undefined {
+  const { f, type, index, value } = operation;
+  const node = run.operationEvents.get(index)?.node ?? null;
+  const params = { client: nameClient(run, operation), node, value: historyValue(element) };
+  if (f === "read") {
+    const found = classifyPresence(itemsOf(value) ?? [], element);
+    return type === "ok" ? phrase("step-reads-value", { ...params, found }) : undefined;
+  }
+  if (type === "invoke") return phrase("step-gives-value", { ...params, value: historyValue(value) });
+  return type === "ok" ? phrase("step-acknowledges", { node }) : undefined;
+}
+
+function classifyPresence(
+  values: readonly Datum[],
+  element: Datum,
+): "present" | "missing" | "string" | "nested" {
+  if (values.some((value) => isSameDatum(value, element))) return "present";
+  if (typeof element !== "number") return "missing";
+  if (values.includes(String(element))) return "string";
+  const isNested = values.some(
+    (value) => typeof value === "object" && listEmbeddedNumbers(value).includes(element),
+  );
+  return isNested ? "nested" : "missing";
+}
+
+/** `n1 tells n0`, or `n1 sends n0 "gossip" without 5`. Returns undefined unless the trace shows either. */
+export function describeSpread(run: Run, message: SendEvent, spread: Spread): Phrase | undefined {
+  const flow = ValueFlow.of(run);
+  const { id, src: from, dest: to } = message;
+  if (!spread.messages.includes(message)) {
+    if (!flow.hasCarrierType(message) || flow.isForOneValue(message)) return undefined;
+    const { value } = spread.writtenValue;
+    return appendDeliveryOutcome(
+      run,
+      id,
+      phrase("step-sends-without", { from, to, type: typeOf(message), value }),
+    );
+  }
+  if (!spread.isCertain) return undefined;
+  const isRepeat = spread.messages.some(
+    (earlier) =>
+      earlier.src === from &&
+      earlier.dest === to &&
+      flow.journal.arrivalPosition(earlier) < flow.journal.sendPosition(message),
+  );
+  const carries = phrase(isRepeat ? "step-carries-value-again" : "step-carries-value", { from, to });
+  return appendDeliveryOutcome(run, id, carries);
+}
+
+/** A message that is too long to quote is reduced to what it carries for `key`. */
+export function describeKeyValues(run: Run, message: SendEvent, key: string): Phrase | undefined {
+  if (hasShortBody(message) || !isBetweenNodes(message)) return undefined;
+  const carried = ValueFlow.of(run).carriedBy(message);
+  const values = carried.filter((written) => written.key === key).map(({ value }) => value);
+  if (values.length === 0) return undefined;
+  const summary = phrase("step-sends-key", { from: message.src, to: message.dest, key, values });
+  return appendDeliveryOutcome(run, message.id, summary);
+}

@@ -1,0 +1,127 @@
+/**
+ * Words a step for the subject of its story. An explanation passes no words and no values, only a *focus*: the
+ * part of the message to speak of. What the message has there is looked up here, so the two cannot disagree.
+ *
+ *     the reply       the focus     the step
+ *     [["r",0,1]]     key 0         n0 answers c4: key 0 is 1
+ *     [1,2]           element 5     c4 reads from n0: 5 is missing
+ */
+import { type DescribedCall, echoOf, type Identity, type LogAnalysis } from "@gossip-glomers/checkers";
+import {
+  bodyField,
+  type Datum,
+  type Operation,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import { listAcknowledged } from "../evidence/log-exchanges.ts";
+import { findServiceCall } from "../evidence/service-calls.ts";
+import type { Spread } from "../evidence/value-flow.ts";
+import type { Step } from "../finding/story.ts";
+import { excerptBody } from "../wording/body-excerpt.ts";
+import { bodyValue, historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { findStepMessage } from "./arrange.ts";
+import { describeModelCall } from "./describe-call.ts";
+import { describePolledPair, describeRecord, type RecordFocus } from "./describe-record.ts";
+import { describeKeys } from "./describe-transaction.ts";
+import { describeElement, describeKeyValues, describeSpread } from "./describe-value.ts";
+import { keyParam } from "./log-records.ts";
+
+/** A part of a client's operation. The history has it, so the run needs no trace. */
+type OperationFocus =
+  | { readonly on: "echo" }
+  | { readonly on: "element"; readonly element: Datum }
+  | { readonly on: "keys"; readonly keys: ReadonlySet<Identity> }
+  | { readonly on: "record"; readonly analysis: LogAnalysis; readonly record: RecordFocus }
+  | { readonly on: "call"; readonly call: DescribedCall };
+
+type MessageFocus =
+  | { readonly on: "body" | "type" | "overwrite" }
+  | { readonly on: "in-reply-to"; readonly request: SendEvent }
+  | { readonly on: "listed-offset" | "carried-key"; readonly key: string }
+  | { readonly on: "polled-pair"; readonly key: string; readonly index: number }
+  | { readonly on: "spread"; readonly spread: Spread };
+
+export type Focus = OperationFocus | MessageFocus;
+
+/** A step keeps its words if what it cites has no such part. */
+export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step {
+  const focused = focus && (describeOperation(run, step, focus) ?? describeMessage(run, step, focus));
+  return focused === undefined ? step : { ...step, phrase: focused };
+}
+
+function describeOperation(run: Run, step: Step, focus: Focus): Phrase | undefined {
+  const operation = findStepOperation(run, step);
+  if (operation === undefined) return undefined;
+  switch (focus.on) {
+    case "echo": {
+      const reply = findStepMessage(run, step);
+      const json = reply && bodyField(reply, "echo");
+      const echo = json === undefined ? historyValue(echoOf(operation.value)) : printExactJson(json);
+      return phrase("step-echoes", { node: step.node ?? null, echo });
+    }
+    case "element":
+      return describeElement(run, operation, focus.element);
+    case "keys":
+      return describeKeys(run, operation, focus.keys);
+    case "record":
+      return describeRecord(focus.analysis, operation, focus.record);
+    case "call":
+      return describeModelCall(run, operation, focus.call);
+    default:
+      return undefined;
+  }
+}
+
+function findStepOperation(run: Run, { operation }: Step): Operation | undefined {
+  if (operation === undefined) return undefined;
+  return run.operationEvents.get(operation)?.op ?? run.history.find(({ index }) => index === operation);
+}
+
+function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined {
+  const message = findStepMessage(run, step);
+  if (message === undefined) return undefined;
+  const { src: from, dest: to } = message;
+  switch (focus.on) {
+    case "body":
+      return phrase("step-sends-body", { from, to, body: excerptBody(message) });
+    case "type":
+      return phrase("step-client-message", { from, to, body: { type: typeOf(message) } });
+    case "overwrite": {
+      const { value, previousUpdate: lost } = findServiceCall(run, message) ?? {};
+      if (lost === undefined) return undefined;
+      return phrase("step-overwrites", {
+        node: from,
+        by: lost.node,
+        value: bodyValue(value),
+        lost: bodyValue(lost.value),
+      });
+    }
+    case "in-reply-to": {
+      const inReplyTo = bodyField(message, "in_reply_to");
+      return phrase("step-unmatched-reply", {
+        node: from,
+        to: to === focus.request.src ? null : to,
+        inReplyTo: inReplyTo === undefined ? null : bodyValue(inReplyTo),
+      });
+    }
+    case "listed-offset": {
+      const listings = listAcknowledged(run, "list_committed_offsets", focus.key);
+      const listing = listings.find(({ reply }) => reply === message);
+      return (
+        listing &&
+        phrase("step-lists-offset", { node: from, key: keyParam(focus.key), offset: listing.offset })
+      );
+    }
+    case "polled-pair":
+      return describePolledPair(run, message, focus.key, focus.index);
+    case "carried-key":
+      return describeKeyValues(run, message, focus.key);
+    case "spread":
+      return describeSpread(run, message, focus.spread);
+    default:
+      return undefined;
+  }
+}
