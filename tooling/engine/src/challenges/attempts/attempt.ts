@@ -46,9 +46,9 @@ export interface Signs {
   readonly isConfirmable?: boolean;
   /** Whether no delay can have caused the failure, as with a crash or a wrong answer. */
   readonly isProven?: boolean;
-  /** The number of operations that clients began in the main phase. */
-  readonly operations?: number;
-  /** The number of those that had begun when a node crashed, or gave a wrong answer in the main phase. */
+  /** The number of requests that clients sent in the main phase, to the node that got the most. */
+  readonly requests?: number;
+  /** The same number at the moment when a node crashed or gave a wrong answer, if that was in the main phase. */
   readonly failedAfter?: number | undefined;
 
   /** Whether a node exited or did not start, or the run had to be stopped. */

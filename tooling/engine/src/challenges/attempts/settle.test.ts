@@ -9,7 +9,7 @@ const VIRTUAL = getFirstConditions("virtual", true);
 const VIRTUAL_ONLY = getFirstConditions("virtual");
 const REAL = getFirstConditions("real");
 
-const pass: Signs = { hasFailed: false, operations: 100 };
+const pass: Signs = { hasFailed: false, requests: 100 };
 const failure: Signs = { hasFailed: true };
 const crash: Signs = { ...failure, hasCrashed: true, isProven: true, failedAfter: 30 };
 const endlessLoop: Signs = { ...crash, wasStopped: true, hasExceededLimit: true };
@@ -88,13 +88,13 @@ it.each<[string, Conditions, Signs[], string]>([
   [
     "not if the process got less far",
     VIRTUAL,
-    [crash, crash, { ...pass, operations: 29 }],
+    [crash, crash, { ...pass, requests: 29 }],
     "not judged: stand-in",
   ],
   [
     "not even after a further repeat",
     VIRTUAL,
-    [crash, crash, delayed, { ...pass, operations: 29 }],
+    [crash, crash, delayed, { ...pass, requests: 29 }],
     "not judged: stand-in",
   ],
   ["a crash on both clocks keeps its report", VIRTUAL, [crash, crash, crash], "failed in virtual"],
@@ -203,10 +203,10 @@ it("a pass that got less far says by how much", () => {
   const { interference } = play(VIRTUAL, [
     { ...crash, failedAfter: 28_002 },
     crash,
-    { ...pass, operations: 27_016 },
+    { ...pass, requests: 27_016 },
   ]);
   expect(interference?.reason).toBe(
-    "a run as a process passed, but began only 27,016 of the 28,002 operations that led to the failure",
+    "a run as a process passed, but no node got more than 27,016 of the 28,002 requests that led to the failure",
   );
 });
 
@@ -240,7 +240,7 @@ describe("for any signs", () => {
     isConfirmable: fc.boolean(),
     hasLoggedError: flag,
     isProven: fc.boolean(),
-    operations: fc.nat(3),
+    requests: fc.nat(3),
     failedAfter: rarely(fc.nat(3)),
     hasCrashed: fc.boolean(),
     hasSetupFailed: flag,
@@ -317,7 +317,7 @@ describe("for any signs", () => {
       // The pass that a process has contested is that of the whole official run.
       for (const { failed } of requests.filter((each) => each.failed.conditions.clock !== "real in brief")) {
         if (!failed.signs.hasFailed) continue;
-        expect(counted.signs.operations).toBeGreaterThanOrEqual(failed.signs.failedAfter ?? 0);
+        expect(counted.signs.requests).toBeGreaterThanOrEqual(failed.signs.failedAfter ?? 0);
       }
     }
   });

@@ -99,17 +99,16 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Row, Answer>): 
 /** A failure that the pass has not reached counts again, but its part is not judged. */
 function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A> {
   const { counted: pass, replaced } = settlement;
-  const { operations = 0 } = pass.signs;
-  // The short run of a process is another run than the one that has passed, so its operations do not compare.
+  const { requests = 0 } = pass.signs;
+  // The short run of a process is another run than the one that has passed, so its requests do not compare.
   const unreached = replaced.findLast(
-    ({ failed }) =>
-      failed.conditions.clock !== "real in brief" && (failed.signs.failedAfter ?? 0) > operations,
+    ({ failed }) => failed.conditions.clock !== "real in brief" && (failed.signs.failedAfter ?? 0) > requests,
   );
   if (unreached === undefined) return settlement;
   const { failed, cause } = unreached;
   const repeat = cause === "stand-in" ? "a run as a process" : "a repeat";
-  const counts = `${operations.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
-  const reason = `${repeat} passed, but began only ${counts} operations that led to the failure`;
+  const counts = `${requests.toLocaleString("en-US")} of the ${failed.signs.failedAfter?.toLocaleString("en-US")}`;
+  const reason = `${repeat} passed, but no node got more than ${counts} requests that led to the failure`;
   // The later failures belong to the repeat, and still need their warnings.
   const others = replaced.filter((other) => other !== unreached);
   return {

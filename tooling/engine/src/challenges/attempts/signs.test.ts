@@ -3,9 +3,10 @@ import type { Run, TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import { parseTestArguments } from "../../options/command-line.ts";
 import type { RunOutcome } from "../../run/outcome.ts";
-import { judgeRecording } from "../../run/run-and-judge.ts";
+import { createCrashedOutcome, judgeRecording } from "../../run/run-and-judge.ts";
+import { CHALLENGES } from "../challenges.ts";
 import { TraceBuilder } from "../trace-builder.fixture.ts";
-import { addShortWaits } from "./signs.ts";
+import { addShortWaits, readTraceSigns } from "./signs.ts";
 
 /** Returns a judged outcome that has only this trace, this error and one stall of this length. */
 async function createOutcome(run: Run, kind: FindingKind, stallMs: number): Promise<RunOutcome> {
@@ -17,6 +18,48 @@ async function createOutcome(run: Run, kind: FindingKind, stallMs: number): Prom
   const machineLoad = { seconds: 1, latestMs: stallMs, starvedSeconds: 0 };
   return { ...outcome, judged: { ...outcome.judged, run, findings, machineLoad } };
 }
+
+describe("how far a run has got", () => {
+  /** n0 gets two requests before 1.5 s and one after, and n1 gets two. The main phase lasts 2 s. */
+  function readCounts(exitSeconds: number) {
+    const op = { type: "invoke", process: 0, f: "echo", value: null, index: 0, time: 0 } as const;
+    const sends = ["n0", "n1", "n0", "n1", "n0"].map(
+      (dest, id): TraceEvent => ({
+        kind: "send",
+        at: id * 0.4e9,
+        id,
+        src: "c1",
+        dest,
+        body: { type: "echo" },
+      }),
+    );
+    const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr: [] } as const;
+    const events: TraceEvent[] = [
+      { kind: "op", at: 0, op },
+      ...sends,
+      { kind: "fault", at: exitSeconds * 1e9, node: "n0", fault },
+    ];
+    const [challenge] = CHALLENGES;
+    if (challenge === undefined) throw new Error("no challenge");
+    const { requests, failedAfter } = readTraceSigns(
+      challenge,
+      { run: "smoke", status: "crashed", problem: "crash", metrics: [] },
+      {
+        outcome: createCrashedOutcome(events, ""),
+        options: parseTestArguments(["-w", "echo", "--bin", "node", "--time-limit", "2"]),
+      },
+    );
+    return { requests, failedAfter };
+  }
+
+  it("is the number of requests to its busiest node", () => {
+    expect(readCounts(1.5)).toEqual({ requests: 3, failedAfter: 2 });
+  });
+
+  it("does not matter for a crash after the main phase, which every pass reaches", () => {
+    expect(readCounts(2.5).failedAfter).toBeUndefined();
+  });
+});
 
 describe("for a process that is to confirm a pass", () => {
   it.each<[string, string, FindingKind, number, boolean]>([

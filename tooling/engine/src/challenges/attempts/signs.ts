@@ -1,11 +1,14 @@
 /** Reads the signs of an attempt from its evidence and its trace. Only its executor knows the others. */
 import { describeLoggedErrors, getTraits } from "@gossip-glomers/diagnostics";
 import {
+  groupBy,
   hasTimedOut,
   involvesClient,
+  isClient,
   type Nanoseconds,
   type OperationEvent,
   type Run,
+  type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
@@ -53,13 +56,13 @@ export function readTraceSigns(
   const { status, problem, stoppedBy, isProven } = evidence;
   const signs = {
     ...readSigns(challenge, evidence),
-    operations: listMainRequests(outcome.events).length,
+    requests: countAtBusiestNode(listMainRequests(outcome.events)),
     hasCrashed: status === "crashed",
     hasSetupFailed: stoppedBy === "failed setup",
     wasStopped: stoppedBy === "other error",
   };
   if (problem === null) return signs;
-  const failedAfter = countOperationsToFailure(outcome, options.timeLimitSeconds);
+  const failedAfter = countRequestsToFailure(outcome, options.timeLimitSeconds);
   if (outcome.kind === "crashed") {
     const { realTimeNeed, hasExceededLimit = false, isStorm = false } = outcome;
     const crash = { ...signs, mayBeStuck: true, hasExceededLimit, isStorm };
@@ -115,11 +118,13 @@ export function sendsLate({ operationEvents, messages }: Run): boolean {
  * Returns undefined for a failure after the main phase. Every pass reaches the recovery and the final operations, and a
  * process seldom begins quite as many operations before those as virtual time does.
  */
-function countOperationsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
+function countRequestsToFailure(outcome: RunOutcome, timeLimitSeconds: number): number | undefined {
   const requests = listMainRequests(outcome.events);
   const failedAt = findTimeOfFailure(outcome);
   const mainPhaseEnd = (requests[0]?.at ?? 0) + seconds(timeLimitSeconds);
-  return failedAt < mainPhaseEnd ? requests.filter(({ at }) => at <= failedAt).length : undefined;
+  return failedAt < mainPhaseEnd
+    ? countAtBusiestNode(requests.filter(({ at }) => at <= failedAt))
+    : undefined;
 }
 
 /** Returns infinity for a failure without a time, such as a lost value. */
@@ -131,12 +136,21 @@ function findTimeOfFailure(outcome: RunOutcome): Nanoseconds {
   return Math.min(...times);
 }
 
-function listMainRequests(events: readonly TraceEvent[]): readonly OperationEvent[] {
-  const requests: OperationEvent[] = [];
+/** A total would not do: a busy machine spreads the requests more evenly, and a node crashes on those that it gets. */
+function countAtBusiestNode(requests: readonly SendEvent[]): number {
+  const requestsByNode = groupBy(requests, ({ dest }) => dest);
+  return Math.max(0, ...[...requestsByNode.values()].map(({ length }) => length));
+}
+
+/** Returns the messages that clients sent from their first operation until their first final one. */
+function listMainRequests(events: readonly TraceEvent[]): readonly SendEvent[] {
+  const requests: SendEvent[] = [];
+  let hasBegun = false;
   for (const event of events) {
-    if (event.kind !== "op" || event.op.type !== "invoke" || event.op.process === "nemesis") continue;
+    if (event.kind === "send" && hasBegun && isClient(event.src)) requests.push(event);
+    if (event.kind !== "op" || event.op.process === "nemesis") continue;
     if (isFinal(event)) break;
-    requests.push(event);
+    hasBegun = true;
   }
   return requests;
 }

@@ -1,7 +1,6 @@
 /**
- * Makes the short run in which a process confirms a pass in virtual time. It runs beside the last runs in virtual time, so
- * the wait seldom grows. The engine's table of attempts asks for its result once
- * the official run has passed.
+ * Makes the short run in which a process confirms a pass in virtual time. It runs beside the last runs in virtual time,
+ * so the wait seldom grows. The engine's table of attempts asks for its result once the official run has passed.
  */
 import { monitorEventLoopDelay } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
