@@ -24,6 +24,7 @@ export {
   type StoryCase,
   type StoryStep,
 } from "./finding/story.ts";
+export { findSubject, type Subject } from "./finding/subject.ts";
 export { getTraits, isStormFinding } from "./finding/traits.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";

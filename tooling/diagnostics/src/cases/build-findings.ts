@@ -12,9 +12,10 @@ import type { FindingKind } from "../finding/kinds.ts";
 import { namesCause } from "../finding/proven-cause.ts";
 import type { Step, StoryCase } from "../finding/story.ts";
 import { renderStep } from "../finding/story.ts";
+import { findSubject } from "../finding/subject.ts";
 import type { OwnTraits } from "../finding/traits.ts";
-import { quoteLogAbout } from "../logs/about-message.ts";
-import { type CompletedStory, completeStory } from "../steps/complete-story.ts";
+import { addLogQuotes } from "../logs/about-message.ts";
+import { completeStory } from "../steps/complete-story.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -85,11 +86,13 @@ export function buildFindings(
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
   const storyBecause = appendAdviceIfItFits(because, advice);
 
-  const { steps, quotes: stepQuotes } = completeCase(run, kind, first);
+  const { subject, steps, quotes: stepQuotes } = completeCase(run, kind, first);
   // A case with a line or with output has said what its node logged, and nothing is said twice.
   const hasOutput = first.lines?.length || ownQuotes.some(({ id }) => id === "detail-output");
-  const logged = hasOutput ? [] : quoteLogAbout(run, steps, [headline, ...because, ...ownQuotes]);
-  const quotes = [...ownQuotes, ...logged, ...stepQuotes];
+  const evidence = hasOutput
+    ? ownQuotes
+    : addLogQuotes(run, subject, steps, [headline, ...because], ownQuotes);
+  const quotes = [...evidence, ...stepQuotes];
   const node = findNode(run, first);
   const failedAt = (first.lines ?? []).map(({ file, line }) => ({ file, line }));
   const getDetailedCases = () => lazyCases.slice(0, MAX_DETAILED_CASES).map((getCase) => getCase());
@@ -189,15 +192,10 @@ function getLabel({ label, headline }: FindingCase): Phrase {
   return label ?? headline;
 }
 
-function completeCase(
-  run: Run,
-  kind: FindingKind,
-  { headline, steps = [], key, signature }: FindingCase,
-): CompletedStory {
-  const { params }: { readonly params: unknown } = headline;
-  const named = typeof params === "object" && params !== null && "key" in params ? params.key : undefined;
-  const hasCause = namesCause(kind, signature);
-  return completeStory(run, steps, { key: key ?? (typeof named === "string" ? named : undefined), hasCause });
+function completeCase(run: Run, kind: FindingKind, { headline, steps = [], key, signature }: FindingCase) {
+  const named = findSubject(run, headline, steps);
+  const subject = { ...named, key: key ?? named.key };
+  return { subject, ...completeStory(run, steps, subject, namesCause(kind, signature)) };
 }
 
 function listMessageIds(run: Run, { messages, operations = [] }: FindingCase): readonly number[] {

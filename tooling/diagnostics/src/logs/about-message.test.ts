@@ -6,7 +6,7 @@ import { RunBuilder } from "../../test/run-builder.ts";
 import { messageStep } from "../steps/steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
-import { quoteLogAbout } from "./about-message.ts";
+import { addLogQuotes } from "./about-message.ts";
 
 const REFUSAL = "gossip from n0 failed with error 10: unknown message type gossip";
 const TRACEBACK = [
@@ -22,7 +22,7 @@ function quote({ events }: RunBuilder, ids: readonly number[], stated: readonly 
   const run = runOfEvents(events);
   const messages = ids.flatMap((id) => run.messages.get(id) ?? []);
   const steps = messages.map((message) => messageStep(run, message, { isGuilty: message.id === ids.at(-1) }));
-  const quotes = quoteLogAbout(run, steps, stated);
+  const quotes = addLogQuotes(run, {}, steps, stated, []);
   const raw = readRawTrace(events, () => []);
   expect(quotes.flatMap((fact) => verifyFact(fact, raw))).toEqual([]);
   return quotes.map((line) => render(line));

@@ -4,8 +4,11 @@
  *     stderr of n3 at 0.001 s: gossip from n0 failed with error 10: unknown message type gossip
  *
  * A line is about a message if it came before the node's next input, or if it names the message's type and sender.
+ * For a request that waits, the line that its node repeated most meanwhile is quoted, too.
  */
 import {
+  type ClientRequest,
+  groupBy,
   isClient,
   Journal,
   type Nanoseconds,
@@ -14,16 +17,51 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import type { Quote, Step } from "../finding/story.ts";
-import type { Phrase } from "../wording/phrase.ts";
-import { isMessageRecord, type LogEntry, listEntries, MAX_SEARCHED_CHARS } from "./entries.ts";
-import { findCountedError, isQuotedIn, quoteSourceLine } from "./logged-errors.ts";
+import type { Subject } from "../finding/subject.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import {
+  isMessageRecord,
+  type LogEntry,
+  listEntries,
+  listEntriesWhileOpen,
+  MAX_SEARCHED_CHARS,
+  saysSomething,
+} from "./entries.ts";
+import { findCountedError, isQuotedIn, quoteSourceLine, withoutNumbers } from "./logged-errors.ts";
 import { quoteLogs } from "./stderr.ts";
 
 /** A later line is rather a timer's. */
 const MAX_DELAY_NS: Nanoseconds = 1e8;
 
-/** @param stated the sentences and quotes of the story, which may have the log already */
-export function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
+/** @param stated the sentences of the story. They and its own quotes may have the log already. */
+export function addLogQuotes(
+  run: Run,
+  { waiting }: Subject,
+  steps: readonly Step[],
+  stated: readonly Phrase[],
+  ownQuotes: readonly Quote[],
+): readonly Quote[] {
+  const quotes = [...ownQuotes, ...quoteLogAbout(run, steps, [...stated, ...ownQuotes])];
+  const [first, ...repeats] = waiting === undefined ? [] : findMostRepeated(run, waiting);
+  if (first === undefined || repeats.length === 0) return quotes;
+  const line = truncateLine(first.line);
+  const isRepeat = (quote: Quote): boolean =>
+    quote.id === "detail-stderr" && withoutNumbers(quote.params.line) === withoutNumbers(line);
+  const counted = phrase("detail-stderr-repeated", { node: first.node, count: repeats.length + 1, line });
+  return [...quotes.filter((quote) => !isRepeat(quote)), counted];
+}
+
+/** Returns lines that differ only in numbers. Errors are left to logged-errors.ts, which counts them for the whole run. */
+function findMostRepeated(run: Run, request: ClientRequest): readonly LogEntry[] {
+  const entries = listEntriesWhileOpen(run, request).filter(
+    (entry) => saysSomething(entry) && findCountedError(run, entry) === null,
+  );
+  const groups = [...groupBy(entries, ({ line }) => withoutNumbers(line)).values()];
+  return groups.sort((a, b) => b.length - a.length)[0] ?? [];
+}
+
+function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase[]): readonly Quote[] {
   const entries = findEntries(run, steps);
   for (const entry of entries) {
     const counted = findCountedError(run, entry);

@@ -2,7 +2,14 @@
  * Reads a node's stderr as a list of entries: one for each exception, with all of its stack trace, and one for each
  * other line. Whatever is said about a log rests on these, so no part of a trace can pass for an error of its own.
  */
-import { getOrAdd, type LogEvent, perRun, type Run, type TracePosition } from "@gossip-glomers/history";
+import {
+  type ClientRequest,
+  getOrAdd,
+  type LogEvent,
+  perRun,
+  type Run,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { removeColours } from "../wording/excerpts.ts";
 import { findTraces, type LoggedError } from "./stack-trace.ts";
 
@@ -24,6 +31,11 @@ export function isMessageRecord({ line, exception }: LogEntry): boolean {
   return exception === undefined && MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS));
 }
 
+/** Whether the entry is neither a stack trace, nor the record of a message, nor a line such as `}`. */
+export function saysSomething(entry: LogEntry): boolean {
+  return entry.exception === undefined && /[\p{L}\p{N}]/u.test(entry.line) && !isMessageRecord(entry);
+}
+
 export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEntry[]> = perRun((run) => {
   const linesByNode = new Map<string, LogEntry[]>();
   for (const [position, event] of run.events.entries()) {
@@ -37,6 +49,10 @@ export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEn
 
 export function listEntries(run: Run, node: string): readonly LogEntry[] {
   return listEntriesByNode(run).get(node) ?? [];
+}
+
+export function listEntriesWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEntry[] {
+  return listEntries(run, node).filter((log) => at <= log.at && log.at <= until);
 }
 
 /** Returns the exceptions that have a frame outside libraries. */

@@ -2,7 +2,7 @@
 import { type LogEvent, type Nanoseconds, perRun, type Run } from "@gossip-glomers/history";
 import { removeColours, truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { isMessageRecord, type LogEntry, listEntries } from "./entries.ts";
+import { listEntries, saysSomething } from "./entries.ts";
 
 /** Enough for an error and what led to it. The run's store has the whole log. */
 const MAX_QUOTED_LINES = 5;
@@ -29,6 +29,5 @@ export function quoteLogs(logs: readonly LogEvent[]): readonly Phrase[] {
 /** Quotes a node's last lines up to a time, except stack traces, records of messages, and lines such as `}`. */
 export function quoteLastStderrLines(run: Run, node: string, until: Nanoseconds): readonly Phrase[] {
   const logs = listEntries(run, node).filter(({ at, exception }) => at <= until && exception === undefined);
-  const saysSomething = (entry: LogEntry) => /[\p{L}\p{N}]/u.test(entry.line) && !isMessageRecord(entry);
   return quoteLogs(logs.slice(-MAX_QUOTED_LINES).filter(saysSomething));
 }

@@ -22,6 +22,7 @@ import { mayCarry } from "../evidence/carriers.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import type { Step } from "../finding/story.ts";
+import type { Subject } from "../finding/subject.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { classifyOutcome } from "./arrange.ts";
 
@@ -39,18 +40,15 @@ interface Write extends Moment {
   readonly values: ReturnType<typeof valuesWrittenBy>;
 }
 
-interface Subject {
-  readonly writes: readonly Write[];
-  readonly key: string | undefined;
-}
-
 /**
  * Yields the past of the wrong reply, and of the messages between nodes that the story cites. A message that was lost
- * on its way counts, too, because its absence may be the mistake.
- *
- * @param key the clients' key that the story is about
+ * on its way counts, too, because its absence may be the mistake. A silence went wrong when its request arrived.
  */
-export function* walkCausalPast(run: Run, steps: readonly Step[], key?: string): Generator<SendEvent> {
+export function* walkCausalPast(
+  run: Run,
+  steps: readonly Step[],
+  { key, waiting }: Subject,
+): Generator<SendEvent> {
   const journal = Journal.of(run);
   const toMoment = (message: SendEvent): Moment => ({
     node: message.src,
@@ -65,20 +63,20 @@ export function* walkCausalPast(run: Run, steps: readonly Step[], key?: string):
     queue.unshift(
       reply?.src === wrong.node
         ? toMoment(reply)
-        : { node: wrong.node, position: journal.positionAt(wrong.at) },
+        : { node: wrong.node, position: journal.positionAt(waiting?.at ?? wrong.at) },
     );
   }
 
-  const subject = { writes: listWrites(run, steps), key };
+  const writes = listWrites(run, steps);
   const startCount = queue.length;
   const seenSeries = new Set(cited.map((message) => nameSeries(run, message)));
   const seenContents = new Set<string>();
   // The loop also visits the moments that it appends.
   for (const [index, moment] of queue.entries()) {
     const isStart = index < startCount;
-    const recent = listInputs(run, moment, subject);
+    const recent = listInputs(run, moment, writes, key);
     // A node that has heard nothing since the writes answers from what it heard before them.
-    const inputs = isStart && recent.length === 0 ? listInputs(run, moment, { writes: [], key }) : recent;
+    const inputs = isStart && recent.length === 0 ? listInputs(run, moment, [], key) : recent;
     for (const message of inputs) {
       const series = nameSeries(run, message);
       const content = `${typeOf(message)} ${fingerprintFields(message)}`;
@@ -108,7 +106,7 @@ function listWrites(run: Run, steps: readonly Step[]): readonly Write[] {
  * Returns the first messages that may have brought a node the story's writes, or else the last that it received.
  * Those that a fault held back or repeated come first.
  */
-function listInputs(run: Run, moment: Moment, { writes, key }: Subject): readonly SendEvent[] {
+function listInputs(run: Run, moment: Moment, writes: readonly Write[], key?: string): readonly SendEvent[] {
   const carriers = writes.flatMap((write) => findCarrier(run, write, moment, key) ?? []);
   const since = writes.length === 0 ? 0 : Math.min(...writes.map(({ position }) => position));
   const received = Journal.of(run)

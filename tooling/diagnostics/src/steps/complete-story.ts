@@ -18,6 +18,7 @@ import { findOddOutcome, listMixedRows } from "../conversation/conversation.ts";
 import { mayCarry } from "../evidence/carriers.ts";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
 import type { Quote, Step } from "../finding/story.ts";
+import type { Subject } from "../finding/subject.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { annotateArrivals, selectSteps, sortSteps } from "./arrange.ts";
 import { walkCausalPast } from "./causal-past.ts";
@@ -27,7 +28,7 @@ import { quotedStep } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
 import { annotateUndrawnHeals, findStoryFaults } from "./story-faults.ts";
 
-export interface CompletedStory {
+interface CompletedStory {
   /** In order, and with a root cause marked. */
   readonly steps: readonly Step[];
   /** Say what the steps cannot: a shared `msg_id`, a call that may belong to another request, and undrawn faults. */
@@ -37,17 +38,16 @@ export interface CompletedStory {
 /** The past of a reply is long. Beside a proven cause, it only says where the node's data came from. */
 const MAX_PAST_STEPS = { withoutCause: 6, withCause: 2 };
 
-interface StorySubject {
-  /** The key that the story is about. Messages about other keys are not added. */
-  readonly key: string | undefined;
-  readonly hasCause: boolean;
-}
-
-export function completeStory(run: Run, ownSteps: readonly Step[], subject: StorySubject): CompletedStory {
+export function completeStory(
+  run: Run,
+  ownSteps: readonly Step[],
+  subject: Subject,
+  hasCause: boolean,
+): CompletedStory {
   const { failures, others } = quoteHandlers(run, ownSteps, subject.key);
-  const past = quoteCausalPast(run, ownSteps, [...failures, ...others], subject);
+  const past = quoteCausalPast(run, ownSteps, [...failures, ...others], subject, hasCause);
   const faults = findStoryFaults(run, [...ownSteps, ...failures]);
-  const odd = subject.hasCause ? [] : quoteOddRequest(run, ownSteps, subject.key);
+  const odd = hasCause ? [] : quoteOddRequest(run, ownSteps, subject.key);
   const withChanges = addKeyChanges(run, selectSteps(ownSteps), subject.key);
   const selected = selectSteps([
     ...ownSteps,
@@ -87,7 +87,8 @@ function quoteCausalPast(
   run: Run,
   ownSteps: readonly Step[],
   handlerSteps: readonly Step[],
-  { key, hasCause }: StorySubject,
+  subject: Subject,
+  hasCause: boolean,
 ): readonly Step[] {
   const wrong = ownSteps.find(({ isWrong }) => isWrong);
   // The steps of goroutines, and a step that is blamed, are a cause in themselves.
@@ -97,9 +98,9 @@ function quoteCausalPast(
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
-  for (const message of walkCausalPast(run, ownSteps, key)) {
+  for (const message of walkCausalPast(run, ownSteps, subject)) {
     if (past.length === limit || (hasCause && message.dest !== wrong?.node)) break;
-    past.push(quotedStep(run, message, key));
+    past.push(quotedStep(run, message, subject.key));
   }
   return past;
 }

@@ -13,17 +13,16 @@ import {
   Journal,
   type Nanoseconds,
   type Run,
+  type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { abbreviateError, describeThrownError } from "../crashes/crash.ts";
-import { cause } from "../finding/cause.ts";
-import { type LogEntry, listEntries, listOwnExceptions } from "../logs/entries.ts";
+import { type LogEntry, listEntries, listEntriesWhileOpen } from "../logs/entries.ts";
 import { quoteRestOfError } from "../logs/logged-errors.ts";
 import { findLoggedError, type LoggedError } from "../logs/stack-trace.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import type { Silence } from "./unanswered-requests.ts";
 
 export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "traits"> {
   readonly facts: readonly Phrase[];
@@ -33,49 +32,48 @@ export interface Evidence extends Pick<CaseDraft, "lines" | "signature" | "trait
   readonly replacesPattern?: HeadlinePhrase;
   /** The lines of stderr that show it. */
   readonly quotes?: readonly Phrase[];
+  /** The message that the node was handling when it raised an error, if that was before the request. */
+  readonly fatalMessage?: SendEvent | undefined;
 }
 
 /** A node that calls a service less often is not working without a pause, even on a busy machine. */
 const MAX_WORK_PAUSE_NS: Nanoseconds = 1e9;
 
 /**
- * Recognises a handler that threw: the node logs an error while the client waits. That often
- * takes down only the handler's own thread.
+ * Recognises a handler that threw: the node logs an error while the client waits. That often takes down only the
+ * handler's own thread.
+ *
+ * Failing that, recognises a main loop that has died after `since`. In Python and on the JVM, the process lives on
+ * in its other threads. An earlier error without a frame outside libraries may be an ordinary log line, and does not count.
  */
-export function findErrorAfterRequest(run: Run, request: ClientRequest): Evidence | null {
+export function findError(
+  run: Run,
+  request: ClientRequest,
+  since: Nanoseconds = request.at,
+): Evidence | null {
   const { node } = request;
-  const entries = listEntriesWhileOpen(run, request);
-  const thrownAt =
-    entries.find(({ exception }) => exception?.isInProject) ?? entries.findLast(readRuntimeError);
-  const error = thrownAt && readRuntimeError(thrownAt);
+  const isOwn = ({ exception }: LogEntry) => exception?.isInProject;
+  const meanwhile = listEntriesWhileOpen(run, request);
+  const earlier = listEntries(run, node).filter(({ at }) => at >= since && at < request.at);
+  const entry = meanwhile.find(isOwn) ?? meanwhile.findLast(readRuntimeError) ?? earlier.findLast(isOwn);
+  const error = entry && readRuntimeError(entry);
   if (!error) return null;
-  return stateError("logged-then", node, error);
+  const text = abbreviateError(error);
+  const thrown = describeThrownError(node, error);
+  const isEarlier = entry.at < request.at;
+  // Only an input of the same instant is sure to be related: a timer can raise an error, too.
+  const journal = Journal.of(run);
+  const input = journal.deliveriesBetween(node, journal.positionAt(entry.at), entry.position).at(-1);
+  return {
+    ...thrown,
+    facts: [phrase(isEarlier ? "logged-before-silence" : "logged-then", { node, text }), ...thrown.facts],
+    quotes: quoteRestOfError(error, text),
+    fatalMessage: isEarlier ? input?.message : undefined,
+  };
 }
 
 function readRuntimeError({ exception, line }: LogEntry): LoggedError | null {
   return exception ?? findLoggedError([line]);
-}
-
-function stateError(id: "logged-then" | "logged-before-silence", node: string, error: LoggedError): Evidence {
-  const text = abbreviateError(error);
-  const thrown = describeThrownError(node, error);
-  return {
-    ...thrown,
-    facts: [phrase(id, { node, text }), ...thrown.facts],
-    quotes: quoteRestOfError(error, text),
-  };
-}
-
-/**
- * Recognises a node whose main loop has died: it logged a stack trace after its last reply. In Python and on
- * the JVM, an uncaught error ends the main thread, and the process lives on in the others. An error without a
- * frame outside libraries may be an ordinary log line, and does not count.
- */
-export function findErrorBeforeSilence(run: Run, { node, lastReply, first }: Silence): Evidence | null {
-  const since = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
-  const entries = listEntries(run, node).filter(({ at }) => at >= since && at < first.at);
-  const error = listOwnExceptions(entries).at(-1);
-  return error === undefined ? null : stateError("logged-before-silence", node, error);
 }
 
 /**
@@ -104,14 +102,4 @@ export function findWorkUntilEnd(run: Run, { node, request, at }: ClientRequest)
     facts: [phrase("kept-calling-services", { count: calls.length, duration: end - at })],
     traits: { explainsWait: false },
   };
-}
-
-/** Says so if the node logged nothing while the client waited. */
-export function describeLogs(run: Run, request: ClientRequest): Evidence {
-  if (listEntriesWhileOpen(run, request).length > 0) return { facts: [] };
-  return cause(phrase("logged-nothing-then", { node: request.node }));
-}
-
-function listEntriesWhileOpen(run: Run, { node, at, until }: ClientRequest): readonly LogEntry[] {
-  return listEntries(run, node).filter((log) => at <= log.at && log.at <= until);
 }

@@ -22,21 +22,18 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
+import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
+import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
+import { listEntriesWhileOpen } from "../logs/entries.ts";
 import { quoteLastStderrLines, readStderr } from "../logs/stderr.ts";
 import { explainStop, explainUnanswered } from "../replies/silence.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import { mayBeDueToStall } from "./busy-machine.ts";
-import {
-  describeLogs,
-  type Evidence,
-  findErrorAfterRequest,
-  findErrorBeforeSilence,
-  findWorkUntilEnd,
-} from "./no-reply-evidence.ts";
+import { type Evidence, findError, findWorkUntilEnd } from "./no-reply-evidence.ts";
 import { findErrorRepeatedSince } from "./repeated-error.ts";
 import { findSilences, findSkippedRequests, type Silence } from "./unanswered-requests.ts";
 import { findTypePattern, isTypeNeverAnswered } from "./unanswered-types.ts";
@@ -91,16 +88,16 @@ export function explainMissingReplies(
 function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCase {
   const { node, lastReply, first, requests } = silence;
   const lastReplyAt = lastReply === null ? 0 : Journal.of(run).timeAt(lastReply);
-  const { request, at } = first;
+  const { request } = first;
   const pattern = findTypePattern(run, first);
   const evidence =
     findErrorRepeatedSince(run, node, lastReplyAt, Math.min(first.until, end)) ??
-    findErrorAfterRequest(run, first) ??
-    findErrorBeforeSilence(run, silence) ??
+    findError(run, first, lastReplyAt) ??
     (pattern === null ? findWorkUntilEnd(run, first) : null);
   let cause = explainUnanswered(run, request);
   const journal = Journal.of(run);
   const count = journal.sentBetween(node, journal.arrivalPosition(request), run.events.length).length;
+  if (evidence?.fatalMessage) cause = { ...cause, cited: [evidence.fatalMessage], endsInSilence: true };
   if (evidence === null && cause.cited === undefined) {
     const stop = pattern === null ? explainStop(run, request) : undefined;
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
@@ -110,21 +107,11 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   // A node that sends nothing, but logs after its client has given up, is not merely slow.
   const onlyLogs =
     evidence === null && count === 0 && readStderr(run, node).some((log) => log.at > first.until);
-  const sentence = phrase("step-still-silent", { node });
+  const symptom = { phrase: phrase("step-still-silent", { node }), at: end };
   return buildCase({
-    ...arrangeFacts(pattern ?? describeSilence(silence), evidence, cause.facts),
-    signature: evidence?.signature,
-    lines: evidence?.lines,
+    ...draftCase(run, first, pattern ?? describeSilence(silence), evidence, cause, symptom),
     traits: pattern !== null || onlyLogs ? NODE_MISTAKE : evidence?.traits,
-    steps: listWitnessSteps(run, {
-      messages: [request],
-      cause,
-      symptom: { role: "silence", phrase: sentence, at: end, node },
-    }),
     details: evidence?.quotes ?? quoteLastStderrLines(run, node, end),
-    at,
-    node,
-    operations: [],
     messages: requests.slice(0, MAX_LISTED_REQUESTS).map(({ request: { id } }) => id),
   });
 }
@@ -145,27 +132,18 @@ export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const client = request.src;
   const pattern = findTypePattern(run, skipped);
   const cause = explainUnanswered(run, request);
-  const evidence: Evidence =
+  const isQuiet = cause.cited === undefined && listEntriesWhileOpen(run, skipped).length === 0;
+  const evidence: Evidence | null =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
-    findErrorAfterRequest(run, skipped) ??
+    findError(run, skipped) ??
     (pattern === null ? findWorkUntilEnd(run, skipped) : null) ??
-    (cause.cited === undefined ? describeLogs(run, skipped) : { facts: [] });
-  const sentence = phrase("step-gives-up", { client });
+    (isQuiet ? { facts: [phrase("logged-nothing-then", { node })] } : null);
+  const symptom = { phrase: phrase("step-gives-up", { client }), at: until };
   return buildCase({
-    ...arrangeFacts(pattern ?? describeSkip(run, skipped), evidence, cause.facts),
-    signature: evidence.signature,
-    lines: evidence.lines,
-    traits: pattern === null ? evidence.traits : NODE_MISTAKE,
-    steps: listWitnessSteps(run, {
-      messages: [request],
-      cause,
-      symptom: { role: "silence", phrase: sentence, at: until, node },
-    }),
-    details: evidence.quotes ?? [],
+    ...draftCase(run, skipped, pattern ?? describeSkip(run, skipped), evidence, cause, symptom),
+    traits: pattern === null ? evidence?.traits : NODE_MISTAKE,
+    details: evidence?.quotes ?? [],
     label: phrase("label-request", { client, at: request.at }),
-    at,
-    node,
-    operations: [],
     messages: [request.id],
   });
 }
@@ -180,13 +158,24 @@ function describeSkip(run: Run, { node, request, at }: ClientRequest): HeadlineP
 }
 
 /** The missing reply is the headline, unless the evidence has a better one. */
-function arrangeFacts(
+function draftCase(
+  run: Run,
+  { node, request, at }: ClientRequest,
   missingReply: HeadlinePhrase,
   evidence: Evidence | null,
-  context: readonly Phrase[],
-): Pick<CaseDraft, "headline" | "facts"> {
-  const { headline, facts = [], replacesPattern } = evidence ?? {};
-  if (headline === undefined)
-    return { headline: replacesPattern ?? missingReply, facts: [...facts, ...context] };
-  return { headline, facts: [...facts, missingReply, ...context] };
+  cause: Cause,
+  end: Pick<Step, "phrase" | "at">,
+): CaseDraft {
+  const { headline, facts = [], replacesPattern, signature, lines } = evidence ?? {};
+  const symptom: Step = { role: "silence", ...end, node };
+  return {
+    headline: headline ?? replacesPattern ?? missingReply,
+    facts: [...facts, ...(headline === undefined ? [] : [missingReply]), ...cause.facts],
+    steps: listWitnessSteps(run, { messages: [request], cause, symptom }),
+    signature,
+    lines,
+    at,
+    node,
+    operations: [],
+  };
 }

@@ -2,6 +2,7 @@ import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { verifyFactsOf } from "../../test/proofs/verify-findings.ts";
+import { RunBuilder } from "../../test/run-builder.ts";
 import { explainMissingReplies } from "./no-reply.ts";
 
 function check({ events }: Script) {
@@ -57,6 +58,40 @@ describe("a node that falls silent", () => {
     );
     expect(finding?.story.steps.map(({ message }) => message)).toContain(call);
     expect(finding?.details).toEqual([]);
+  });
+
+  test("has the line that it kept logging while the request waited quoted once, with its count", () => {
+    const script = new Script();
+    script.operation(110, 1, "n1", "echo", "a", { at: 115, ...ok });
+    script.operation(3_000, 1, "n1", "echo", "b", { at: 8_000, ...unanswered });
+    for (const term of [2, 4, 5, 6, 9]) script.log(term * 1_000, "n1", `election ${term}: no leader`);
+    script.events.sort((a, b) => a.at - b.at);
+    expect(check(script)[0]?.story.quotes).toEqual([
+      "stderr of n1, 3 lines like this while the request waited: election 4: no leader",
+    ]);
+  });
+
+  test.each([
+    ["marks the message with which it raised an error", 0, true],
+    ["marks no message that came some time before its error", 50, false],
+  ])("%s, and draws nothing that it received after the request", (_, delayMs, isMarked) => {
+    const run = new RunBuilder();
+    run.reply(run.callAdd("n1", 1), { type: "add_ok" });
+    const fatal = run.wait(100).send("n0", "n1", { type: "told", value: 1 });
+    run.wait(delayMs);
+    run.log(
+      "n1",
+      "Traceback (most recent call last):",
+      '  File "/app/node.py", line 52, in main',
+      "KeyError: 1",
+    );
+    const add = run.wait(100).callAdd("n1", 2);
+    const unread = run.wait(100).send("n0", "n1", { type: "tell", value: 2 });
+    run.timeOut(add);
+    const steps = explainMissingReplies(runOfEvents(run.events))[0]?.story.steps ?? [];
+    expect(steps.find(({ isGuilty }) => isGuilty)?.message).toBe(isMarked ? fatal : undefined);
+    expect(steps.map(({ message }) => message)).toContain(fatal);
+    expect(steps.map(({ message }) => message)).not.toContain(unread);
   });
 
   test("is not silent if it still answers someone, be it wrongly or too late", () => {

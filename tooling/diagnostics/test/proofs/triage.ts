@@ -71,6 +71,19 @@ export const TRIAGE_PROOFS: Proofs = {
       (event) =>
         event.kind === "log" && event.node === node && event.at === at && hasExcerpt(event.line, line),
     ),
+  "detail-stderr-repeated": ({ node, count, line }, raw, shown) =>
+    shown.some((request) => {
+      const completion = listCompletions(raw).find((event) => event.request === request.id);
+      const from = raw.timeAt(request.arrivalPosition);
+      const to = completion?.at ?? Number.POSITIVE_INFINITY;
+      const logs = raw.events.flatMap((event) =>
+        event.kind === "log" && event.node === node && from <= event.at && event.at <= to ? event.line : [],
+      );
+      const toShape = (text: string) => stripVTControlCharacters(text).replace(/[-\d., ]*\d/g, "");
+      const first = logs.find((text) => hasExcerpt(text, line));
+      const similar = logs.filter((text) => first !== undefined && toShape(text) === toShape(first));
+      return isClient(request.src) && request.dest === node && similar.length === count;
+    }),
   "error-logged": exempting(
     {
       count: "Threads garble each other's traces, so a naive count differs.",

@@ -7,6 +7,7 @@ const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
   "assertion-fails": objectWith({ name: isText, actual: isText, expected: isText }),
   "not-decoded": objectWith({ name: isText }),
   "not-encoded": objectWith({ name: isText }),
+  stalled: objectWith({ duration: isNumber }),
   "late-reply": objectWith({}),
   "no-reply": objectWith({}),
   unanswered: objectWith({}),

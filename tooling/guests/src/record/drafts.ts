@@ -114,13 +114,22 @@ export class Tallies {
   }
 }
 
+/** A time in which the thread that takes a node's messages stood at one line, such as a sleep in an event loop. */
+export interface Stall {
+  readonly line: DraftLine;
+  readonly from: Nanoseconds;
+  /** Infinity while it lasts. */
+  to: Nanoseconds;
+}
+
 /** The state that the processes of a run share. */
 export interface RunRecords {
   /** The ids of the messages that the story cites. */
   cited: ReadonlySet<number>;
-  /** The missing value that the story is about, as it is printed. */
+  /** The key or the missing value that the story is about, as it is printed. */
   value?: string | undefined;
   readonly drafts: Draft[];
+  readonly stalls: Stall[];
   readonly messages: Map<number, SendEvent>;
   readonly calls: Tallies;
   readonly assertions: Tallies;
@@ -137,7 +146,8 @@ export function createSendStatement({ file, line }: SourceLocation): Statement {
   return { file, line, lastLine: line, role: "normal", action: "call", reads: [], writes: [], declares: [] };
 }
 
-/** Whether a line of one of the story's handlers has the missing value in a variable. */
-export function hasMissingValue({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
-  return draft.message !== null && cited.has(draft.message) && values.some(({ text }) => text === value);
+/** Whether a line of one of the story's handlers has the story's key or value in a variable. */
+export function hasSubject({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
+  if (value === undefined || draft.message === null || !cited.has(draft.message)) return false;
+  return values.some(({ text }) => text === value || text === `"${value}"`);
 }

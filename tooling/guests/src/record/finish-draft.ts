@@ -11,7 +11,6 @@ import {
   covers,
   type Draft,
   type DraftLine,
-  hasMissingValue,
   isSameText,
   MAIN_GOROUTINE,
   type RunRecords,
@@ -43,7 +42,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
   const lines = draft.lines.map((draftLine, index): ExecutedLine => {
     const { statement, thread, order, messages, visits, isFalse, origins = [] } = draftLine;
     const facts = listConstantFacts(draftLine, run, until);
-    facts.push(...draftLine.facts.filter(({ kind }) => kind === "not-encoded"));
+    facts.push(...draftLine.facts.filter(({ kind }) => kind === "not-encoded" || kind === "stalled"));
     for (const name of decodings[index]?.droppedKeys ?? []) {
       // Many programs decode a message twice: first its type, and then the rest.
       if (!decodings.some((other) => other?.decodedKeys.has(name))) facts.push({ kind: "not-decoded", name });
@@ -64,7 +63,6 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(isFalse && { isFalse }),
       ...(draftLine.returnsReply && { returnsReply: true }),
-      ...(hasMissingValue(draftLine, run) && { hasMissingValue: true }),
     };
   });
   return {

@@ -1,6 +1,13 @@
 /** Collects the executions of one process, in any language. Its caller knows for which of them a statement runs. */
 import { bodyField, getOrAdd, type SendEvent, typeOf } from "@gossip-glomers/history";
-import { type Draft, type DraftLine, hasMissingValue, type RunRecords, type Statement } from "./drafts.ts";
+import {
+  type Draft,
+  type DraftLine,
+  hasSubject,
+  type RunRecords,
+  type Stall,
+  type Statement,
+} from "./drafts.ts";
 
 /** An execution lists no more visits of one line than this, except the last and those that send a message. */
 const MAX_VISITS_PER_LINE = 30;
@@ -16,6 +23,7 @@ export class ProcessLog {
   readonly #requests = new Map<unknown, DraftLine>();
   /** The execution that handles each request, by its sender and `msg_id`. */
   readonly #handlers = new Map<string, Draft>();
+  #stalls: Stall[] = [];
   #hasReceived = false;
 
   constructor(node: string, run: RunRecords) {
@@ -46,6 +54,18 @@ export class ProcessLog {
     const id = bodyField(message, "msg_id") ?? null;
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
     if (id !== null && !isReply) this.#requests.set(id, line);
+  }
+
+  /** Notes that a thread which takes the node's messages stands at a line, until `endStalls`. */
+  beginStall(line: DraftLine): void {
+    const stall = { line, from: this.run.now(), to: Number.POSITIVE_INFINITY };
+    this.#stalls.push(stall);
+    this.run.stalls.push(stall);
+  }
+
+  endStalls(): void {
+    for (const stall of this.#stalls) stall.to = this.run.now();
+    this.#stalls = [];
   }
 
   findHandlerOfRequest(reply: SendEvent): Draft | undefined {
@@ -111,7 +131,7 @@ function replaceSurplusVisit(line: DraftLine, run: RunRecords): void {
   const latestByThread = getOrAdd(draft.latestSurplus, statement, () => new Map<number, DraftLine>());
   const previous = latestByThread.get(thread);
   latestByThread.set(thread, line);
-  if (previous === undefined || previous.messages.length > 0 || hasMissingValue(previous, run)) return;
+  if (previous === undefined || previous.messages.length > 0 || hasSubject(previous, run)) return;
   draft.lines.splice(draft.lines.lastIndexOf(previous), 1);
   draft.omittedLineCount += 1;
 }

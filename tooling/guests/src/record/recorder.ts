@@ -8,6 +8,7 @@ import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey
 import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
 import { findRetry, Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
+import { findLongStall, type Wait } from "./stalls.ts";
 
 /** The hooks round times to whole nanoseconds. */
 const ROUNDING_NS: Nanoseconds = 10;
@@ -23,12 +24,14 @@ interface Wanted {
   readonly messages: ReadonlySet<number>;
   readonly followed?: ReadonlySet<number>;
   readonly visits: readonly Visit[];
+  readonly wait?: Wait | undefined;
 }
 
 export class Recorder {
   readonly #records: RunRecords = {
     cited: new Set(),
     drafts: [],
+    stalls: [],
     messages: new Map(),
     calls: new Tallies(),
     assertions: new Tallies(),
@@ -76,15 +79,15 @@ export class Recorder {
 
   /**
    * Returns the executions that handled, sent or awaited one of the messages, those that made one of the
-   * visits, those that crashed, and for each line that always fails, the first that ran it. The sender of a
+   * visits, those that crashed or stalled, and for each line that always fails, the first that ran it. The sender of a
    * followed message brings along the executions that stored what it read.
    *
    * @param until - the time at which the run was ended
    */
-  select({ messages, followed, visits }: Wanted, until: Nanoseconds): Execution[] {
+  select({ messages, followed, visits, wait }: Wanted, until: Nanoseconds): Execution[] {
     for (const visit of visits) this.#findLine(visit)?.visits.push(visit);
     const failingLines = new Set<string>();
-    const selected = new Set<Draft>();
+    const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
     const origins = new Origins();
     for (const draft of this.#records.drafts) {
       let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
@@ -105,6 +108,15 @@ export class Recorder {
     return this.#records.drafts
       .filter((draft) => selected.has(draft))
       .map((draft) => ({ ...finishDraft(draft, this.#records, until), at: this.#toTraceTime(draft.at) }));
+  }
+
+  /** Returns the execution in which the node stalled during the wait, if it did. */
+  #markStall({ node, from, to }: Wait): Draft[] {
+    const onClock = { node, from: from + this.#origin, to: to + this.#origin };
+    const stall = findLongStall(this.#records.stalls, onClock);
+    if (stall === undefined) return [];
+    stall.line.facts.push({ kind: "stalled", duration: stall.duration });
+    return [stall.line.draft];
   }
 
   /** Links a send, and the statements on the way to it, to lines of other executions. Returns those. */

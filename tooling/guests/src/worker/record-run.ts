@@ -8,6 +8,7 @@ import {
   type Visit,
 } from "@gossip-glomers/history";
 import type { Recorder } from "../record/recorder.ts";
+import type { Wait } from "../record/stalls.ts";
 
 /** More would keep a report waiting for longer than its listing is worth. */
 const MAX_RECORDED_LINES = 5_000_000;
@@ -21,10 +22,12 @@ export interface RecordingRequest {
   readonly messages: ReadonlySet<number>;
   /** The ids of those messages whose values are to be followed back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
-  /** The missing value that the story is about, as it is printed. */
+  /** The key or the missing value that the story is about, as it is printed. */
   readonly value?: string | undefined;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
+  /** The line at which the node stood during this time is wanted, too. */
+  readonly wait?: Wait | undefined;
   /** The second run ends after this time. */
   readonly until: Nanoseconds;
   /** The result of `digestRun` for the first run. */

@@ -135,6 +135,22 @@ describeOnPythons("a recorded program", (createProgram) => {
     expect(listing).toEqual([`${source} | sends`]);
   });
 
+  test.each([
+    ["time.sleep(3)", ["time.sleep(3)"]],
+    ["await asyncio.sleep(3)", []],
+    ["time.sleep(0.01)", []],
+  ])("tells whether %s has stalled the event loop for most of a wait", async (pause, expected) => {
+    const writer = `print(text, flush=True)\n        if "id" in body:\n            ${pause}`;
+    const program = createProgram(createNode(writer).replace("sys, threading", "$&, time"));
+    const recorder = new Recorder();
+    await loadJudged(program)(FLAGS, 1, recorder);
+    const wait = { node: "n0", from: 1e9, to: 2e9 };
+    const lines = recorder.select({ messages: new Set(), visits: [], wait }, 0).flatMap(({ lines }) => lines);
+    const source = readFileSync(join(program.root, "node.py"), "utf8").split("\n");
+    const stalled = lines.filter(({ facts }) => facts.some(({ kind }) => kind === "stalled"));
+    expect(stalled.map(({ line }) => source[line - 1]?.trim())).toEqual(expected);
+  });
+
   test("lists a loop at the top of a module, whose state is in its variables", async () => {
     const { source, listing, lines } = await record(`
       import json, sys

@@ -68,8 +68,6 @@ export type ExecutedLine = SourceLocation & {
   readonly isFalse?: boolean;
   /** Set if the handler ended here, and its caller sent the reply. The trace has another line for that, or none. */
   readonly returnsReply?: boolean;
-  /** Set if a variable of the line holds the value that the finding misses. */
-  readonly hasMissingValue?: boolean;
   /** The goroutine, thread or task, or the call of an `async` function. */
   readonly thread?: number;
   /** The line's position among all that the run executed. */
@@ -109,6 +107,8 @@ export type LineFact =
   | { readonly kind: "not-decoded"; readonly name: string }
   /** An unexported field had a value when its struct was encoded. */
   | { readonly kind: "not-encoded"; readonly name: string }
+  /** The thread that takes the node's messages stood at the line for this long, while the story's request waited. */
+  | { readonly kind: "stalled"; readonly duration: Nanoseconds }
   | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" }
   /** Like `no-reply`, for a handler that a callback might still have continued. */

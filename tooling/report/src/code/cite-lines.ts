@@ -5,6 +5,7 @@
 import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
 import type { Execution, RunCode } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
+import { isStalled } from "./lines.ts";
 
 /** Returns the findings with the recorded lines in the story of the first, which is the one that was recorded. */
 export function withExecutedLines(findings: readonly Finding[], code: RunCode | null): readonly Finding[] {
@@ -17,7 +18,8 @@ export function withExecutedLines(findings: readonly Finding[], code: RunCode | 
 }
 
 /** A reply that was not recorded loses its line, if that has turned out to be a guess for another reply. */
-export function citeExecutedLines(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+export function citeExecutedLines(told: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+  const steps = withdrawGuess(told, code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {
@@ -33,4 +35,14 @@ export function citeExecutedLines(steps: readonly StoryStep[], code: RunCode | n
     const isGuess = source !== undefined && guesses.has(formatSource(source));
     return corrected.get(step) ?? (isGuess ? withoutSource : step);
   });
+}
+
+/** The last message before a silence is a bystander if the node stalled in the work for another. The silence is then marked. */
+function withdrawGuess(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+  const stalled = code?.executions.find(({ lines }) => lines.some(isStalled));
+  const marked = steps.find(({ precedesSilence }) => precedesSilence);
+  if (stalled === undefined || marked === undefined || stalled.message === marked.message) return steps;
+  return steps.map(({ isGuilty: _, precedesSilence: __, ...step }) =>
+    step.isWrong === true ? { ...step, isGuilty: true } : step,
+  );
 }

@@ -13,6 +13,10 @@ test.each<[LineFact, string]>([
     'JSON dropped "next_id": the struct has no exported field with that name or tag.',
   ],
   [{ kind: "not-encoded", name: "serial" }, "JSON left out the field serial, which is not exported."],
+  [
+    { kind: "stalled", duration: 5e9 },
+    "While the request waited, the thread that takes the node's messages stood here for 5.0 s.",
+  ],
   [{ kind: "late-reply" }, "The reply is late: the client has given up."],
   [{ kind: "no-reply" }, "The handler ends here, and the request is never answered."],
   [{ kind: "unanswered" }, "The request is never answered."],

@@ -78,6 +78,8 @@ export function describeFact(fact: LineFact): string {
       return `JSON dropped "${fact.name}": the struct has no exported field with that name or tag.`;
     case "not-encoded":
       return `JSON left out the field ${fact.name}, which is not exported.`;
+    case "stalled":
+      return `While the request waited, the thread that takes the node's messages stood here for ${formatSeconds(fact.duration)}.`;
     case "late-reply":
       return "The reply is late: the client has given up.";
     case "no-reply":

@@ -4,8 +4,10 @@
  * Two kinds of evidence lead there. The finding cites the messages that brought the value, and the recording knows
  * which lines last changed the state that the sender read.
  */
+import type { Subject } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, type Run, typeOf } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
+import { listSubjectNames } from "./follow-subject.ts";
 import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
 
 /** A value usually enters a node in two ways: from a client, and from a peer. */
@@ -20,7 +22,12 @@ export interface Source {
 }
 
 /** Returns one execution for each type of message, the one with the most evidence first. */
-export function findSources(sender: Execution, executions: readonly Execution[], run: Run): Source[] {
+export function findSources(
+  sender: Execution,
+  executions: readonly Execution[],
+  run: Run,
+  subject: Subject = {},
+): Source[] {
   const originOrders = new Set(sender.lines.flatMap(({ origins }) => origins ?? []));
   const isOrigin = ({ order }: ExecutedLine): boolean => order !== undefined && originOrders.has(order);
   const originPlaces = new Set(executions.flatMap(({ lines }) => lines.filter(isOrigin).map(formatSource)));
@@ -35,7 +42,9 @@ export function findSources(sender: Execution, executions: readonly Execution[],
     if (origin === undefined && execution.isWitness !== true) continue;
     const store = origin ?? lines.findLast((line) => originPlaces.has(formatSource(line)));
     // In a loop, the last store is about another value than the one that was turned away.
-    const refusal = lines.findLast((line) => line.hasMissingValue === true && isTurn(line));
+    const isRefusal = (line: ExecutedLine): boolean =>
+      isTurn(line) && listSubjectNames(line, { value: subject.value }).length > 0;
+    const refusal = execution.isWitness === true ? lines.findLast(isRefusal) : undefined;
     const anchor =
       refusal ??
       store ??
@@ -63,11 +72,7 @@ export function findSources(sender: Execution, executions: readonly Execution[],
   for (const candidate of candidates.sort((a, b) => compareLists(b.evidence, a.evidence))) {
     const type = getType(candidate.execution, run);
     const rival = byType.get(type);
-    if (
-      rival === undefined ||
-      (rival.execution.node === candidate.execution.node && showsMore(candidate.anchor, rival.anchor))
-    )
-      byType.set(type, candidate);
+    if (rival === undefined || showsMore(candidate, rival)) byType.set(type, candidate);
   }
   return [...byType.values()].slice(0, MAX_SOURCES);
 }
@@ -92,10 +97,13 @@ export function onlyReveals(sender: Execution, source: Source, run: Run): boolea
   return source.isRead && !listStatements(sender).some(shapesValue);
 }
 
-/** A visit of a store says more than another if only it has changed the target. */
-function showsMore(a: ExecutedLine, b: ExecutedLine): boolean {
+/** A visit of a store says more than another if only it has changed the target, unless it was for another value. */
+function showsMore(a: Source, b: Source): boolean {
+  if (a.execution.node !== b.execution.node) return false;
+  if (b.execution.wasGivenValue === true && a.execution.wasGivenValue !== true) return false;
   const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
-  return formatSource(a) === formatSource(b) && isStore(b) && hasChanged(a) && !hasChanged(b);
+  const isSameStore = formatSource(a.anchor) === formatSource(b.anchor) && isStore(b.anchor);
+  return isSameStore && hasChanged(a.anchor) && !hasChanged(b.anchor);
 }
 
 function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {

@@ -26,6 +26,10 @@ export function hasFact({ facts }: ExecutedLine): boolean {
   return facts.length > 0;
 }
 
+export function isStalled({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "stalled");
+}
+
 export function isStore({ role }: ExecutedLine): boolean {
   return role === "major";
 }

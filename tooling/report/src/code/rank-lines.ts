@@ -2,8 +2,10 @@
  * Decides what a short listing leaves out first. A line is worth more the more it does to a value: copying one is
  * worth little, and storing, sending or turning one away the most.
  */
+import type { Subject } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, LineAction, Run, RunCode } from "@gossip-glomers/history";
-import { quoteSource } from "./describe-code.ts";
+import { listValueNotes, quoteSource } from "./describe-code.ts";
+import { listSubjectNames } from "./follow-subject.ts";
 import { callsServer, hasFact, isNamed, isStore, isTurn } from "./lines.ts";
 import type { Excerpt } from "./select-lines.ts";
 
@@ -23,6 +25,9 @@ const WORTH_BY_ACTION: { readonly [action in LineAction]: number } = {
 /** For a store, a message to a node or a service, an early exit, and a loop without a pass. */
 const EFFECT_WORTH = 4;
 
+/** A line that looks up the key of the failure outranks an effect on anything else. */
+const KEY_BONUS = 2;
+
 /** A row of values is worth this much less than its line. */
 const NOTES_DISCOUNT = 2;
 
@@ -33,7 +38,12 @@ export interface Cut {
 }
 
 /** Returns the most dispensable first. Among equals, that is the farthest from its anchor. */
-export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run): readonly Cut[] {
+export function rankCuts(
+  excerpts: readonly Excerpt[],
+  code: RunCode,
+  run: Run,
+  subject: Subject,
+): readonly Cut[] {
   const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
   for (const excerpt of excerpts) {
     const { lines, anchor, remoteness } = excerpt;
@@ -41,6 +51,7 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
     const key = excerpt.isFollowed && onlyReplies(anchor, run) ? undefined : anchor;
     const inputs = findInputs(excerpt, code);
     const aftermath = findAftermath(excerpt, run);
+    const keyUses = findKeyUses(excerpt, code, subject);
     for (const [index, line] of lines.entries()) {
       let worth = line === key ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
       // A loop picks a value from a collection, as an index does.
@@ -52,6 +63,7 @@ export function rankCuts(excerpts: readonly Excerpt[], code: RunCode, run: Run):
       worth -= remoteness;
       const distance = Math.abs(index - lines.indexOf(anchor));
       cuts.push({ line, part: "notes", worth: worth - NOTES_DISCOUNT, distance: lines.length + distance });
+      if (keyUses.has(line)) worth += KEY_BONUS;
       const isPinned = isNamed(line) || hasFact(line) || (line === key && remoteness === 0);
       if (!isPinned) cuts.push({ line, part: "line", worth, distance });
     }
@@ -94,6 +106,19 @@ function findAftermath({ lines, anchor }: Excerpt, run: Run): ReadonlySet<Execut
     if (line.action === "jump") break;
   }
   return aftermath;
+}
+
+/** Returns the lines that compute a result from a variable in which an earlier line has put the key. */
+function findKeyUses({ lines }: Excerpt, code: RunCode, { key }: Subject): ReadonlySet<ExecutedLine> {
+  const names = new Set<string>();
+  const uses = new Set<ExecutedLine>();
+  for (const line of lines) {
+    const mentionsKey = listIdentifiers(quoteSource(code, line)).some((name) => names.has(name));
+    const hasResult = line.action === "compute" && listValueNotes(line, code).length > 0;
+    if (mentionsKey && hasResult) uses.add(line);
+    for (const name of listSubjectNames(line, { key })) names.add(name);
+  }
+  return uses;
 }
 
 /** A backward slice by names: the lines with a value for a variable that the anchor, a turn or such a line mentions. */

@@ -2,13 +2,26 @@
  * Chooses the handlers that a terminal lists beneath a story, and their lines.
  *
  * Nothing here guesses which line is at fault. The story names a handler, and its value leads to others. A line that
- * ran several times is listed once, in the pass that the story is about.
+ * ran several times is listed once, in the pass that is about the failure's subject.
  */
-import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
+import { keepSubjectPasses } from "./follow-subject.ts";
 import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
-import { hasFact, isNamed, listStatements } from "./lines.ts";
+import { hasFact, isNamed, isStalled, listStatements } from "./lines.ts";
+
+/** What a listing explains. */
+export interface Failure {
+  readonly steps: readonly StoryStep[];
+  readonly subject: Subject;
+}
+
+interface Focus {
+  readonly subject: Subject;
+  /** The ids of the story's messages, the most important first. */
+  readonly cited: readonly number[];
+}
 
 export interface Excerpt {
   readonly execution: Execution;
@@ -64,7 +77,7 @@ function isSameVisit(a: Visit, b: Visit | undefined): boolean {
  * the two of a race.
  */
 export function selectExcerpts(
-  steps: readonly StoryStep[],
+  { steps, subject }: Failure,
   executions: readonly Execution[],
   run: Run,
 ): Excerpt[] {
@@ -75,25 +88,33 @@ export function selectExcerpts(
     ...steps,
   ];
   const cited = ranked.flatMap(({ message }) => message ?? []);
-  const lastHandler = selectLastHandler(steps, executions, cited);
+  const focus = { subject, cited };
+  const stall = selectStall(executions, focus);
+  if (stall.length > 0) return stall;
+  const lastHandler = selectLastHandler(steps, executions, focus);
   if (lastHandler.length > 0) return lastHandler;
-  const step = ranked.find((each) => findActor(each, executions, run) !== undefined);
+  // The other steps around a request that waits may be about anything.
+  const request = subject.waiting?.request.id;
+  const candidates = ranked.filter(
+    ({ isGuilty, isWrong, message }) => request === undefined || isGuilty || isWrong || message === request,
+  );
+  const step = candidates.find((each) => findActor(each, executions, run) !== undefined);
   const actor = step && findActor(step, executions, run);
   const guilty = (step && findReplier(step, executions)) ?? actor;
   const chosen = executions.filter((execution) => execution === guilty || execution.lines.some(isNamed));
-  let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), cited));
+  let excerpts = chosen.flatMap((execution) => foldLoops(execution, listStatements(execution), focus));
   const [sender] = excerpts;
   const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
   if (step !== undefined && sender !== undefined && !namesLines && isAboutValue(step, run))
-    excerpts = addSources(sender, executions, cited, run);
+    excerpts = addSources(sender, executions, focus, run);
   if (actor !== undefined && actor !== guilty && !excerpts.some(({ execution }) => execution === actor)) {
-    excerpts.push(...foldLoops(actor, listStatements(actor), cited));
+    excerpts.push(...foldLoops(actor, listStatements(actor), focus));
     excerpts.sort(compareByAnchor);
   }
   const retry =
     step?.role === "lost" && sender !== undefined ? findRetry(sender.anchor, executions) : undefined;
   if (retry !== undefined) {
-    const folded = foldLoops(retry.execution, listStatements(retry.execution), cited, retry.anchor);
+    const folded = foldLoops(retry.execution, listStatements(retry.execution), focus, retry.anchor);
     excerpts.push(...folded.map((excerpt) => ({ ...excerpt, remoteness: 1 })));
   }
   if (excerpts.some(({ execution }) => hasFacts(execution))) return excerpts;
@@ -103,7 +124,22 @@ export function selectExcerpts(
   const other = inStory.find(hasFacts) ?? executions.find(hasFacts);
   if (other === undefined) return excerpts;
   const lines = excerpts.length === 0 ? listStatements(other) : other.lines.filter(hasFact);
-  return [...excerpts, ...foldLoops(other, lines, cited)];
+  return [...excerpts, ...foldLoops(other, lines, focus)];
+}
+
+/** Returns the thread that kept a request waiting, up to the line at which it stood, and the request's own handler. */
+function selectStall(executions: readonly Execution[], focus: Focus): Excerpt[] {
+  const stalled = executions.find(({ lines }) => lines.some(isStalled));
+  const anchor = stalled?.lines.find(isStalled);
+  if (stalled === undefined || anchor === undefined) return [];
+  const statements = listStatements(stalled);
+  const lines = statements.slice(0, statements.indexOf(anchor) + 1);
+  const inThread = lines.filter(({ thread }) => thread === anchor.thread);
+  const excerpts = [...foldLoops(stalled, inThread, focus, anchor)];
+  const handler = executions.find(({ message }) => message === focus.subject.waiting?.request.id);
+  if (handler === undefined || handler === stalled) return excerpts;
+  const context = foldLoops(handler, listStatements(handler), focus);
+  return [...excerpts, ...context.map((excerpt) => ({ ...excerpt, remoteness: 1 }))].sort(compareByAnchor);
 }
 
 /**
@@ -113,7 +149,7 @@ export function selectExcerpts(
 function selectLastHandler(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
-  cited: readonly number[],
+  focus: Focus,
 ): Excerpt[] {
   const id = steps.find(({ precedesSilence }) => precedesSilence)?.message;
   const marked = steps.find(({ message }) => message === id);
@@ -130,7 +166,9 @@ function selectLastHandler(
   const lost = steps.findLast(({ role, node }) => role === "lost" && node === receiver)?.message;
   const stopped =
     executions.find(({ lines }) => lines.some(({ messages }) => messages.some((sent) => sent === lost))) ??
-    executions.find(({ message, lines }) => cited.some((each) => each === message) && lines.some(hasFact));
+    executions.find(
+      ({ message, lines }) => focus.cited.some((each) => each === message) && lines.some(hasFact),
+    );
   // The statements that ran before the reply came are left out, unless none ran afterwards.
   const statements = listStatements(handler);
   const sincePause = statements.slice(
@@ -139,9 +177,9 @@ function selectLastHandler(
       statements.findIndex(({ messages }) => messages.includes(id)),
     ),
   );
-  const excerpts = [...foldLoops(handler, sincePause.length > 1 ? sincePause : statements, cited)];
+  const excerpts = [...foldLoops(handler, sincePause.length > 1 ? sincePause : statements, focus)];
   if (stopped === undefined || stopped === handler) return excerpts;
-  const context = foldLoops(stopped, listStatements(stopped), cited).map((excerpt) => ({
+  const context = foldLoops(stopped, listStatements(stopped), focus).map((excerpt) => ({
     ...excerpt,
     remoteness: 1,
   }));
@@ -155,13 +193,8 @@ export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean 
 }
 
 /** Returns the excerpts in the order in which the value passed through them. No line is listed twice. */
-function addSources(
-  sender: Excerpt,
-  executions: readonly Execution[],
-  cited: readonly number[],
-  run: Run,
-): Excerpt[] {
-  const sources = findSources(sender.execution, executions, run);
+function addSources(sender: Excerpt, executions: readonly Execution[], focus: Focus, run: Run): Excerpt[] {
+  const sources = findSources(sender.execution, executions, run, focus.subject);
   const [first] = sources;
   const excerpts: Excerpt[] =
     first !== undefined && onlyReveals(sender.execution, first, run) ? [] : [{ ...sender, isFollowed: true }];
@@ -169,7 +202,7 @@ function addSources(
     const listed = new Set(excerpts.flatMap(({ lines }) => lines.map(formatSource)));
     if (listed.has(formatSource(anchor))) continue;
     const lines = listStatements(execution).filter((line) => !listed.has(formatSource(line)));
-    for (const excerpt of foldLoops(execution, lines, cited, anchor))
+    for (const excerpt of foldLoops(execution, lines, focus, anchor))
       excerpts.push({ ...excerpt, remoteness: excerpts.length });
   }
   return excerpts.sort(compareByAnchor);
@@ -192,14 +225,17 @@ function findActor(step: StoryStep, executions: readonly Execution[], run: Run):
   return involved.find(({ node }) => node === step.node) ?? involved[0];
 }
 
-/** @param cited - the ids of the story's messages, the most important first */
 function foldLoops(
   execution: Execution,
-  lines: readonly ExecutedLine[],
-  cited: readonly number[],
-  anchor: ExecutedLine | undefined = findAnchor(execution, lines, cited),
+  allLines: readonly ExecutedLine[],
+  { subject, cited }: Focus,
+  proposed: ExecutedLine | undefined = findAnchor(execution, allLines, cited),
 ): readonly Excerpt[] {
-  if (anchor === undefined) return [];
+  if (proposed === undefined) return [];
+  const isPinned = (line: ExecutedLine): boolean =>
+    isNamed(line) || isStalled(line) || line.messages.some((id) => cited.includes(id));
+  const lines = keepSubjectPasses(allLines, subject, isPinned);
+  const anchor = moveAnchor(proposed, lines);
   const pivot = findPivot(lines, anchor, cited);
   const pivotIndex = lines.indexOf(pivot);
   const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
@@ -240,6 +276,13 @@ function foldLoops(
       concurrentLines,
     },
   ];
+}
+
+/** An anchor in another key's pass yields to the same line in the subject's or, if that skipped it, to the nearest. */
+function moveAnchor(anchor: ExecutedLine, lines: readonly ExecutedLine[]): ExecutedLine {
+  if (lines.includes(anchor)) return anchor;
+  const above = lines.filter(({ file, line }) => file === anchor.file && line <= anchor.line);
+  return above.sort((a, b) => a.line - b.line).at(-1) ?? lines.at(-1) ?? anchor;
 }
 
 /** Returns the threads that began no later than the first one with a pass. They work for all passes alike. */

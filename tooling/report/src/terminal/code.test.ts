@@ -1,6 +1,7 @@
-import type { StoryStep } from "@gossip-glomers/diagnostics";
+import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, runOfEvents } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
+import { citeExecutedLines } from "../code/cite-lines.ts";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
 import { renderExecutedLines } from "./code.ts";
 import { createStyle } from "./style.ts";
@@ -31,9 +32,20 @@ const summing = createExecution("n0", 1, [
   createLine(6, { messages: [20] }),
 ]);
 
-function list(steps: readonly StoryStep[], executions: readonly Execution[], maxRows?: number): string[] {
+function list(
+  steps: readonly StoryStep[],
+  executions: readonly Execution[],
+  maxRows?: number,
+  subject: Subject = {},
+): string[] {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
-  const [listing = ""] = renderExecutedLines(steps, code, runOfEvents([]), createStyle(false), maxRows);
+  const [listing = ""] = renderExecutedLines(
+    { steps, subject },
+    code,
+    runOfEvents([]),
+    createStyle(false),
+    maxRows,
+  );
   return listing.split("\n");
 }
 
@@ -137,7 +149,7 @@ it("writes notes as comments of Python, and does not take its division for one",
   const execution = createExecution("n0", 1, [createLine(1, { file: "a.py", values, messages: [11] })]);
   const code = { sources: [{ file: "a.py", text: "quorum = count // 2 + 1" }], executions: [execution] };
   const steps = [createStep({ message: 11, isGuilty: true })];
-  const [listing] = renderExecutedLines(steps, code, runOfEvents([]), createStyle(false), 1);
+  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), createStyle(false), 1);
   expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
 });
 
@@ -145,6 +157,49 @@ it("leaves the legend out of a listing that programs read", () => {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [summing] };
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
   const style = { ...createStyle(false), omitsLegends: true };
-  const [listing] = renderExecutedLines(steps, code, runOfEvents([]), style, 3);
+  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), style, 3);
   expect(listing).toMatch(/^ {2}n0 handles message 1\n {2}⋮ a\.go:5/);
+});
+
+it("lists a loop in the pass of the failure's key, and no line that only other passes ran", () => {
+  const execution = createExecution("n0", 1, [
+    ...["1", "8", "9"].flatMap((key) => [
+      createLine(3, { action: "pass", values: [{ name: "key", text: `"${key}"` }] }),
+      createLine(4, { values: [{ name: "offset", text: "8" }] }),
+      ...(key === "8" ? [] : [createLine(5)]),
+    ]),
+    createLine(6, { messages: [20] }),
+  ]);
+  const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
+  expect(list(steps, [execution], undefined, { key: "8" }).slice(1)).toEqual([
+    '  ⋮ a.go:3  for key {  // key = "8"',
+    "    a.go:4  read(key)  // offset = 8",
+    "  ⋮ a.go:6  reply(sum)",
+  ]);
+});
+
+const request = { kind: "send", at: 0, id: 30, src: "c1", dest: "n0", body: { type: "read" } } as const;
+const waiting = { node: "n0", request, at: 0, reply: undefined, until: 5e9, hasTimedOut: true };
+const silence = [
+  createStep({ role: "request", message: 30 }),
+  createStep({ role: "silence", isWrong: true }),
+];
+
+it("says that no handler ran for a request that waits, and lists no other in its place", () => {
+  const steps = [createStep({ message: 11 }), ...silence];
+  expect(list(steps, [summing], undefined, { waiting })).toEqual([
+    "  No handler of n0 was seen to run for message 30.",
+  ]);
+});
+
+it("lists the line at which the node stalled, and neither lists nor marks the last message before", () => {
+  const stalled = createExecution("n0", 2, [createLine(4, { facts: [{ kind: "stalled", duration: 5e9 }] })]);
+  const steps = [
+    createStep({ node: "n1", to: "n0", message: 1, isGuilty: true, precedesSilence: true }),
+    ...silence,
+  ];
+  const rows = list(steps, [summing, stalled], undefined, { waiting });
+  expect(rows.filter((row) => row.includes("a.go"))).toEqual(["    a.go:4  read(key)"]);
+  const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] });
+  expect(cited.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "silence" }]);
 });

@@ -1,5 +1,5 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
-import { listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
+import { findSubject, listFailedSetupSteps, type Story } from "@gossip-glomers/diagnostics";
 import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
 import {
   describeExecution,
@@ -10,7 +10,7 @@ import {
 } from "../code/describe-code.ts";
 import { hasFact, isStore, listStatements } from "../code/lines.ts";
 import { rankCuts } from "../code/rank-lines.ts";
-import { type Excerpt, selectExcerpts } from "../code/select-lines.ts";
+import { type Excerpt, type Failure, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
 import type { Style } from "./style.ts";
@@ -39,7 +39,7 @@ const HASH_COMMENTS = { notePrefix: "# ", trailingComment: /\s+#[^"']*$/ };
 /** Returns one paragraph, or none. */
 export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
   if (story === undefined || code === null) return [];
-  const listing = renderExecutedLines(story.steps, code, run, style);
+  const listing = renderExecutedLines(toFailure(story, run), code, run, style);
   return listing.length > 0 ? addHeading(listing) : renderSendingLines(story, code, style);
 }
 
@@ -47,7 +47,13 @@ export function renderCode(story: Story | undefined, code: RunCode | null, run: 
 export function renderSetupCode(code: RunCode | null, run: Run, style: Style, maxRows?: number): string[] {
   return code === null
     ? []
-    : addHeading(renderExecutedLines(listFailedSetupSteps(run), code, run, style, maxRows));
+    : addHeading(
+        renderExecutedLines({ steps: listFailedSetupSteps(run), subject: {} }, code, run, style, maxRows),
+      );
+}
+
+export function toFailure({ steps, phrases }: Story, run: Run): Failure {
+  return { steps, subject: findSubject(run, phrases.headline, steps) };
 }
 
 function addHeading(listing: readonly string[]): string[] {
@@ -60,25 +66,33 @@ function addHeading(listing: readonly string[]): string[] {
  * @param maxRows - is exceeded only for lines that the story names, or that have a fact
  */
 export function renderExecutedLines(
-  steps: readonly StoryStep[],
+  failure: Failure,
   code: RunCode,
   run: Run,
   style: Style,
   maxRows: number = Number.POSITIVE_INFINITY,
 ): string[] {
-  const excerpts = selectExcerpts(steps, code.executions, run);
-  if (excerpts.length === 0) return [];
+  const excerpts = selectExcerpts(failure, code.executions, run);
+  if (excerpts.length === 0) return describeUnhandled(failure, code);
   const shown = new Set(excerpts.flatMap(({ lines }) => lines));
   const compact = new Set<ExecutedLine>();
   const layout = { code, run, style, shown, compact };
   let rows = renderListing(excerpts, layout);
-  for (const { line, part } of rankCuts(excerpts, code, run)) {
+  for (const { line, part } of rankCuts(excerpts, code, run, failure.subject)) {
     if (rows.length <= maxRows) break;
     if (part === "line") shown.delete(line);
     else compact.add(line);
     rows = renderListing(excerpts, layout);
   }
   return [rows.join("\n")];
+}
+
+/** Without any execution, the recording may have failed, and shows nothing. */
+function describeUnhandled({ subject }: Failure, { executions }: RunCode): string[] {
+  const request = subject.waiting?.request;
+  if (request === undefined || executions.length === 0) return [];
+  if (executions.some(({ message }) => message === request.id)) return [];
+  return [`${INDENT}No handler of ${clean(request.dest)} was seen to run for message ${request.id}.`];
 }
 
 interface Notes {

@@ -18,7 +18,7 @@ import type { JudgedRun } from "@gossip-glomers/engine/data";
 import type { Run, RunCode } from "@gossip-glomers/history";
 import { citeExecutedLines } from "../code/cite-lines.ts";
 import { describeShrunkRun } from "../summary/run-summary.ts";
-import { renderExecutedLines, renderSendingLines } from "./code.ts";
+import { renderExecutedLines, renderSendingLines, toFailure } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { quoteSentence } from "./escape.ts";
 import { renderAlsoFound, renderBeneathLead, renderOtherSilentNodes, renderQuotes } from "./findings.ts";
@@ -122,7 +122,8 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
   if (code !== null) {
     const quotes = renderQuotes(listQuotes(story, "code", "log"));
     const diagram = renderDiagram(countFreeRows(quotes, notes) - LISTING_ROWS.preferred - 1);
-    const renderListing = (rows: number) => renderExecutedLines(story.steps, code, run, style, rows);
+    const failure = toFailure(story, run);
+    const renderListing = (rows: number) => renderExecutedLines(failure, code, run, style, rows);
     const traffic = renderTraffic(countFreeRows(diagram, quotes, renderListing(LISTING_ROWS.preferred)));
     const listing = renderListing(countListingRows(countFreeRows(diagram, quotes, traffic)));
     if (listing.length > 0) return joinParagraphs([[lead], diagram, quotes, listing, traffic]);

@@ -4,7 +4,13 @@
  */
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
-import { isStormFinding, listFailedSetupSteps, type StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  findSubject,
+  isStormFinding,
+  listFailedSetupSteps,
+  type StoryStep,
+  type Subject,
+} from "@gossip-glomers/diagnostics";
 import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
 import { digestRun, type GuestPool, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
 import {
@@ -40,7 +46,7 @@ const IGNORE_REPORTS = { onEvent() {}, onNote() {}, mutesOutput: true };
 interface Failure {
   readonly run: Run;
   readonly steps: readonly StoryStep[];
-  readonly value?: string | undefined;
+  readonly subject: Subject;
   readonly isWorthRepeating: boolean;
   /** A storm's handlers need not ever finish, and each further moment of it is slow to repeat. */
   readonly isStorm?: boolean;
@@ -71,7 +77,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
     // Any other crash is a guest that exceeded a limit, and would do so again.
     if (outcome.hasSetupFailed !== true) return null;
     const run = runOfEvents(outcome.events);
-    return { run, steps: listFailedSetupSteps(run), isWorthRepeating: true };
+    return { run, steps: listFailedSetupSteps(run), subject: {}, isWorthRepeating: true };
   }
   const { judged } = outcome;
   const [first] = judged.findings;
@@ -80,12 +86,11 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const isStorm = isStormFinding(first);
   // The story of a storm is over before the storm is. Any other story may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || judged.findings.some(isStormFinding));
-  const { headline } = first.story.phrases;
-  const value = headline.id === "value-missing" ? headline.params.value : undefined;
+  const { phrases, steps } = first.story;
   return {
     run: judged.run,
-    steps: first.story.steps,
-    value,
+    steps,
+    subject: findSubject(judged.run, phrases.headline, steps),
     isWorthRepeating: isFailure && !isSlow,
     isStorm,
   };
@@ -94,7 +99,7 @@ function findFailure(outcome: RunOutcome): Failure | null {
 async function recordStory(
   { pool, runtime }: ResolvedGuest,
   test: TestCase,
-  { run, steps, value, isStorm }: Failure,
+  { run, steps, subject, isStorm }: Failure,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
   if (steps.length === 0) return [];
@@ -106,7 +111,11 @@ async function recordStory(
     steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
   );
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const request = { messages, followed, value, visits, until, digest: digestRun(run.events, until) };
+  const value = subject.key ?? subject.value;
+  // A story that names a line has said where the node was.
+  const waiting = visits.length === 0 ? subject.waiting : undefined;
+  const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
+  const request = { messages, followed, value, visits, wait, until, digest: digestRun(run.events, until) };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
   return executions

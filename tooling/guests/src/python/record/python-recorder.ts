@@ -81,6 +81,7 @@ export class PythonRecorder implements ProcessObserver {
 
   beginTurn(): void {
     this.#turn = {};
+    this.#log.endStalls();
   }
 
   notePause(): void {
@@ -107,6 +108,11 @@ export class PythonRecorder implements ProcessObserver {
       case "line":
         this.#addLine(readNumber(effect, 1), this.#getStatement(effect), readMessage(effect, 3));
         break;
+      case "stall": {
+        const line = findVisit(this.#getStrand(readNumber(effect, 1)), this.#files.readLine(effect, 2));
+        if (line !== undefined) this.#log.beginStall(line);
+        break;
+      }
       case "stack":
         this.#write = {
           strand: this.#getStrand(readNumber(effect, 1)),

@@ -8,7 +8,7 @@ import sys
 from types import FrameType
 from typing import Any, TypeVar
 
-from . import channel, scheduler, strands, values
+from . import channel, observers, scheduler, sources, strands, values
 
 #: The expressions whose values a line shows, each with its text.
 Shown = tuple[tuple[str, values.Path], ...]
@@ -83,7 +83,29 @@ def record_exception(description: str, name: str) -> None:
     _emit_value("value", _emit_line(description), name, sys.exc_info()[1])
 
 
+def _takes_messages(thread: scheduler.Thread) -> bool:
+    """Whether the thread is inside a callback of an event loop, or is a reader that has not gone back to reading."""
+    strand = strands.running.get(thread)
+    if strand is None:
+        return False
+    is_reader = strand.decoded_count > 1 and strand.source is None
+    return thread in observers.busy_loops or (is_reader and strand.message is not None)
+
+
+def _report_stalls() -> None:
+    """All threads wait when a turn ends. One that takes the node's messages keeps them waiting, too."""
+    for thread in filter(_takes_messages, scheduler.threads.values()):
+        frame = sys._current_frames().get(thread.real_ident)
+        while frame is not None:
+            file = frame.f_code.co_filename
+            if file in sources.files and not sources.is_library(file):
+                channel.emit("stall", strands.running[thread].number, file, frame.f_lineno)
+                break
+            frame = frame.f_back
+
+
 def install() -> None:
+    scheduler.on_turn_end.append(_report_stalls)
     scheduler.on_turn.append(lambda *_: _visits_in_turn.clear())
     vars(builtins).update(
         __line__=record_line,

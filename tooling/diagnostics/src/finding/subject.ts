@@ -1,0 +1,26 @@
+/** The subject of a failure. Its story, its quotes of the log and its listing of code all follow this. */
+import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
+import type { HeadlinePhrase } from "../wording/headline.ts";
+import type { Step } from "./story.ts";
+
+/** It has no field if the subject is the marked message itself, such as a malformed one. */
+export interface Subject {
+  readonly key?: string | undefined;
+  /** The lost value, as it is printed. */
+  readonly value?: string | undefined;
+  /** The request whose reply did not come in time. */
+  readonly waiting?: ClientRequest | undefined;
+}
+
+export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly Step[]): Subject {
+  const { params }: { readonly params: unknown } = headline;
+  const key = typeof params === "object" && params !== null && "key" in params ? params.key : undefined;
+  const silentNode = steps.find(({ isWrong, role }) => isWrong && role === "silence")?.node;
+  const isWaiting = ({ node, reply, request }: ClientRequest): boolean =>
+    node === silentNode && reply === undefined && steps.some(({ message }) => message === request.id);
+  return {
+    key: typeof key === "string" ? key : undefined,
+    value: headline.id === "value-missing" ? headline.params.value : undefined,
+    waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
+  };
+}
