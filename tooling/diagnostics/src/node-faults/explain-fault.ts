@@ -13,6 +13,7 @@ import {
   Journal,
   type NodeFaultEvent,
   type Run,
+  typeOf,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
@@ -50,11 +51,13 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
       };
     }
     case "unknown-address": {
-      const id = isSource(fault.address, fault.line) ? "source-unknown" : "destination-unknown";
+      const isSender = isSource(fault.address, fault.line);
+      const address = quoteExcerpt(fault.address, MAX_ADDRESS_WORDS);
       return {
         ...showLine(run, event, fault.line),
-        headline: phrase(id, { node, address: quoteExcerpt(fault.address, MAX_ADDRESS_WORDS) }),
-        advice: [phrase("advice-known-addresses"), MUTED],
+        headline: phrase(isSender ? "source-unknown" : "destination-unknown", { node, address }),
+        facts: precedesInitReply(run, event) ? [phrase("sent-before-init", { node })] : [],
+        advice: [phrase(isSender ? "advice-own-address" : "advice-known-addresses"), MUTED],
       };
     }
     case "late-reply":
@@ -157,17 +160,28 @@ function isSource(address: string, line: string): boolean {
   return isExactRecord(message) && message.src === address && message.dest !== address;
 }
 
+function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {
+  const journal = Journal.of(run);
+  const reply = journal.sentBy(event.node).find((message) => typeOf(message) === "init_ok");
+  return reply !== undefined && run.events.indexOf(event) < journal.sendPosition(reply);
+}
+
 type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
 
 /** Shows a line of stdout, after the last message that the node had received. */
-function showLine(run: Run, { node, at }: NodeFaultEvent, line: string): LineEvidence {
-  const journal = Journal.of(run);
-  const lastDelivery = journal.deliveriesTo(node).findLast(({ position }) => journal.timeAt(position) <= at);
+function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
+  const { node, at, fault } = event;
+  // Times cannot order these events: the whole setup is at time 0.
+  const printedAt = run.events.indexOf(event);
+  const lastDelivery = Journal.of(run)
+    .deliveriesTo(node)
+    .findLast(({ position }) => position < printedAt);
   const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
+  const source = fault.fault === "unknown-address" ? fault.source : undefined;
   return {
     steps: listWitnessSteps(run, {
       messages: lastDelivery === undefined ? [] : [lastDelivery.message],
-      symptom: { role: "answer", phrase: prints, at, node },
+      symptom: { role: "answer", phrase: prints, at, node, ...(source && { source }) },
     }),
     details: [phrase("detail-output", { stream: "stdout", line })],
     messages: findIntendedRequests(run, node, line),

@@ -128,7 +128,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "a message from an unknown address",
       { fault: "unknown-address", line: '{"src":"me","dest":"c1"}', address: "me" },
       'n0 sent a message from "me", which does not exist.',
-      "Answer to the src of the request.",
+      "The src of a message is the node_id",
     ],
     [
       "two messages on a line",

@@ -113,7 +113,13 @@ export interface LogEvent {
 export type NodeFault =
   | { readonly fault: "not-json"; readonly line: string; readonly reason: string }
   | { readonly fault: "malformed-message"; readonly line: string; readonly reason: string }
-  | { readonly fault: "unknown-address"; readonly line: string; readonly address: string }
+  | {
+      readonly fault: "unknown-address";
+      readonly line: string;
+      readonly address: string;
+      /** The line of code that sent the message, as in a `SendEvent`. */
+      readonly source?: SourceLocation;
+    }
   | {
       readonly fault: "late-reply";
       readonly line: string;

@@ -301,7 +301,7 @@ const OPERATION_SCHEMA: Schema = {
 const FAULT_SCHEMAS: SchemasByKind = {
   "not-json": { line: STRING, reason: STRING },
   "malformed-message": { line: STRING, reason: STRING },
-  "unknown-address": { line: STRING, address: STRING },
+  "unknown-address": { line: STRING, address: STRING, source: optional(SOURCE_LOCATION) },
   "late-reply": { line: STRING, client: STRING, request: nullable(NUMBER) },
   exited: { code: nullable(NUMBER), signal: nullable(STRING), stdout: STRINGS, stderr: STRINGS },
   "trailing-text": { line: STRING, text: STRING },

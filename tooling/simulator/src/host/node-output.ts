@@ -122,7 +122,7 @@ export function sendOutputLine(
     network.send(message, source);
   } catch (error) {
     if (!(error instanceof UnknownAddressError)) throw error;
-    const fault = toAddressFault(error, message, quoteLine(line));
+    const fault = toAddressFault(error, message, quoteLine(line), source);
     if (fault !== null) faults.report(fault);
   }
   if (trailing !== null) {
@@ -138,8 +138,12 @@ function toAddressFault(
   { address, role, isGone }: UnknownAddressError,
   { body }: OutgoingMessage,
   line: string,
+  source: SourceLocation | undefined,
 ): NodeFault | null {
-  if (role === "source" || !isGone) return { fault: "unknown-address", line, address };
+  if (role === "source" || !isGone) {
+    const place = source && { source: { file: source.file, line: source.line } };
+    return { fault: "unknown-address", line, address, ...place };
+  }
   if (!isClient(address)) return null;
   const inReplyTo = isExactRecord(body) ? body.in_reply_to : null;
   const request = typeof inReplyTo === "number" ? inReplyTo : null;

@@ -139,13 +139,18 @@ function hasSource(subject: TestSubject): boolean {
   return subject.kind === "guest" && subject.pool.sources.length > 0;
 }
 
+function dropSourceLine(event: TraceEvent): TraceEvent {
+  if (event.kind === "send") return createSendEvent(event.at, event, undefined);
+  if (event.kind !== "fault" || event.fault.fault !== "unknown-address") return event;
+  const { source: _source, ...fault } = event.fault;
+  return { ...event, fault };
+}
+
 function isSameRun(first: readonly TraceEvent[], second: readonly TraceEvent[]): boolean {
   if (first.length !== second.length) return false;
   return first.every((event, index) => {
     const other = second[index];
-    if (other === undefined) return false;
-    const bare = other.kind === "send" ? createSendEvent(other.at, other, undefined) : other;
-    return traceLine(event) === traceLine(bare);
+    return other !== undefined && traceLine(event) === traceLine(dropSourceLine(other));
   });
 }
 

@@ -71,6 +71,8 @@ export const FAULT_WORDING = {
 
   // A malformed message or an unknown address
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
+  "sent-before-init": (p: { node: string }): string => `${p.node} sent it before it had answered "init".`,
+  "advice-own-address": 'The src of a message is the node_id that "init" gives the node.',
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
 
