@@ -1,6 +1,9 @@
-import { checkEcho } from "@gossip-glomers/checkers";
+import { join } from "node:path";
+import { checkEcho, checkSetFull } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/history";
+import { readTrace } from "@gossip-glomers/history/store";
 import { expect, test } from "vitest";
+import { judgeAndDiagnose } from "../../test/checkers-with-findings.ts";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { applyExperiments } from "./experiments.ts";
 
@@ -26,4 +29,20 @@ test("no finding blames a fault if the run fails without it", () => {
     "fails-without-faults",
   ]);
   expect(stories.flatMap(({ steps }) => steps).some(({ isGuilty }) => isGuilty)).toBe(false);
+});
+
+test.each([
+  { story: "broadcast--reuses-the-id-of-its-sender", mentionsPartitions: false },
+  { story: "broadcast--ack-clears-outbox-under-latency", mentionsPartitions: true },
+])("partitions are named only if the network lost the value: $story", ({ story, mentionsPartitions }) => {
+  const run = runOfEvents(readTrace(join(import.meta.dirname, "../../test/stories", story)).events);
+  const { findings } = judgeAndDiagnose(run, checkSetFull, { availability: null, maelstromCompat: false });
+  const experiments = {
+    withoutFaults: "passed",
+    needed: ["partition"],
+    unofficial: [],
+    withoutPreemption: null,
+  } as const;
+  const [first] = applyExperiments(run, findings, experiments);
+  expect(first?.phrases.details.some(({ id }) => id === "passes-without-faults")).toBe(mentionsPartitions);
 });

@@ -10,6 +10,7 @@ import type { Run } from "@gossip-glomers/history";
 import { addPreemption } from "../concurrency/preemption.ts";
 import { blamesFault, withdrawDiagnosis } from "../finding/blame.ts";
 import type { Finding } from "../finding/finding.ts";
+import { hasProvenCause } from "../finding/proven-cause.ts";
 import { getTraits } from "../finding/traits.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { FaultName } from "../wording/phrases/experiments.ts";
@@ -31,6 +32,8 @@ export type Experiments = {
   /** Null if no preemption has interleaved the requests of the story. */
   readonly withoutPreemption: Trial | null;
 };
+
+const LOSING_FAULTS: ReadonlySet<FaultName> = new Set(["partition", "one-way", "loss"]);
 
 /** The first finding gets the results. Another changes only if it blames a fault, and recurred without any. */
 export function applyExperiments(
@@ -61,6 +64,7 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
       const result = phrase("passes-without-faults", { faults: needed });
       if (unofficial.length > 0)
         return addQuotes(finding, [result, phrase("faults-unofficial", { faults: unofficial })]);
+      if (wouldMislead(finding, needed)) return finding;
       const repeatsCause = needed.length === 1 && blamesFault(run, finding.story);
       return repeatsCause ? addDetails(finding, [result]) : addQuotes(finding, [result]);
     }
@@ -73,6 +77,17 @@ function applyFaultlessTrial(run: Run, finding: Finding, experiments: Experiment
       if (reproduced.includes(finding.kind)) return clearFaults(run, finding, phrase("fails-without-faults"));
       return addQuotes(finding, [phrase("fails-otherwise-without-faults")]);
   }
+}
+
+/**
+ * Whether the trace proves a cause in which no message is lost, although the failure needs faults that only lose
+ * messages. They have then changed the timing, and to name them would send the reader after a missing retry.
+ */
+function wouldMislead(finding: Finding, needed: readonly FaultName[]): boolean {
+  const isWrongResult = getTraits(finding).question === null;
+  const onlyLose = needed.length > 0 && needed.every((fault) => LOSING_FAULTS.has(fault));
+  const showsLoss = finding.story.steps.some(({ role }) => role === "lost");
+  return isWrongResult && hasProvenCause(finding) && onlyLose && !showsLoss;
 }
 
 /** Says that the faults are not to blame, the more prominently the more a reader would suspect them. */

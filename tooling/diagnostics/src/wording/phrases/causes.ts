@@ -152,11 +152,9 @@ export const CAUSE_WORDING = {
 
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
-  "advice-refresh-seq-kv":
-    "Before each read, write a never-used value to a spare key: seq-kv then catches up.",
+  "advice-refresh-seq-kv": "But a node never sees a state from before its own last change.",
   "advice-ask-service-again": "Ask again, or use lin-kv.",
-  "advice-no-op-cas-proves-nothing":
-    "A cas that changes nothing can succeed against an old state: write first.",
+  "advice-no-op-cas-proves-nothing": "A cas that changes nothing can succeed against an old state.",
 
   // Updating a service
   "step-overwrites": (p: Overwrite): string => `${p.node} writes ${formatOverwrite(p)}`,
