@@ -71,14 +71,6 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
       }
   });
 
-  test("lists its messages in trace order", () => {
-    const sent = events.flatMap((event) => (event.kind === "send" ? event.id : []));
-    for (const { story } of findings) {
-      const cited = story.steps.flatMap(({ message }) => message ?? []);
-      expect(cited).toEqual(sent.filter((id) => cited.includes(id)));
-    }
-  });
-
   test("as a whole run, draws or counts each message once", () => {
     for (const preferredSteps of [undefined, 1]) {
       const whole = findings[0] && expandToWholeRun(run, findings[0], "full-report", preferredSteps);

@@ -297,7 +297,9 @@ describe("transactions under a weak model", () => {
 
   test("fail if a replica takes only the first write of a key", async () => {
     const server = createReplica((current) => current === undefined);
-    expectError(await run(args, server), "unread-write");
+    const result = await run(args, server);
+    expectError(result, "unread-write");
+    expect(result.findings[0]?.story.phrases.because[0]?.id).toBe("final-overwrite-unread");
   });
 
   test("get only a warning if replicas differ after a partition", async () => {

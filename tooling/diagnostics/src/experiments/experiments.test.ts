@@ -33,7 +33,7 @@ test("no finding blames a fault if the run fails without it", () => {
 
 test.each([
   { story: "broadcast--reuses-the-id-of-its-sender", mentionsPartitions: false },
-  { story: "broadcast--ack-clears-outbox-under-latency", mentionsPartitions: true },
+  { story: "broadcast--told-once", mentionsPartitions: true },
 ])("partitions are named only if the network lost the value: $story", ({ story, mentionsPartitions }) => {
   const run = runOfEvents(readTrace(join(import.meta.dirname, "../../test/stories", story)).events);
   const { findings } = judgeAndDiagnose(run, checkSetFull, { availability: null, maelstromCompat: false });

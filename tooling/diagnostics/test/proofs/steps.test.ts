@@ -1,4 +1,5 @@
 /** Tests that the verification of steps rejects false ones. */
+
 import type { ExactRecord } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import type { Step } from "../../src/finding/story.ts";
@@ -7,6 +8,7 @@ import { render } from "../../src/wording/render.ts";
 import { runFromMessages } from "../message-run.ts";
 import { readRawTrace } from "./raw-trace.ts";
 import { verifySteps } from "./steps.ts";
+import { decodeSetValues } from "./value-decoders.ts";
 
 /** Verifies a step about the only message of a run, which n0 sends to n1. */
 function isAccepted(step: Pick<Step, "role" | "phrase">, body: ExactRecord): boolean {
@@ -17,4 +19,37 @@ function isAccepted(step: Pick<Step, "role" | "phrase">, body: ExactRecord): boo
 test("a step that is drawn as a silence must not describe a reply", () => {
   expect(isAccepted({ role: "silence", phrase: phrase("step-no-reply", { node: "n0" }) }, {})).toBe(true);
   expect(isAccepted({ role: "silence", phrase: phrase("step-confirms", { node: "n0" }) }, {})).toBe(false);
+});
+
+test("a step must give the value that its message has", () => {
+  const describeRead = (result: string | null) =>
+    phrase("step-txn-returns", { node: "n0", client: "c1", hasWrites: false, reads: [{ key: "0", result }] });
+  const reply = { txn: [["r", 0, 1]] };
+  expect(isAccepted({ role: "answer", phrase: describeRead("1") }, reply)).toBe(true);
+  expect(isAccepted({ role: "answer", phrase: describeRead(null) }, reply)).toBe(false);
+});
+
+test("a message that is for one other value is not without the lost one", () => {
+  function verifyOmission(values: readonly number[]): readonly string[] {
+    const run = runFromMessages(
+      ["n2", "n0", { type: "gossip", values: [5] }],
+      ["n0", "n1", { type: "gossip", values }],
+    );
+    const omits = phrase("step-sends-without", { from: "n0", to: "n1", type: "gossip", value: 5 });
+    const step = { role: "told", phrase: omits, sentence: render(omits), at: 0, message: 1 } as const;
+    return verifySteps([step], readRawTrace(run.events, decodeSetValues));
+  }
+  expect(verifyOmission([1, 2])).toEqual([]);
+  expect(verifyOmission([1])).toHaveLength(1);
+});
+
+test("steps of one instant must be in the order of the trace", () => {
+  const run = runFromMessages(["n0", "n1", {}], ["n0", "n1", {}]);
+  const sends = phrase("step-sends", { from: "n0", to: "n1", type: null });
+  const steps = [0, 1].map(
+    (message) => ({ role: "told", phrase: sends, sentence: "", at: 0, message }) as const,
+  );
+  const raw = readRawTrace(run.events, () => []);
+  expect(verifySteps(steps, raw)).toEqual([]);
+  expect(verifySteps(steps.toReversed(), raw)).toHaveLength(1);
 });

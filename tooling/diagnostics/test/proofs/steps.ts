@@ -1,4 +1,5 @@
-/** Verifies the steps that state more than that a message was sent. */
+/** Verifies the steps of a story: their words, their order, and the nodes that they mark as holders. */
+
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { StoryStep } from "../../src/finding/story.ts";
 import type { Params, Phrase, PhraseId } from "../../src/wording/phrase.ts";
@@ -15,6 +16,7 @@ import {
   type RawTrace,
   wasDelivered,
 } from "./raw-trace.ts";
+import { agreesWithMessage } from "./step-values.ts";
 
 /** The phrases that say that something did not happen. Add a new one here if it does not describe a reply. */
 const SILENCE_PHRASES: ReadonlySet<PhraseId> = new Set([
@@ -27,7 +29,31 @@ const SILENCE_PHRASES: ReadonlySet<PhraseId> = new Set([
 /** Returns a line for each false statement in the steps of one story. */
 export function verifySteps(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
   const falseSteps = steps.filter((step) => !isTrueStep(step, raw));
-  return [...falseSteps.map(({ sentence }) => `False step: ${sentence}`), ...verifyHolders(steps, raw)];
+  return [
+    ...falseSteps.map(({ sentence }) => `False step: ${sentence}`),
+    ...verifyOrder(steps, raw),
+    ...verifyHolders(steps, raw),
+  ];
+}
+
+/** Steps of one instant must be in the order of the trace. */
+function verifyOrder(steps: readonly StoryStep[], raw: RawTrace): readonly string[] {
+  const problems: string[] = [];
+  let latest = { at: Number.NEGATIVE_INFINITY, position: -1 };
+  for (const step of steps) {
+    const position = findPosition(step, raw) ?? latest.position;
+    if (step.at < latest.at || position < latest.position) problems.push(`Out of order: ${step.sentence}`);
+    latest = { at: step.at, position };
+  }
+  return problems;
+}
+
+/** A line that is no message has its fault's position. Of several faults in one instant, any may be meant. */
+function findPosition({ message, phrase, node, at }: StoryStep, raw: RawTrace): number | undefined {
+  if (phrase.id !== "step-prints") return raw.messages.find(({ id }) => id === message)?.sendPosition;
+  return raw.events.findLastIndex(
+    (event) => event.kind === "fault" && event.node === node && event.at === at,
+  );
 }
 
 function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
@@ -38,6 +64,7 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
   if (step.role === "silence") return canDescribeSilence(phrase);
 
   const message = raw.messages.find(({ id }) => id === step.message);
+  if (message !== undefined && !agreesWithMessage(step.phrase, message)) return false;
   if (message !== undefined && step.to !== undefined) {
     if (wasDelivered(message) !== (step.role === "told") || !areClausesTrue(step.phrase, message, raw))
       return false;
@@ -71,11 +98,14 @@ function canDescribeSilence({ id }: Phrase): boolean {
   return SILENCE_PHRASES.has(id) || id in CONCURRENCY_WORDING;
 }
 
-/** "n0 sends n1 a gossip without 5", which implies that n0 had 5 by then. */
+/** "n0 sends n1 a gossip without 5", which implies that n0 had 5 by then, and that the message had room for it. */
 function omitsValue(message: RawMessage, params: Params["step-sends-without"], raw: RawTrace): boolean {
   const { from, to, type, value } = params;
   if (!isOnLink(message, from, to) || !hasType(message, type)) return false;
-  return hadValue(raw, from, value, message.sendPosition) && !message.values.includes(value);
+  const hasRoom =
+    message.values.length === 0 ||
+    raw.messages.some((other) => hasType(other, type) && other.values.length > 1);
+  return hasRoom && hadValue(raw, from, value, message.sendPosition) && !message.values.includes(value);
 }
 
 /** Unwraps a step such as "n0 tells n1, but the message is lost". */

@@ -15,6 +15,7 @@ export async function runUnderRandomFaults(
   subject: TestSubject,
   seed: number,
   workload: WorkloadName,
+  testArguments: readonly string[] = [],
 ): Promise<CompletedRun> {
   const swarm = new Swarm({
     workload,
@@ -29,7 +30,7 @@ export async function runUnderRandomFaults(
     timeLimitSeconds: 6,
     recoverySeconds: 3,
     maxLoss: 0.2,
-    testArguments: [],
+    testArguments,
   });
   return runTest(createBuiltInTest(subject, swarm.draw(seed), seed));
 }
