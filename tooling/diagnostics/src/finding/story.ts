@@ -101,6 +101,8 @@ export type StoryStep = {
   readonly operation?: number;
   /** The id of the message in the trace. */
   readonly message?: number;
+  /** The index in the trace of an event that has no id, such as a line of output that is no message. */
+  readonly position?: number;
   /** The line that sent the message, if the trace has it. */
   readonly source?: { readonly file: string; readonly line: number };
   /** The line at which a goroutine stands in this step, or at which the node crashes. */

@@ -173,15 +173,16 @@ function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
   const { node, at, fault } = event;
   // Times cannot order these events: the whole setup is at time 0.
   const printedAt = run.events.indexOf(event);
-  const lastDelivery = Journal.of(run)
+  const journal = Journal.of(run);
+  const lastDelivery = journal
     .deliveriesTo(node)
-    .findLast(({ position }) => position < printedAt);
+    .findLast(({ position }) => position < printedAt && journal.timeAt(position) <= at);
   const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
   const source = fault.fault === "unknown-address" ? fault.source : undefined;
   return {
     steps: listWitnessSteps(run, {
       messages: lastDelivery === undefined ? [] : [lastDelivery.message],
-      symptom: { role: "answer", phrase: prints, at, node, ...(source && { source }) },
+      symptom: { role: "answer", phrase: prints, at, node, position: printedAt, ...(source && { source }) },
     }),
     details: [phrase("detail-output", { stream: "stdout", line })],
     messages: findIntendedRequests(run, node, line),

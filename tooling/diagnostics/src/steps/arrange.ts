@@ -41,15 +41,16 @@ export function sortSteps<S extends Step>(run: Run, steps: readonly S[]): readon
 }
 
 /** The place of a step in its run. */
-export type Moment = Pick<Step, "at" | "message" | "operation">;
+export type Moment = Pick<Step, "at" | "message" | "operation" | "position">;
 
 /** Compares by time. Without latency many steps share a time, so the order of the trace breaks ties. */
 export function compareMoments(run: Run, a: Moment, b: Moment): number {
   return a.at - b.at || findPosition(run, a) - findPosition(run, b);
 }
 
-/** A step that is neither a message nor a fault comes last in its instant. */
-function findPosition(run: Run, { message, operation }: Moment): number {
+/** A step that is no event of the trace comes last in its instant. */
+function findPosition(run: Run, { message, operation, position }: Moment): number {
+  if (position !== undefined) return position;
   const sent = message === undefined ? undefined : run.messages.get(message);
   if (sent !== undefined) return Journal.of(run).sendPosition(sent);
   const event = operation === undefined ? undefined : run.operationEvents.get(operation);

@@ -77,7 +77,10 @@ function listRequiredMessages(
   const failure = steps.findLast(({ at, isWrong }) => isWrong && at === end);
   const lastId = steps.at(-1)?.message ?? failure?.message ?? Number.POSITIVE_INFINITY;
   const isSetup = ({ id, src, dest }: SendEvent) => id < firstRequest && (isClient(src) || isClient(dest));
-  return messages.filter((message) => message.at <= end && message.id <= lastId && !isSetup(message));
+  const later = new Set(events.slice(steps.at(-1)?.position ?? events.length));
+  return messages.filter(
+    (message) => message.at <= end && !later.has(message) && message.id <= lastId && !isSetup(message),
+  );
 }
 
 /** Whether a message is a client's read after which its node sent nothing. */

@@ -29,7 +29,7 @@ function diagnoseEvents(events: readonly TraceEvent[]): readonly Finding[] {
 }
 
 function readSet(run: RunBuilder, node: string, value: readonly number[]): void {
-  run.reply(run.call(node, { type: "read" }), { type: "read_ok" }, { type: "ok", value });
+  run.reply(run.call(node, { type: "read" }), { type: "read_ok", messages: value }, { type: "ok", value });
 }
 
 /** For each case of the leading finding, the ids of the phrases that explain it. */

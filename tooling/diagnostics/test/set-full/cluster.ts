@@ -1,6 +1,6 @@
 /** A minimal simulator of a broadcast cluster, so that a test can write a faulty node in a few lines. */
 import { randomFrom } from "@gossip-glomers/checkers/testing";
-import { type Datum, keyword, type TraceEvent } from "@gossip-glomers/history";
+import { type Datum, keyword, type TraceEvent, wireJson } from "@gossip-glomers/history";
 import { RunBuilder } from "../run-builder.ts";
 
 /** The nodes use these field names because the proofs' decoder knows them. */
@@ -100,7 +100,7 @@ class Cluster {
   read(name: string): void {
     const call = this.run.call(name, { type: "read" });
     const value = [...(this.#nodes.get(name)?.read() ?? [])];
-    this.run.reply(call, { type: "read_ok" }, { type: "ok", value });
+    this.run.reply(call, { type: "read_ok", messages: wireJson(value) }, { type: "ok", value });
   }
 
   restart(name: string): void {
