@@ -77,7 +77,9 @@ export class RustInstrumentation implements ProcessInstrumentation {
     this.#threads.noteSend();
     this.#recorder?.noteWrite(this.#running);
     if (effect[2] === undefined) return undefined;
-    return this.#senders.find(readString(effect, 1), this.#readStack(effect, 2));
+    const stack = this.#readStack(effect, 2);
+    this.#recorder?.addCall(this.#running, stack);
+    return this.#senders.find(readString(effect, 1), stack);
   }
 
   locateCall(effect: Effect): SourceLocation | undefined {
@@ -107,7 +109,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
           this.#recorder?.addBlock(this.#running, this.#frames.resolve([offset]));
         break;
       case "stops":
-        this.#recorder?.noteStop(this.#running, this.#readStack(effect, 1));
+        this.#recorder?.addCall(this.#running, this.#readStack(effect, 1));
         break;
       case "started":
         this.#recorder?.attribution.noteStart(this.#running, readNumber(effect, 1));

@@ -62,8 +62,8 @@ export class ProcessRecorder implements ProcessObserver {
     for (const statement of statements.slice(start)) this.#addLine(draft, statement, id);
   }
 
-  /** Adds the line at which a thread stops, if no block has begun with it. */
-  noteStop(id: number, stack: Stack): void {
+  /** Adds the line at which a thread writes, waits or is paused, if no block has begun with it. */
+  addCall(id: number, stack: Stack): void {
     const source = findCall(stack)?.source;
     const statement = source && this.#table.list(stack).findLast((candidate) => covers(candidate, source));
     if (statement === undefined) return;
