@@ -1,15 +1,15 @@
 /** Explains echoes with the wrong text, and echo requests that a node refused. */
 
-import { type CompletedCall, type EchoAnalysis, echoOf } from "@gossip-glomers/checkers";
-import { bodyField, exchangeOf, printExactJson, type Run } from "@gossip-glomers/history";
+import type { CompletedCall, EchoAnalysis } from "@gossip-glomers/checkers";
+import { exchangeOf, type Run } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
-import { focusStep } from "../steps/focus.ts";
+import { focusStep, readEcho } from "../steps/focus.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
-import { historyValue, type Operand, phrase } from "../wording/phrase.ts";
+import { historyValue, phrase } from "../wording/phrase.ts";
 
 export function explainEcho(run: Run, { wrong }: EchoAnalysis): readonly Finding[] {
   const mismatches = wrong.filter(({ completion }) => completion.type === "ok");
@@ -25,7 +25,7 @@ export function explainEcho(run: Run, { wrong }: EchoAnalysis): readonly Finding
 function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
   const { invocation, completion } = call;
   const node = findReplier(run, call);
-  const echo = readEcho(run, call);
+  const echo = readEcho(run, completion);
   const wrongReply = replyStep(run, completion, { isWrong: true, isGuilty: true });
   return buildCase({
     headline: phrase("echo-mismatch", { node, text: historyValue(invocation.value), echo }),
@@ -49,13 +49,6 @@ function buildRefusalCase(run: Run, call: CompletedCall): FindingCase {
 function findReplier(run: Run, { completion }: CompletedCall): string | null {
   const { reply } = exchangeOf(run, completion.index);
   return reply?.src ?? run.operationEvents.get(completion.index)?.node ?? null;
-}
-
-/** Returns the JSON that the node wrote or, without a trace, the value in the history. */
-function readEcho(run: Run, { completion }: CompletedCall): Operand {
-  const { reply } = exchangeOf(run, completion.index);
-  const json = reply === undefined ? undefined : bodyField(reply, "echo");
-  return json === undefined ? historyValue(echoOf(completion.value)) : printExactJson(json);
 }
 
 /** Returns the fields that link a case to its operation and messages. */

@@ -22,3 +22,8 @@ export function findInvocation(run: Run, operation: Operation): Operation {
 export function nameClient(run: Run, { index, process }: Operation): string {
   return run.operationEvents.get(index)?.client ?? `process ${process}`;
 }
+
+/** Like `nameClient`, for the node that was asked. */
+export function nameNode(run: Run, { index, process }: Operation): string {
+  return run.operationEvents.get(index)?.node ?? `process ${process}`;
+}

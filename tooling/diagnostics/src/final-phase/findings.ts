@@ -13,6 +13,7 @@ import { type Datum, exchangeOf, type Operation, type Run, typeOf } from "@gossi
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainStaleServiceRead } from "../causes/service-reads.ts";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
+import { nameNode } from "../evidence/operations.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Step } from "../finding/story.ts";
@@ -66,12 +67,12 @@ function explainQuestion(run: Run, question: OpenQuestion): FindingCase {
   const key = formatValue(omission.key);
   if (omission.kind === "unread-write") {
     const { write, overwritten } = omission;
-    const headline = phrase("final-write-unread", { node, key, writer: findNode(run, write) });
+    const headline = phrase("final-write-unread", { node, key, writer: nameNode(run, write.completion) });
     const writes = overwritten === undefined ? [write] : [overwritten, write];
     const writeSteps = writes.flatMap((call) => listCallSteps(run, call));
     const unread = describe(headline, writeSteps, focusOnKey(omission.key));
     if (overwritten === undefined) return unread;
-    const stale = phrase("final-overwrite-unread", { node, writer: findNode(run, overwritten) });
+    const stale = phrase("final-overwrite-unread", { node, writer: nameNode(run, overwritten.completion) });
     return { ...unread, because: [stale, repeated] };
   }
   const logKey = String(omission.key);
@@ -103,9 +104,9 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
   return {
     headline: phrase("txn-replicas-diverge", {
       key: formatValue(key),
-      node: findNode(run, first),
+      node: nameNode(run, first.completion),
       result: toReadResult(first.value),
-      otherNode: findNode(run, second),
+      otherNode: nameNode(run, second.completion),
       otherResult: toReadResult(second.value),
     }),
     because: explainStaleSource(run, reads) ?? [],
@@ -118,7 +119,7 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
 /** Nodes that keep their data in a service have no replicas. They differ because it answered one from an old state. */
 function explainStaleSource(run: Run, reads: readonly CompletedCall[]): readonly Phrase[] | undefined {
   for (const read of reads) {
-    const node = findNode(run, read);
+    const node = nameNode(run, read.completion);
     const calls = listServiceCalls(run).filter(
       (call) =>
         call.node === node &&
@@ -137,8 +138,4 @@ function focusOnKey(key: Datum): Focus {
 
 function listCallSteps(run: Run, call: CompletedCall, focus?: Focus, marks?: StepMarks): readonly Step[] {
   return [requestStep(run, call.invocation), focusStep(run, replyStep(run, call.completion, marks), focus)];
-}
-
-function findNode(run: Run, { completion }: CompletedCall): string {
-  return run.operationEvents.get(completion.index)?.node ?? `process ${completion.process}`;
 }

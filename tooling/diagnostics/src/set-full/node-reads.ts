@@ -1,6 +1,8 @@
 /** Indexes the reads of a set by the node that answered them. */
+
 import { type ElementTimeline, type Identity, identityOf, type SetRead } from "@gossip-glomers/checkers";
-import { groupBy, type Operation, type Run } from "@gossip-glomers/history";
+import { groupBy, type Run } from "@gossip-glomers/history";
+import { nameNode } from "../evidence/operations.ts";
 
 interface LastRead {
   readonly read: SetRead;
@@ -13,10 +15,7 @@ export class NodeReads {
   readonly #lastReads: LastRead[] = [];
 
   constructor(run: Run, reads: readonly SetRead[]) {
-    // A history without a trace names no nodes, so each process stands for one.
-    const getNode = ({ index, process }: Operation) =>
-      run.operationEvents.get(index)?.node ?? `process ${process}`;
-    this.#byNode = groupBy(reads, ({ completion }) => getNode(completion));
+    this.#byNode = groupBy(reads, ({ completion }) => nameNode(run, completion));
     for (const readsOfNode of this.#byNode.values()) {
       const read = readsOfNode.at(-1);
       if (read !== undefined) this.#lastReads.push({ read, elements: new Set(read.values.map(identityOf)) });

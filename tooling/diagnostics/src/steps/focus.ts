@@ -10,6 +10,7 @@ import { type DescribedCall, echoOf, type Identity, type LogAnalysis } from "@go
 import {
   bodyField,
   type Datum,
+  exchangeOf,
   type Operation,
   printExactJson,
   type Run,
@@ -21,7 +22,7 @@ import { findServiceCall } from "../evidence/service-calls.ts";
 import type { Spread } from "../evidence/value-flow.ts";
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { bodyValue, historyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { bodyValue, historyValue, type Operand, type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage } from "./arrange.ts";
 import { describeModelCall } from "./describe-call.ts";
 import { describePolledPair, describeRecord, type RecordFocus } from "./describe-record.ts";
@@ -56,12 +57,8 @@ function describeOperation(run: Run, step: Step, focus: Focus): Phrase | undefin
   const operation = findStepOperation(run, step);
   if (operation === undefined) return undefined;
   switch (focus.on) {
-    case "echo": {
-      const reply = findStepMessage(run, step);
-      const json = reply && bodyField(reply, "echo");
-      const echo = json === undefined ? historyValue(echoOf(operation.value)) : printExactJson(json);
-      return phrase("step-echoes", { node: step.node ?? null, echo });
-    }
+    case "echo":
+      return phrase("step-echoes", { node: step.node ?? null, echo: readEcho(run, operation) });
     case "element":
       return describeElement(run, operation, focus.element);
     case "keys":
@@ -124,4 +121,11 @@ function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined
     default:
       return undefined;
   }
+}
+
+/** Returns the JSON that the node wrote or, without a trace, the value in the history. */
+export function readEcho(run: Run, completion: Operation): Operand {
+  const { reply } = exchangeOf(run, completion.index);
+  const json = reply && bodyField(reply, "echo");
+  return json === undefined ? historyValue(echoOf(completion.value)) : printExactJson(json);
 }

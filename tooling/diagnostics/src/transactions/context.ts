@@ -48,10 +48,6 @@ export class TransactionContext {
     return nameHandler(this.run, completion);
   }
 
-  nameClient({ completion, process }: Transaction): string {
-    return this.run.operationEvents.get(completion.index)?.client ?? `process ${process}`;
-  }
-
   /** Finds the write, committed or not, by which a client asked for `value` in the key of `step`. */
   findWrite({ keyIdentity }: MicroOperation, value: Datum): TransactionAccess | undefined {
     return this.#indexWrites().get(keyIdentity)?.get(identityOf(value));

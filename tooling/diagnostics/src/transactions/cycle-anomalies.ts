@@ -17,6 +17,7 @@
  *
  * The first two rows come first because a single read shows them, which is easier to follow than a cycle.
  */
+
 import {
   type Cycle,
   type CycleEdge,
@@ -34,6 +35,7 @@ import {
   WR,
 } from "@gossip-glomers/checkers";
 import type { Datum } from "@gossip-glomers/history";
+import { nameClient } from "../evidence/operations.ts";
 import type { Phenomenon } from "../wording/phenomena.ts";
 import { phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
@@ -160,8 +162,8 @@ function describeLostUpdate(context: TransactionContext, { from, fromStep, to }:
   return {
     phenomenon: "lost-update",
     headline: phrase("txn-lost-update", {
-      client: context.nameClient(to),
-      otherClient: context.nameClient(from),
+      client: nameClient(context.run, to.completion),
+      otherClient: nameClient(context.run, from.completion),
       key: formatValue(fromStep.key),
       result: toReadResult(fromStep.value),
     }),
@@ -176,8 +178,8 @@ function describeWriteSkew(
   return {
     phenomenon: "write-skew",
     headline: phrase("txn-write-skew", {
-      client: context.nameClient(earlier.from),
-      otherClient: context.nameClient(later.from),
+      client: nameClient(context.run, earlier.from.completion),
+      otherClient: nameClient(context.run, later.from.completion),
       key: formatValue(earlier.fromStep.key),
       otherKey: formatValue(later.fromStep.key),
     }),

@@ -1,4 +1,5 @@
 /** States the dependencies of a cycle one by one, so that a reader can check each against the diagram. */
+
 import {
   type Cycle,
   type DataDependency,
@@ -6,6 +7,7 @@ import {
   formatValue,
   type Transaction,
 } from "@gossip-glomers/checkers";
+import { nameClient } from "../evidence/operations.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { TransactionContext } from "./context.ts";
 
@@ -18,7 +20,10 @@ export function describeDependency(context: TransactionContext, dependency: Depe
   const ends = { from: numberTransaction(dependency.from), to: numberTransaction(dependency.to) };
   if (!("toStep" in dependency)) {
     if (dependency.type === "realtime") return phrase("txn-dependency-realtime", ends);
-    return phrase("txn-dependency-process", { ...ends, client: context.nameClient(dependency.from) });
+    return phrase("txn-dependency-process", {
+      ...ends,
+      client: nameClient(context.run, dependency.from.completion),
+    });
   }
   const key = formatValue(dependency.toStep.key);
   const fromValue = formatValue(dependency.fromStep.value);
