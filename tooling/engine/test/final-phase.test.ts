@@ -486,12 +486,13 @@ describe("a type of request that hangs", () => {
     expect(result.valid).toBe(true);
   });
 
-  /** From 2 s on, each add takes `durationMs`. The library would drop a reply that is so late. */
-  function slowDownAdds(durationMs: number): Server {
+  /** From 2 s on, each add takes `durationMs`. The library drops a reply that is so late, unless it is bypassed. */
+  function slowDownAdds(durationMs: number, bypassesLibrary: boolean): Server {
     return wrap(unreplicatedNodes["g-counter"], async (node, type, next, _, context) => {
       if (type !== "add" || node.runtime.now() < 2000) return next();
       await node.sleep(durationMs);
-      await next();
+      const reply = await next();
+      if (!bypassesLibrary) return reply;
       const { src, msgId } = Object(context);
       node.runtime.send({ src: node.id, dest: src, body: { type: "add_ok", in_reply_to: msgId } });
       return never;
@@ -499,10 +500,13 @@ describe("a type of request that hangs", () => {
   }
 
   test.each([
-    ["replies while it is asked again", "--recovery 1", 12_000],
-    ["has replied to all earlier requests", "--recovery 10", 14_000],
-  ])("passes a slow node that %s", async (_, recovery, durationMs) => {
-    const result = await run(`-w g-counter --node-count 1 ${recovery}`, slowDownAdds(durationMs));
+    ["replies while it is asked again", "--recovery 1", 12_000, true],
+    ["has replied to all earlier requests", "--recovery 10", 14_000, true],
+    ["drops a late reply while it is asked again", "--recovery 1", 12_000, false],
+    ["has dropped the late replies to all earlier requests", "--recovery 10", 14_000, false],
+  ])("passes a slow node that %s", async (_, recovery, durationMs, bypassesLibrary) => {
+    const server = slowDownAdds(durationMs, bypassesLibrary);
+    const result = await run(`-w g-counter --node-count 1 ${recovery}`, server);
     expect(listAskedAgain(result)).toHaveLength(2);
     expect(result.valid).toBe(true);
   });

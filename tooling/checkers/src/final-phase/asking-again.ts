@@ -6,18 +6,24 @@
  * the first of them.
  */
 import {
+  bodyField,
   type CallOutcome,
   clientRequests,
   exchangeOf,
   findOutcome,
+  type Nanoseconds,
   type Operation,
   type Run,
+  type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import type { OfficialPart } from "./official-part.ts";
 
 /** The function of these operations. Their value is the body of the request. */
 export const ASK_AGAIN = "ask-again";
+
+/** `@gossip-glomers/protocol` sends no reply to a client that has timed out. This line of its log is the only evidence. */
+const WITHHELD_REPLY = /Dropped the reply to \S+ \(msg_id (?<msgId>\d+)\) from (?<client>\S+) after /;
 
 export function isAskedAgain({ f, final }: Pick<Operation, "f" | "final">): boolean {
   return f === ASK_AGAIN && final === true;
@@ -38,6 +44,7 @@ export function selectPartBeforeAskingAgain(run: Run): OfficialPart | undefined 
 /**
  * Whether a node that was asked again in vain is only slow. It is if it has answered all earlier requests of that
  * type after all, or has sent a late reply since it was asked again, as a node does that works through a backlog.
+ * A reply that the node's library has withheld counts as a late one.
  *
  * @param invocation - the first attempt
  */
@@ -47,8 +54,11 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
   const requests = clientRequests(run)
     .map(({ request }) => request)
     .filter((request) => request.dest === asked.dest && typeOf(request) === typeOf(asked));
-  const earlierOutcomes = requests.filter(({ id }) => id < asked.id).map((each) => findOutcome(run, each));
-  if (earlierOutcomes.every(mayHaveReply)) return true;
+  const withheldAt = indexWithheldReplies(run, asked.dest);
+  const isServed = (request: SendEvent): boolean =>
+    withheldAt.has(identifyRequest(request)) || mayHaveReply(findOutcome(run, request));
+  if (requests.filter(({ id }) => id < asked.id).every(isServed)) return true;
+  if ([...withheldAt.values()].some((at) => at >= asked.at)) return true;
 
   // A reply to a client that has been replaced is recorded as a fault, and any other as a message.
   const hasRepliedToReplacedClient = run.nodeFaults.some(
@@ -59,6 +69,20 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
     return reply !== undefined && reply.id > asked.id;
   });
   return hasRepliedToReplacedClient || hasRepliedLate;
+}
+
+/** Returns the time at which a node withheld each reply, by the client and `msg_id` of the request. */
+function indexWithheldReplies(run: Run, node: string): ReadonlyMap<string, Nanoseconds> {
+  const times = new Map<string, Nanoseconds>();
+  for (const { line, at } of run.logs.get(node) ?? []) {
+    const request = WITHHELD_REPLY.exec(line)?.groups;
+    if (request !== undefined) times.set(`${request.client} ${request.msgId}`, at);
+  }
+  return times;
+}
+
+function identifyRequest(request: SendEvent): string {
+  return `${request.src} ${String(bodyField(request, "msg_id"))}`;
 }
 
 function mayHaveReply({ kind, reply }: CallOutcome): boolean {
