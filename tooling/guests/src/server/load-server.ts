@@ -61,7 +61,7 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
   const getServer = await configureServer(exports, program.args, program.env).catch((error: unknown) => {
     throw error instanceof InvalidServer ? new InvalidValue(error.message) : error;
   });
-  await catchUncaught(async () => {
+  await ignoreUncaught(async () => {
     const second = await evaluateOutsideRun(evaluate);
     getServer(second.exports);
   }).catch((error: unknown) => {
@@ -181,16 +181,20 @@ async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly export
   }
 }
 
-/** Also rejects with the error of a promise that `work` leaves behind, which would end the thread. */
-async function catchUncaught(work: () => Promise<void>): Promise<void> {
-  const errors: unknown[] = [];
-  const onError = (error: unknown): void => void errors.push(error);
-  process.on("uncaughtException", onError);
-  await work().catch(onError);
-  // Node reports a rejection as unhandled only after all microtasks.
-  await new Promise((resolve) => setImmediate(resolve));
-  process.off("uncaughtException", onError);
-  if (errors.length > 0) throw errors[0];
+/**
+ * An error that `work` leaves behind, as of a port that is in use, would end the thread. It is no reason for isolation:
+ * a node logs such an error and goes on, and a whole program could not open the port at all.
+ */
+async function ignoreUncaught(work: () => Promise<void>): Promise<void> {
+  const ignore = (): void => {};
+  process.on("uncaughtException", ignore);
+  try {
+    await work();
+  } finally {
+    // Node reports a rejection as unhandled only after all microtasks.
+    await new Promise((resolve) => setImmediate(resolve));
+    process.off("uncaughtException", ignore);
+  }
 }
 
 function describeRepeatError(error: unknown, computedFiles: ReadonlySet<string>): NeedsIsolation {
