@@ -45,7 +45,7 @@ function isolate({ computedFiles }: NeedsIsolation): Runtime<JavaScriptProgram> 
       return buildIsolatedServerGuest({ path, computedFiles, launcher: LAUNCHER, listArguments }, options);
     },
     buildProcess,
-    planConfirmation,
+    planConfirmation: planIsolatedConfirmation,
     findCodeRoot: dirname,
   };
 }
@@ -66,6 +66,23 @@ async function planConfirmation(guest: LocatedGuest, _: unknown, directory: stri
     subject,
     executable: await resolveExecutable(subject, directory),
     mayBeOurFault: ({ hasStarted }) => !hasStarted,
+  };
+}
+
+/** Without a `cwd`, the nodes start in an empty folder, as a whole program does in virtual time. */
+async function planIsolatedConfirmation(
+  guest: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const { args, env = {} } = guest.subject;
+  return {
+    ...(await planConfirmation(guest, program, directory)),
+    executable: {
+      file: process.execPath,
+      args: [LAUNCHER, ...listFlags(guest.subject), guest.path, ...args],
+      env,
+    },
   };
 }
 
