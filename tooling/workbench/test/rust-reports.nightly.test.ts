@@ -43,14 +43,14 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
   it("fails a deadlock that stops only sends, and lists its lines", async () => {
     const { code, text } = await challenge("5a");
     expect(code).toBe(exitCode.invalid);
-    expect(text).toContain("invalid in the smoke run");
+    expect(text).toContain("incorrect behaviour in the smoke run");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
     expect(text).toContain(locate("first-lock", sources));
   });
 
   it("fails sends that hang although the holder of their lock has a timer", async () => {
     const { code, text } = await challenge("5a", "--", "slow");
-    expect(text).toContain("invalid in the smoke run");
+    expect(text).toContain("incorrect behaviour in the smoke run");
     expect(code).toBe(exitCode.invalid);
   });
 });
