@@ -30,8 +30,6 @@ pub struct Thread {
     /// Whether the deadline has ended its latest wait.
     pub has_timed_out: bool,
     pub effort: Effort,
-    /// Whether it has ever been slowed so much that the run diverges from real time.
-    pub has_diverged: bool,
 }
 
 pub struct Node {
@@ -43,6 +41,8 @@ pub struct Node {
     pub turn_count: u64,
     /// Grows whenever a thread does something for which an idle one may be waiting.
     pub activity: u64,
+    /// Whether a thread has ever used up its free atomic operations.
+    pub has_spun: bool,
     /// Whether the run is over, and the threads only tell where they wait.
     pub is_inspected: bool,
     pub clocks: Clocks,
@@ -86,6 +86,7 @@ pub fn create(identity: Identity, settings: &Settings) {
         scheduler: Scheduler::new(),
         turn_count: 0,
         activity: 0,
+        has_spun: false,
         is_inspected: false,
         clocks: Clocks::default(),
         stdin: Stdin::default(),

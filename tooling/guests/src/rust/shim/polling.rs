@@ -13,6 +13,9 @@ use crate::{turns, unsupported};
 /// A thread may spend this much without *progress*: reading input, sending a message or waiting for a later turn.
 const FREE_EFFORT: u32 = 2_000_000;
 const EFFORT_BETWEEN_NAPS: u32 = 20_000;
+/// Work is full of atomic operations, as in `Arc::clone`. They take no effort until a thread has made this many without
+/// progress. From then on they do in all threads, or each new one that counts its rounds would take as many again.
+const FREE_ATOMICS: u64 = 20_000_000;
 /// A thread is checked after this many steps without progress, and again whenever their number has doubled.
 const FIRST_CHECK_STEPS: u64 = 4_096;
 /// A turn costs more than a real poll, so the naps grow while nothing happens.
@@ -36,11 +39,11 @@ pub enum Work {
 
 impl Work {
     /// The effort is higher for work that is more typical of a loop that only waits.
-    fn weigh(self, has_diverged: bool) -> u32 {
+    fn weigh(self, has_spun: bool) -> u32 {
         match self {
-            // A spin that counts its rounds would otherwise take millions of them after each message.
-            Work::Atomic if has_diverged => 100,
-            Work::Allocation | Work::Atomic => 1,
+            Work::Atomic if has_spun => 100,
+            Work::Atomic => 0,
+            Work::Allocation => 1,
             Work::Call => 10,
             Work::Handoff => 100,
             Work::Poll => 1_000,
@@ -63,6 +66,7 @@ enum Nap {
 pub struct Effort {
     spent: u32,
     steps: u64,
+    atomics: u64,
     check: Option<Check>,
     has_stopped_clock: bool,
     last_nap: Nanoseconds,
@@ -107,7 +111,11 @@ fn add_work(node: &mut Node, work: Work) -> Option<Nap> {
         effort.last_idle_nap = 0;
         node.activity += 1;
     }
-    effort.spent += work.weigh(thread.has_diverged);
+    if work == Work::Atomic {
+        effort.atomics += 1;
+        node.has_spun |= effort.atomics > FREE_ATOMICS;
+    }
+    effort.spent += work.weigh(node.has_spun);
     if work.is_step() {
         effort.steps += 1;
         if effort.steps >= FIRST_CHECK_STEPS && effort.steps.is_power_of_two() {
@@ -157,7 +165,6 @@ fn nap_when_exhausted() {
         let diverges = nap == DIVERGENT_NAP_NS && !is_excused;
         thread.effort.spent = FREE_EFFORT - EFFORT_BETWEEN_NAPS;
         thread.effort.last_nap = nap;
-        thread.has_diverged |= diverges;
         (nap, diverges)
     });
     if diverges {
