@@ -16,6 +16,9 @@ use crate::{node, unsupported};
 /// The watchdog counts the process's CPU time, so a busy machine does not set it off.
 const TICK: Timeval = Timeval { seconds: 0, microseconds: 500_000 };
 
+/// The hooks slow a computation: about 4 times in a debug build, and 30 times if it would have been vectorised.
+const MAX_SILENT_TICKS: usize = 16;
+
 const FATAL_SIGNALS: [(c_int, &str); 4] =
     [(SIGILL, "SIGILL"), (SIGABRT, "SIGABRT"), (SIGKILL, "SIGKILL"), (SIGTERM, "SIGTERM")];
 const SIGNALS_ITSELF: &str = "sends itself a signal";
@@ -142,7 +145,10 @@ unsafe extern "C" fn on_trap(_signal: c_int, _info: usize, context: *mut Context
 
 /// A loop without any call, as on an atomic or on `try_recv`, would keep the baton from the thread that it waits for.
 extern "C" fn on_tick(_signal: c_int, _info: usize, _context: *mut Context) {
-    if !gate::take_progress() {
+    static SILENT_TICKS: AtomicUsize = AtomicUsize::new(0);
+    if gate::take_progress() {
+        SILENT_TICKS.store(0, Ordering::Relaxed);
+    } else if SILENT_TICKS.fetch_add(1, Ordering::Relaxed) + 1 >= MAX_SILENT_TICKS {
         interrupt_running_thread();
     }
 }
