@@ -23,6 +23,8 @@ struct Region {
 
 pub struct Heap {
     regions: [Region; CLASS_COUNT],
+    /// Whether libc has ever provided a block, which `list_used` then lacks.
+    pub has_large_blocks: bool,
 }
 
 impl Heap {
@@ -34,13 +36,14 @@ impl Heap {
             let skipped_bytes = skipped_blocks * block_bytes;
             Region { skipped_bytes, used_bytes: skipped_bytes, free_blocks: Vec::new() }
         });
-        Self { regions }
+        Self { regions, has_large_blocks: false }
     }
 
     /// Returns `None` if the block is too large, or its region is full.
     pub fn allocate(&mut self, size: usize) -> Option<usize> {
         let block_bytes = size.max(MIN_BLOCK_BYTES).checked_next_power_of_two()?;
         let class = (block_bytes / MIN_BLOCK_BYTES).ilog2() as usize;
+        self.has_large_blocks |= class >= CLASS_COUNT;
         let region = self.regions.get_mut(class)?;
         if let Some(block) = region.free_blocks.pop() {
             return Some(block);

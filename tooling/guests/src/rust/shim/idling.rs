@@ -14,7 +14,8 @@ const CHECK_STEPS: usize = 96;
 pub struct Check {
     /// Whether the thread's readings leave the clock where it is. Otherwise no state with a reading would repeat.
     pub stops_clock: bool,
-    /// The thread was idle before its nap, and nothing has happened since. So its memory need not be read again.
+    /// The thread was idle before its nap, and nothing has happened since. So its memory need not be read again,
+    /// unless it watches the clock, which may have given it work.
     trusts_memory: bool,
     steps: usize,
     /// The hashes of the thread's registers and stack.
@@ -30,7 +31,7 @@ impl Check {
     }
 
     pub fn after_nap(stops_clock: bool) -> Self {
-        Self { stops_clock, trusts_memory: true, ..Self::default() }
+        Self { stops_clock, trusts_memory: !stops_clock, ..Self::default() }
     }
 
     /// Returns whether the thread is idle, once the check is over.
@@ -43,6 +44,9 @@ impl Check {
     }
 
     fn closes_cycle(&mut self, heap: &Heap) -> bool {
+        if heap.has_large_blocks {
+            return false;
+        }
         let Some(state) = state::hash_thread() else { return false };
         if !self.states.contains(&state) {
             self.states.push(state);

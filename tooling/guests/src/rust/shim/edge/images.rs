@@ -6,6 +6,7 @@ use std::slice;
 use std::sync::OnceLock;
 
 const PT_LOAD: u32 = 1;
+const PT_TLS: u32 = 7;
 const PF_W: u32 = 0x2;
 
 /// `Elf64_Phdr`.
@@ -45,6 +46,8 @@ pub struct Image {
     loaded: Vec<Range<usize>>,
     /// The segments with its statics.
     pub writable: Vec<Range<usize>>,
+    /// The size of one thread's thread-locals, with their padding.
+    pub thread_local_bytes: usize,
 }
 
 impl Image {
@@ -89,6 +92,12 @@ extern "C" fn add_image(object: &LoadedObject, _size: usize, images: &mut Vec<Im
             },
         )
     };
-    images.push(Image { base: object.base, loaded: find_ranges(0).collect(), writable: find_ranges(PF_W).collect() });
+    let thread_locals = segments.iter().find(|segment| segment.kind == PT_TLS);
+    images.push(Image {
+        base: object.base,
+        loaded: find_ranges(0).collect(),
+        writable: find_ranges(PF_W).collect(),
+        thread_local_bytes: thread_locals.map_or(0, |segment| segment.size + segment.alignment),
+    });
     0
 }

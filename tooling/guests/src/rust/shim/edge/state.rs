@@ -34,10 +34,14 @@ pub fn hash_thread() -> Option<u64> {
     Some(unsafe { hash_range(hash, caller.stack_pointer..stack.end) })
 }
 
-/// Hashes the statics, and the blocks that `heap.rs` has given out.
+/// Hashes the statics, the thread's thread-locals, and the blocks that `heap.rs` has given out.
 pub fn hash_memory(heap: &Heap) -> u64 {
-    let ranges = images::executable().writable.iter().cloned().chain(heap.list_used());
-    // SAFETY: The loader has mapped the statics, and `allocator.rs` the whole heap.
+    let executable = images::executable();
+    // SAFETY: The call has no precondition. On x86-64, the executable's thread-locals end at the handle.
+    let handle = unsafe { pthread_self() };
+    let thread_locals = handle - executable.thread_local_bytes..handle;
+    let ranges = executable.writable.iter().cloned().chain([thread_locals]).chain(heap.list_used());
+    // SAFETY: The loader has mapped the statics and the thread-locals, and `allocator.rs` the whole heap.
     ranges.fold(0, |hash, range| unsafe { hash_range(hash, range) })
 }
 
