@@ -74,7 +74,8 @@ pub fn sleep(timeout: Timeout) -> Outcome {
 fn read(clock: Clock) -> Nanoseconds {
     polling::spend(Work::Poll);
     node::with(|node| {
-        let is_stopped = node.running_thread().effort.stops_clock();
+        // Programs use readings of the wall clock as ids, so that one never stops.
+        let is_stopped = matches!(clock, Clock::Monotonic) && node.running_thread().effort.stops_clock();
         if is_stopped {
             node.clocks.show(clock)
         } else {
