@@ -22,7 +22,8 @@ export function writeWrapper(
 ): string {
   const owners = findOwnersWrapper(binary.folder, env);
   const words = [...(owners === "" ? [] : [quote(owners)]), '"$@"', ...flags.map(quote)];
-  const script = `#!/bin/sh\nexec ${words.join(" ")}\n`;
+  // dash would drop each variable whose name has a hyphen or a dot, which `env!` may read.
+  const script = `#!/usr/bin/env bash\nexec ${words.join(" ")}\n`;
   const key = createHash("sha256").update(script).digest("hex").slice(0, 12);
   const path = join(locateTargetFolder(binary), `rustc-wrapper-${key}`);
   if (!existsSync(path)) writeAtomically(path, script, 0o755);
