@@ -25,7 +25,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { WaitParams } from "../wording/phrases/concurrency.ts";
 import { createThreadStep, describeLockCall, pickUnit } from "./handler-steps.ts";
-import { citeLines, formatExpression, formatLine } from "./source-lines.ts";
+import { formatExpression, formatLine, quoteLines } from "./source-lines.ts";
 
 /** A handler gets as long to recover from a fault as a client waits for it. */
 const RECOVERY_NS: Nanoseconds = 5e9;
@@ -110,7 +110,9 @@ export function explainBlockedHandler(
     facts,
     advice: holder?.wait ? phrase("advice-unlock-before-waiting") : undefined,
     steps: listWitnessSteps(run, { messages, events, symptom }),
-    ...citeLines(lines),
+    // With no known holder, the listing has only this handler.
+    details: quoteLines(lines, holder === null ? 1 : lines.length),
+    lines,
     at: request.at,
     node,
     messages: stuckRequests.slice(0, MAX_LISTED_REQUESTS).map((stuck) => stuck.request.id),

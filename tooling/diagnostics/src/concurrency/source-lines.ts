@@ -18,13 +18,16 @@ export function formatExpression(expression: string): string {
   return firstWords(expression, MAX_EXPRESSION_WORDS);
 }
 
-/** Quotes each distinct line once. */
-export function quoteLines(lines: readonly SourceLine[]): readonly Quote[] {
+/** Quotes each distinct line once. A listing of executed lines replaces the first `listedCount` of them. */
+export function quoteLines(
+  lines: readonly SourceLine[],
+  listedCount: number = lines.length,
+): readonly Quote[] {
   const distinct = new Map(lines.map((line) => [formatLine(line), line.text]));
-  return [...distinct].map(([line, text]) => ({
-    ...phrase("detail-source-line", { line, text }),
-    repeats: "code",
-  }));
+  return [...distinct].map(([line, text], index) => {
+    const quote = phrase("detail-source-line", { line, text });
+    return index < listedCount ? { ...quote, repeats: "code" } : quote;
+  });
 }
 
 /** The fields of a case that happens at these lines. */
