@@ -52,6 +52,31 @@ describe.runIf(isSupported)("a Cargo project", () => {
     expect(err).not.toContain("not tested");
   });
 
+  it("is not taken for a loop that waits while it computes, and gets distinct readings of the wall clock", async () => {
+    const start = `use std::hint::black_box;
+    let shared = std::sync::Arc::new(0);
+    for _ in 0..3_000_000 { black_box(shared.clone()); }
+    std::thread::sleep(std::time::Duration::from_millis(1));
+    thread_local!(static LEFT: std::cell::Cell<u32> = std::cell::Cell::new(300_000));
+    while LEFT.with(|left| left.replace(left.get() - 1) > 1) { drop(black_box(Box::new(0u8))); }
+    std::thread::sleep(std::time::Duration::from_millis(1));
+    let readings: Vec<_> = (0..2_048).map(|_| std::time::SystemTime::now()).collect();
+    assert!(readings.windows(2).all(|pair| pair[0] < pair[1]));`;
+    const folder = createCrate(ECHO.replace("// start", start));
+    expect(await glomersInChild({}, folder, "test", ...ONE_ECHO, "--module", ".")).toMatchObject({
+      code: exitCode.valid,
+    });
+  });
+
+  it("compiles with a variable from its build script whose name a shell would drop", async () => {
+    const folder = createCrate(ECHO.replace("// start", 'assert_eq!(env!("git-hash"), "abc");'), {
+      "build.rs": 'fn main() { println!("cargo:rustc-env=git-hash=abc"); }',
+    });
+    expect(await glomersInChild({}, folder, "test", ...ONE_ECHO, "--module", ".")).toMatchObject({
+      code: exitCode.valid,
+    });
+  });
+
   it("keeps the hooks if the linker removes the symbols", async () => {
     const folder = createCrate(ECHO, { ".cargo/config.toml": '[build]\nrustflags = ["-Clink-arg=-s"]' });
     const { code, err } = await glomersInChild({}, folder, "test", ...ONE_ECHO, "--module", ".");
