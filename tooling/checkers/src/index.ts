@@ -86,7 +86,13 @@ export { MalformedOperationError } from "./run/malformed-operation.ts";
 export type { SearchMonitor, SearchProgress } from "./search-budget.ts";
 export type { UnexpectedValue } from "./set-full/convergence.ts";
 export { checkSetFull, type SetAnalysis } from "./set-full/set-full.ts";
-export type { ElementOutcome, ElementTimeline, SetHistory, SetRead } from "./set-full/timeline.ts";
+export {
+  type ElementOutcome,
+  type ElementTimeline,
+  parseElements,
+  type SetHistory,
+  type SetRead,
+} from "./set-full/timeline.ts";
 export { checkStats, type StatsAnalysis, type Tally } from "./stats/stats.ts";
 export {
   checkListAppend,

@@ -89,7 +89,8 @@ function parseRead({ invocation, completion }: Call): SetRead | null {
   return { invocation, completion, values: parseElements(completion) };
 }
 
-function parseElements(completion: Operation): readonly Datum[] {
+/** Returns the elements that a successful read found. */
+export function parseElements(completion: Operation): readonly Datum[] {
   const { value } = completion;
   // Maelstrom takes `"messages": null` for an empty list.
   if (value === null) return [];

@@ -54,7 +54,7 @@ interface MicroOp {
 function listMicroOps({ value: txn }: Operation): readonly MicroOp[] {
   return (itemsOf(txn) ?? []).map((microOp) => {
     const [name, key = null, value = null] = itemsOf(microOp) ?? [];
-    if (toName(name) === "r") return { f: "read", key, value };
+    if (toName(name) === "r") return { f: "read", key, value: itemsOf(value) ?? value };
     return { f: toName(name) === "append" ? "append" : "write", key, value };
   });
 }

@@ -1,9 +1,8 @@
 /** Words what an operation or a message has of one written value, or of one key. */
-import { isSameDatum } from "@gossip-glomers/checkers";
+import { isSameDatum, parseElements } from "@gossip-glomers/checkers";
 import {
   type Datum,
   isBetweenNodes,
-  itemsOf,
   type Operation,
   type Run,
   type SendEvent,
@@ -22,8 +21,9 @@ export function describeElement(run: Run, operation: Operation, element: Datum):
   const node = run.operationEvents.get(index)?.node ?? null;
   const params = { client: nameClient(run, operation), node, value: historyValue(element) };
   if (f === "read") {
-    const found = classifyPresence(itemsOf(value) ?? [], element);
-    return type === "ok" ? phrase("step-reads-value", { ...params, found }) : undefined;
+    if (type !== "ok") return undefined;
+    const found = classifyPresence(parseElements(operation), element);
+    return phrase("step-reads-value", { ...params, found });
   }
   if (type === "invoke") return phrase("step-gives-value", { ...params, value: historyValue(value) });
   return type === "ok" ? phrase("step-acknowledges", { node }) : undefined;

@@ -36,6 +36,16 @@ test("shows the add of a lost value, the last read with it, and a read without i
   ]);
 });
 
+test("finds a value in a read that returned an EDN set, as Jepsen's do", () => {
+  const history =
+    "0 invoke add 7\n0 ok add 7\n1 invoke read nil\n1 ok read #{7}\n1 invoke read nil\n1 ok read #{}";
+  const [finding] = check(history).findings;
+  expect(finding?.story.steps.slice(-2).map(({ sentence }) => sentence)).toStrictEqual([
+    "process 1 reads: 7 is there",
+    "process 1 reads: 7 is missing",
+  ]);
+});
+
 /** n0 acknowledges 7. Each of `reads` is then a node and its answer, or null for an error. */
 function addAndRead(
   ...reads: readonly (readonly [node: string, values: readonly number[] | null, final?: true])[]
