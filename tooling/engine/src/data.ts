@@ -21,7 +21,7 @@ export {
   settle,
 } from "./challenges/attempts/settle.ts";
 export {
-  addShortWaits,
+  excuseByAnyWait,
   mayTimeCure,
   readSigns,
   readTraceSigns,

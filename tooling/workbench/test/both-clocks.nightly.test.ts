@@ -188,6 +188,8 @@ const FIXTURE_CASES: readonly FixtureCase[] = [
   ["process-habits.mjs probes-and-counts", inSequence("unique-ids")],
   ["process-habits.mjs probes-and-repeats", inSequence("unique-ids"), exitCode.invalid],
 
+  ["own-writes-first.mjs", inSequence("txn-rw-register")],
+
   ...listCases("misbehave.mjs", "never", inSequence("echo")),
   ...listCases("misbehave.mjs", "exit exit-quietly", inSequence("echo"), exitCode.crashed),
   ...listCases("misbehave.mjs", "not-json unknown-node wrong", inSequence("echo"), exitCode.invalid),

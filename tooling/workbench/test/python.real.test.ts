@@ -8,7 +8,7 @@ import { glomers } from "./glomers.ts";
 import { NEEDS_PROCESSES, WRONG_ECHO } from "./python-programs.ts";
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {
-  it("moves to real time for a lack, with one line that says why", async () => {
+  it("moves to real time for an unsupported call, with one line that says why", async () => {
     const folder = createProject({ "echo.py": NEEDS_PROCESSES + WRONG_ECHO });
     const { code, out } = await glomers(folder, "challenges", "1");
     expect(out.match(/moves to real time.*/g)).toEqual([expect.stringMatching(/process/)]);

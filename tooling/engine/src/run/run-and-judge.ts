@@ -159,10 +159,10 @@ export async function judgeRecording(
       const completed = completeCrash(crash, run);
       return createCrashedOutcome(recorded, completed.reason, completed);
     }
-    const lack = findUnsupportedCall(run, "setup");
-    if (lack === null) return createCrashedOutcome(recorded, crash.reason, crash);
-    const reason = `${lack.explanation}\n${crash.briefReason ?? crash.reason}`;
-    return createCrashedOutcome(recorded, reason, { ...blameVirtualTime(lack.need), hasSetupFailed: true });
+    const call = findUnsupportedCall(run, "setup");
+    if (call === null) return createCrashedOutcome(recorded, crash.reason, crash);
+    const reason = `${call.explanation}\n${crash.briefReason ?? crash.reason}`;
+    return createCrashedOutcome(recorded, reason, { ...blameVirtualTime(call.need), hasSetupFailed: true });
   }
   const closingEvents = listClosingEvents(config, recorded);
   for (const event of closingEvents) config.trace?.write(event);
@@ -171,8 +171,8 @@ export async function judgeRecording(
   const monitor = { aborted: () => config.signal?.aborted === true, ...(await config.beforeJudging?.()) };
   const judged = judgeEvents(config, events, monitor, fatalMistake);
   const isFailure = hasFailed(judged.status) || stopReason !== null;
-  const lack = isFailure ? findUnsupportedCall(judged.run, "run") : null;
-  if (lack !== null) return createCrashedOutcome(events, lack.explanation, blameVirtualTime(lack.need));
+  const call = isFailure ? findUnsupportedCall(judged.run, "run") : null;
+  if (call !== null) return createCrashedOutcome(events, call.explanation, blameVirtualTime(call.need));
   return {
     kind: "judged",
     events,

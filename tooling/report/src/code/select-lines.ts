@@ -11,7 +11,7 @@ import { keepSubjectPasses } from "./follow-subject.ts";
 import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
 import { hasFact, isNamed, isStalled, listStatements } from "./lines.ts";
 
-/** What a listing explains. */
+/** The failure that a listing explains. */
 export interface Failure {
   readonly steps: readonly StoryStep[];
   readonly subject: Subject;

@@ -3,13 +3,20 @@ import type { RealTimeNeed } from "../../options/parsers.ts";
 
 /** A cause that is ours, and that can keep a correct node from passing. */
 export type Cause =
+  /** The program needs something that virtual time does not have, such as a socket. */
   | "unsupported feature"
+  /** The run is too large for virtual time. */
   | "budget"
+  /** One of our simulated runtime APIs differs from the real one, in a way unknown to us. */
   | "stand-in"
+  /** We have delayed messages, to find out whether they cause copies of themselves without end. */
   | "storm experiment"
   | "short recovery"
+  /** The nodes have found the files of an earlier run. */
   | "old files"
+  /** Another cluster ran at the same time. */
   | "overlap"
+  /** Other programs have kept the nodes from the processors. */
   | "load";
 
 /** An experiment that only asks about a failure. The conditions of later attempts do not inherit it. */
@@ -28,7 +35,7 @@ export interface Conditions {
   readonly hasBudget: boolean;
   /** Whether a hard run in real time has one second of recovery. */
   readonly hasShortRecovery: boolean;
-  /** Whether a run in real time may hold messages back to look for a storm, and ends at a fatal mistake. */
+  /** Whether a run in real time may hold messages back to look for a storm, and ends as soon as a node exits. */
   readonly looksForStorm: boolean;
   /** Whether a command line finds the files that earlier runs wrote in its folder. */
   readonly seesOldFiles: boolean;

@@ -5,7 +5,8 @@
  * 1. Attempts end, because a run uses each row at most once.
  * 2. No failure disappears without a named cause of ours, or a warning.
  * 3. A pass excuses a failure only if it got at least as far.
- * 4. Load never excuses a crash or a wrong answer, and never causes a failure.
+ * 4. Load never excuses a crash or a wrong answer, and never causes a failure. A process that checks a pass is
+ *    the exception to the first half: see `excuseByAnyWait`.
  * 5. An attempt changes one thing.
  */
 import type { Attempt, Cause, Conditions, Interference, Signs } from "./attempt.ts";
@@ -63,10 +64,11 @@ export function settle<A extends Attempt>([first, ...repeats]: Attempts<A>): Set
   if (row !== undefined)
     return { ...settled, next: { cause: row.cause, conditions: applyRow(row, counted) } };
   const interference = findInterference(counted, answers);
-  if (counted.signs.hasFailed && (interference === null || contestedPass === null))
-    return { ...settled, interference };
-
   // A process overturns a pass only by a failure that no cause of ours can account for.
+  const doesPassStand = contestedPass !== null && interference !== null;
+  if (counted.signs.hasFailed && !doesPassStand) return { ...settled, interference };
+
+  // For a pass, an interference only means that no process has confirmed it.
   const unconfirmed = interference && describeInterference(interference);
   return checkReach({ ...settled, counted: contestedPass ?? counted, unconfirmed });
 }
@@ -80,8 +82,8 @@ function findNextRow(counted: Attempt, answers: ReadonlyMap<Row, Answer>): Row |
 }
 
 function listSuspectRows({ signs, conditions }: Attempt, answers: ReadonlyMap<Row, Answer>): readonly Row[] {
-  const isConfirmed = [...answers.values()].some(({ conclusion }) => conclusion === "confirms");
-  if (isConfirmed) return [];
+  const isNodesOwn = [...answers.values()].some(({ conclusion }) => conclusion === "blames the node");
+  if (isNodesOwn) return [];
   return ATTEMPT_TABLE.filter(
     (row) => (row.isForPass ?? false) !== signs.hasFailed && row.hasSign(signs, conditions),
   );
@@ -120,8 +122,8 @@ function checkReach<A extends Attempt>(settlement: Settlement<A>): Settlement<A>
 }
 
 /**
- * Returns the conditions in which the next run of a part begins. It keeps doing without each shortcut that a repeat has
- * dropped. The first run is the simplest, so if that needs real time for more than its size, the others do too.
+ * Returns the conditions in which the next run of a part begins. A shortcut of real time that a repeat has dropped stays
+ * dropped. The first run is the simplest, so if it has moved for any cause but the budget, the others move too.
  *
  * @param start - the conditions in which the settled run began
  */

@@ -6,7 +6,7 @@ import type { RunOutcome } from "../../run/outcome.ts";
 import { createCrashedOutcome, judgeRecording } from "../../run/run-and-judge.ts";
 import { CHALLENGES } from "../challenges.ts";
 import { TraceBuilder } from "../trace-builder.fixture.ts";
-import { addShortWaits, readTraceSigns } from "./signs.ts";
+import { excuseByAnyWait, readTraceSigns } from "./signs.ts";
 
 /** Returns a judged outcome that has only this trace, this error and one stall of this length. */
 async function createOutcome(run: Run, kind: FindingKind, stallMs: number): Promise<RunOutcome> {
@@ -70,7 +70,7 @@ describe("for a process that is to confirm a pass", () => {
   ])("%s", async (_, dest, kind, stallMs, isProven) => {
     const trace = new TraceBuilder();
     trace.message(1, "n0", dest, { type: "ping" });
-    const signs = addShortWaits(
+    const signs = excuseByAnyWait(
       { hasFailed: true, isProven: true },
       await createOutcome(trace.run(), kind, stallMs),
     );

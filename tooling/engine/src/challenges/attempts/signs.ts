@@ -84,7 +84,7 @@ export function readTraceSigns(
  * answer wrongly once that expires. So any wait explains a failure there, if the nodes send each other messages.
  * Only malformed output is beyond that.
  */
-export function addShortWaits(signs: Signs, outcome: RunOutcome): Signs {
+export function excuseByAnyWait(signs: Signs, outcome: RunOutcome): Signs {
   if (!signs.hasFailed || outcome.kind === "crashed") return signs;
   const { run, findings, machineLoad } = outcome.judged;
   const wait = machineLoad && findAnyWait(machineLoad);

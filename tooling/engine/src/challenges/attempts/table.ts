@@ -10,11 +10,13 @@ import type { Attempt, Cause, Conditions, Signs } from "./attempt.ts";
  * The meaning of a repeat for the failure that it has asked about.
  *
  * - `replaces`: the repeat counts instead.
- * - `confirms`: the failure is the node's own, and no further row applies.
+ * - `blames the node`: the failure stands, and no further row applies.
  * - `rules out`: this row does not explain the failure, but a later one may.
  * - `leaves open`: the row may explain it. Unless a later repeat replaces the failure, the part is not judged.
+ *
+ * For the row that asks about a pass, `rules out` confirms the pass, and `leaves open` lets it stand with a note.
  */
-export type Conclusion = "replaces" | "confirms" | "rules out" | "leaves open";
+export type Conclusion = "replaces" | "blames the node" | "rules out" | "leaves open";
 
 export interface Row {
   readonly cause: Cause;
@@ -164,16 +166,17 @@ function isSuspectCrash(
   return clock === "virtual" && mayMove && hasCrashed === true && !isStorm && realTimeNeed === undefined;
 }
 
+/** A faulty stand-in would crash under any conditions. So a crash that recurs leaves the question to the next row. */
 function concludeFromCrashControl({ hasCrashed }: Signs): Conclusion {
-  return hasCrashed ? "rules out" : "confirms";
+  return hasCrashed ? "rules out" : "blames the node";
 }
 
 /** If the process breaks down too, virtual time has the better report. A process in an endless loop only falls silent. */
 function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
-  if (repeat.obstacle !== undefined) return "confirms";
+  if (repeat.obstacle !== undefined) return "blames the node";
   const hasBrokenDown = repeat.hasCrashed || (failed.wasStopped && repeat.mayBeStuck);
   if (!hasBrokenDown) return "replaces";
-  return isDueToLoad(repeat) ? "leaves open" : "confirms";
+  return isDueToLoad(repeat) ? "leaves open" : "blames the node";
 }
 
 /** A correct node may need more than the short recovery. Only one that has also logged an error is worth the wait for the full one. */

@@ -19,7 +19,7 @@ export interface LoadedRust {
   close(): void;
 }
 
-/** What the shim reports beyond the messages. Each level includes the one before, and is slower. */
+/** The level of detail that the shim reports beyond the messages. Each level includes the one before, and is slower. */
 type Detail = "none" | "senders" | "blocks";
 
 export function loadRust(program: RustProgram): LoadedRust {

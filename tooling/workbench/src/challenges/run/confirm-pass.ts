@@ -6,8 +6,8 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import {
-  addShortWaits,
   type Conditions,
+  excuseByAnyWait,
   OptionError,
   planProcessRun,
   type Signs,
@@ -178,7 +178,7 @@ function readProcessSigns(
   // Many nodes that are slow to start can keep each other from the processors.
   if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
     return { ...signs, wait: "the nodes' start kept every processor busy" };
-  return addShortWaits(signs, outcome);
+  return excuseByAnyWait(signs, outcome);
 }
 
 /** A process has the owner's folder, where virtual time has a disk of its own, or refuses the call. */

@@ -60,10 +60,10 @@ export async function snapshotInputs(
   });
   if (scope === null) return null;
   const digests = digestInputs(listInputs(scope, disk), subject, scope, context, disk);
-  let ofAllCode: Digests | undefined;
+  let allCodeDigests: Digests | undefined;
   const digestAllCode = (): Digests => {
-    ofAllCode ??= digestInputs(listInputsOfAllCode(scope, disk), subject, scope, context, disk);
-    return ofAllCode;
+    allCodeDigests ??= digestInputs(listInputsOfAllCode(scope, disk), subject, scope, context, disk);
+    return allCodeDigests;
   };
   return { ...digests, scope, digestAllCode, olderDigests: new Map() };
 }
