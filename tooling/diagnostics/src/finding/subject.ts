@@ -1,5 +1,11 @@
 /** The subject of a failure. Its story, its quotes of the log and its listing of code all follow this. */
-import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type ClientRequest,
+  clientRequests,
+  printExactJson,
+  type Run,
+} from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { Step } from "./story.ts";
 
@@ -8,19 +14,36 @@ export interface Subject {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */
   readonly value?: string | undefined;
+  /** The id of the request that sent the record to its log, if the failure is about one record. */
+  readonly write?: number | undefined;
   /** The request whose reply did not come in time. */
   readonly waiting?: ClientRequest | undefined;
 }
 
 export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly Step[]): Subject {
   const { params }: { readonly params: unknown } = headline;
-  const key = typeof params === "object" && params !== null && "key" in params ? params.key : undefined;
+  const key = getText(params, "key");
   const silentNode = steps.find(({ isWrong, role }) => isWrong && role === "silence")?.node;
   const isWaiting = ({ node, reply, request }: ClientRequest): boolean =>
     node === silentNode && reply === undefined && steps.some(({ message }) => message === request.id);
   return {
-    key: typeof key === "string" ? key : undefined,
+    key,
     value: headline.id === "value-missing" ? headline.params.value : undefined,
+    write: findSend(run, key, getText(params, "value")),
     waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
   };
+}
+
+/** @param value as it is printed */
+function findSend(run: Run, key: string | undefined, value: string | undefined): number | undefined {
+  if (key === undefined || value === undefined) return undefined;
+  const sendsRecord = ({ request }: ClientRequest): boolean =>
+    bodyField(request, "key") === key && printExactJson(bodyField(request, "msg") ?? null) === value;
+  return clientRequests(run).find(sendsRecord)?.request.id;
+}
+
+function getText(params: unknown, name: string): string | undefined {
+  const param: unknown =
+    typeof params === "object" && params !== null ? Reflect.get(params, name) : undefined;
+  return typeof param === "string" ? param : undefined;
 }

@@ -5,7 +5,7 @@
  * which lines last changed the state that the sender read.
  */
 import type { Subject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, type Run, typeOf } from "@gossip-glomers/history";
+import { type ExecutedLine, type Execution, isService, type Run, typeOf } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { listSubjectNames } from "./follow-subject.ts";
 import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
@@ -37,7 +37,9 @@ export function findSources(
   const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
   for (const execution of executions) {
     if (execution === sender || (isSetup(execution, run) && !hasLeftEmpty(execution, sender))) continue;
-    const lines = listStatements(execution).filter(({ order = end }) => order < end);
+    // The write of the record matters even if it came too late for the sender.
+    const isWrite = execution.message === subject.write;
+    const lines = listStatements(execution).filter(({ order = end }) => order < end || isWrite);
     const origin = lines.findLast(isOrigin);
     if (origin === undefined && execution.isWitness !== true) continue;
     const store = origin ?? lines.findLast((line) => originPlaces.has(formatSource(line)));
@@ -58,6 +60,7 @@ export function findSources(
     const isWriter = isStore(anchor) || callsServer(anchor, run);
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
+      isWrite,
       execution.node === sender.node,
       execution.wasGivenValue === true,
       execution.isWitness === true,
@@ -107,9 +110,13 @@ function showsMore(a: Source, b: Source): boolean {
 }
 
 function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine | undefined {
+  // A service keeps state as a variable does, so a call of one outranks a message to a peer.
+  const callsService = ({ messages }: ExecutedLine): boolean =>
+    messages.some((id) => isService(run.messages.get(id)?.dest ?? ""));
   return (
     lines.findLast(hasFact) ??
     lines.findLast(isStore) ??
+    lines.findLast(callsService) ??
     lines.findLast((line) => callsServer(line, run)) ??
     lines.find(isTurn) ??
     lines.at(-1)

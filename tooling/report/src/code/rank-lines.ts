@@ -25,7 +25,7 @@ const WORTH_BY_ACTION: { readonly [action in LineAction]: number } = {
 /** For a store, a message to a node or a service, an early exit, and a loop without a pass. */
 const EFFECT_WORTH = 4;
 
-/** A line that looks up the key of the failure outranks an effect on anything else. */
+/** In the handler that matters most, a line that looks up the key of the failure outranks any other effect. */
 const KEY_BONUS = 2;
 
 /** A row of values is worth this much less than its line. */
@@ -63,7 +63,7 @@ export function rankCuts(
       worth -= remoteness;
       const distance = Math.abs(index - lines.indexOf(anchor));
       cuts.push({ line, part: "notes", worth: worth - NOTES_DISCOUNT, distance: lines.length + distance });
-      if (keyUses.has(line)) worth += KEY_BONUS;
+      if (keyUses.has(line) && remoteness === 0) worth += KEY_BONUS;
       const isPinned = isNamed(line) || hasFact(line) || (line === key && remoteness === 0);
       if (!isPinned) cuts.push({ line, part: "line", worth, distance });
     }
@@ -109,13 +109,15 @@ function findAftermath({ lines, anchor }: Excerpt, run: Run): ReadonlySet<Execut
 }
 
 /** Returns the lines that compute a result from a variable in which an earlier line has put the key. */
-function findKeyUses({ lines }: Excerpt, code: RunCode, { key }: Subject): ReadonlySet<ExecutedLine> {
+function findKeyUses({ lines, anchor }: Excerpt, code: RunCode, { key }: Subject): ReadonlySet<ExecutedLine> {
   const names = new Set<string>();
+  const mentionsKey = (text: string): boolean => listIdentifiers(text).some((name) => names.has(name));
   const uses = new Set<ExecutedLine>();
-  for (const line of lines) {
-    const mentionsKey = listIdentifiers(quoteSource(code, line)).some((name) => names.has(name));
+  for (const [index, line] of lines.entries()) {
     const hasResult = line.action === "compute" && listValueNotes(line, code).length > 0;
-    if (mentionsKey && hasResult) uses.add(line);
+    // Filing the result under the key only repeats the reply, which the story has.
+    const fillsReply = lines[index + 1] === anchor && line.values.some(({ name }) => mentionsKey(name));
+    if (mentionsKey(quoteSource(code, line)) && hasResult && !fillsReply) uses.add(line);
     for (const name of listSubjectNames(line, { key })) names.add(name);
   }
   return uses;

@@ -9,7 +9,7 @@ import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from
 import { formatSource } from "../format.ts";
 import { keepSubjectPasses } from "./follow-subject.ts";
 import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
-import { hasFact, isNamed, isStalled, listStatements } from "./lines.ts";
+import { hasFact, isNamed, isStalled, isTurn, listStatements } from "./lines.ts";
 
 /** The failure that a listing explains. */
 export interface Failure {
@@ -297,7 +297,8 @@ function listParentThreads(
 
 /**
  * Returns the line that decides which pass of a loop is listed. An anchor outside the loop, such as the reply,
- * belongs to no pass, so the last pass with a message of the story is listed.
+ * belongs to no pass, so the last pass with a message of the story is listed. A pass that skipped its work after such a
+ * message comes first, because the reply lacks what it skipped.
  */
 function findPivot(
   lines: readonly ExecutedLine[],
@@ -313,11 +314,14 @@ function findPivot(
     const previous = lines[index - 1];
     return isRepeated(line) || (previous?.action === "branch" && !previous.isFalse && isRepeated(previous));
   };
-  return (
-    lines.findLast(
-      (line, index) => line.messages.some((id) => cited.includes(id)) && isInLoop(line, index),
-    ) ?? anchor
+  const inStory = lines.filter(
+    (line, index) => line.messages.some((id) => cited.includes(id)) && isInLoop(line, index),
   );
+  const precedesSkip = (line: ExecutedLine): boolean => {
+    const next = lines[lines.indexOf(line) + 1];
+    return next !== undefined && next.thread === line.thread && isTurn(next);
+  };
+  return inStory.findLast(precedesSkip) ?? inStory.at(-1) ?? anchor;
 }
 
 function findAnchor(

@@ -178,6 +178,34 @@ it("lists a loop in the pass of the failure's key, and no line that only other p
   ]);
 });
 
+it("lists the pass that skipped its work after a message of the story, and not the last one", () => {
+  const execution = createExecution("n0", 1, [
+    ...[3, 4].flatMap((offset) => [
+      createLine(4, { messages: [10 + offset], values: [{ name: "offset", text: String(offset) }] }),
+      createLine(5, { action: "branch", isFalse: offset === 3 }),
+    ]),
+    createLine(6, { messages: [20] }),
+  ]);
+  const reads = [13, 14].map((message) => createStep({ message }));
+  const rows = list([...reads, createStep({ role: "answer", message: 20, isWrong: true })], [execution]);
+  expect(rows).toContain("    a.go:4  read(key)  // offset = 3");
+});
+
+it("lists the handler that wrote the failure's record, though it ran on another node", () => {
+  const writers = ["n0", "n1"].map((node, index) => ({
+    ...createExecution(node, 2 + index, [createLine(5, { role: "major", order: index })]),
+    at: 1,
+    isWitness: true,
+  }));
+  const reader = createExecution("n0", 1, [createLine(6, { messages: [20], order: 9 })]);
+  const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
+  const rows = list(steps, [...writers, reader], undefined, { key: "8", write: 3 });
+  expect(rows.filter((row) => row.includes("handles"))).toEqual([
+    "  n1 handles message 3",
+    "  n0 handles message 1",
+  ]);
+});
+
 const request = { kind: "send", at: 0, id: 30, src: "c1", dest: "n0", body: { type: "read" } } as const;
 const waiting = { node: "n0", request, at: 0, reply: undefined, until: 5e9, hasTimedOut: true };
 const silence = [

@@ -193,7 +193,9 @@ function fitNotes({ messages, values }: Notes, width: number): string {
     if (joined.length <= width) return joined;
   }
   if (messages.length > 0) return fitNotes({ messages: messages.slice(0, -1), values }, width);
-  return fitNotes({ messages, values: values.slice(0, -1) }, width);
+  // A value that does not fit even by itself must not take the later ones with it.
+  const oversized = values.findIndex((value) => Math.min(value.length, MIN_NOTE_LENGTH) > width);
+  return fitNotes({ messages, values: values.toSpliced(oversized, 1) }, width);
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */
