@@ -38,6 +38,13 @@ test("the last line before the node's next input is quoted, unless it only recor
   expect(quote(run, [gossip])).toEqual(["stderr of n1 at 0.000 s: nobody waits for it"]);
 });
 
+test("the end of a dump of several lines is not quoted", () => {
+  const run = new RunBuilder();
+  const gossip = run.send("n0", "n1", { type: "gossip" });
+  run.log("n1", "Body {", "    id: 3,", "}");
+  expect(quote(run, [gossip])).toEqual([]);
+});
+
 test("a line that names the type and the sender is found behind further input, but not much later", () => {
   const run = new RunBuilder();
   const early = run.send("n0", "n1", { type: "gossip" });

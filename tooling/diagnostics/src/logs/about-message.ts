@@ -70,7 +70,12 @@ function quoteLogAbout(run: Run, steps: readonly Step[], stated: readonly Phrase
     return [{ ...counted.sentence, repeats: "log" }, ...quoteSourceLine(counted.error)];
   }
   const quoted = stated.flatMap((fact) => (fact.id === "detail-stderr" ? fact.params.at : []));
-  return quoteLogs(entries.slice(-1).filter(({ at }) => !quoted.includes(at)));
+  return quoteLogs(
+    entries
+      .slice(-1)
+      .filter(saysSomething)
+      .filter(({ at }) => !quoted.includes(at)),
+  );
 }
 
 /** If the mark is on a node's reply, the mistake may be in the handler of any message that the story brings it. */

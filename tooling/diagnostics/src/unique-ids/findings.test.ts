@@ -75,6 +75,18 @@ describe("checkUniqueIds", () => {
     expect(finding?.story.because.includes("2^53")).toBe(isSaid);
   });
 
+  test("does not blame rounding for an id that two nodes gave out", () => {
+    const script = new Script();
+    for (const [at, node] of ["n0", "n1"].entries())
+      script.operation(at * 10, at, node, "generate", null, {
+        at: at * 10 + 4,
+        type: "ok",
+        value: 2n ** 60n,
+      });
+    const [finding] = checkUniqueIds(runOfEvents(script.events), STRICT).findings;
+    expect(finding?.story.because).toBe("");
+  });
+
   describe("of ids that Maelstrom cannot compare", () => {
     const mixed = runWithIds([1, "a", 2]);
 

@@ -36,9 +36,10 @@ function findCause(
 ): CauseWithFaults | undefined {
   const node = first && run.operationEvents.get(first.index)?.node;
   if (first === undefined || second === undefined || node === undefined) return undefined;
+  // The ids of two nodes may be equal before any rounding, because nothing in them tells the nodes apart.
+  if (run.operationEvents.get(second.index)?.node !== node) return undefined;
   if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
-  const isSameNode = run.operationEvents.get(second.index)?.node === node;
-  return isSameNode ? explainRestart(run, node, first.time, second.time) : undefined;
+  return explainRestart(run, node, first.time, second.time);
 }
 
 /** Whether an id is an integer above 2^53, or its digits, that a 64-bit float can hold. Most such integers are not. */

@@ -181,6 +181,14 @@ test("does not single out an origin that passed the value on", () => {
   );
 });
 
+test("does not mark an acknowledgement of a message that had no msg_id", () => {
+  const story = explainMissingAtN2((run) => {
+    run.send("n2", "n0", { type: "ping" });
+    run.send("n0", "n2", { type: "ping_ok", in_reply_to: 0 });
+  });
+  expect(story?.steps.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "answer", node: "n0" }]);
+});
+
 test("counts the lost messages with a value, and shows where their sender sent it afterwards", () => {
   const story = explainMissingAtN2((run) => {
     for (const values of [[5], [5, 100]])

@@ -70,7 +70,7 @@ export function describeFact(fact: LineFact): string {
     case "call-always-fails": {
       const period =
         fact.until === 0 ? "at the start of the run" : `in the first ${formatSeconds(fact.until)}`;
-      return `This call failed all ${groupDigits(fact.count)} times ${period}.`;
+      return `Counting all nodes, this call failed all ${groupDigits(fact.count)} times ${period}.`;
     }
     case "assertion-fails":
       return `${fact.name} is ${fact.actual.replaceAll("interface {}", "any")}, not ${fact.expected}.`;

@@ -58,10 +58,10 @@ function findOmission(missing: MissingValue): SendEvent | undefined {
       .sentBetween(node, findProcessedPosition(missing, node), Number.POSITIVE_INFINITY)
       .filter(({ dest }) => lackingNodes.includes(dest)),
   );
-  return (
-    later.find((message) => flow.hasCarrierType(message)) ??
-    later.find((message) => flow.journal.requestOf(message) === undefined)
-  );
+  // A reply to a message without a msg_id has no request, and only its type shows what it is.
+  const isReply = (message: SendEvent): boolean =>
+    flow.journal.requestOf(message) !== undefined || typeOf(message).endsWith("_ok");
+  return later.find((message) => flow.hasCarrierType(message)) ?? later.find((message) => !isReply(message));
 }
 
 function explainIsolation(missing: MissingValue): Cause | undefined {

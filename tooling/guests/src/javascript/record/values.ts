@@ -32,7 +32,7 @@ export function printValue(value: unknown, depth = 0): string | null {
   if (depth >= MAX_DEPTH || types.isProxy(value) || types.isPromise(value)) return null;
 
   const print = (element: unknown): string => printValue(element, depth + 1) ?? "…";
-  if (types.isNativeError(value)) return `Error(${print(peek(value, "message"))})`;
+  if (types.isNativeError(value)) return `${findErrorName(value)}(${print(peek(value, "message"))})`;
   if (Array.isArray(value)) return `[${printElements(value, value.length, print)}]`;
   if (types.isSet(value)) return `{${printElements(value, value.size, print)}}`;
   if (types.isMap(value))
@@ -44,6 +44,16 @@ export function printValue(value: unknown, depth = 0): string | null {
   const isInstance = Object.getPrototypeOf(Object.getPrototypeOf(value) ?? value) !== null;
   if (keys.length === 0 && isInstance) return null;
   return `{${printElements(keys, keys.length, (key) => `${key}: ${print(peek(value, key))}`)}}`;
+}
+
+/** The name of a built-in error is a property of its prototype. */
+function findErrorName(error: object): string {
+  for (let holder: unknown = error; holder !== null; holder = Object.getPrototypeOf(holder)) {
+    if (types.isProxy(holder)) break;
+    const name = peek(holder, "name");
+    if (typeof name === "string") return name;
+  }
+  return "Error";
 }
 
 function printElements<Element>(
