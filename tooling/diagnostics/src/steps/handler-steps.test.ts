@@ -68,7 +68,7 @@ test("a stale read is shown with the write that was meant to prevent it", () => 
   run.reply(read, { type: "read_ok", value: 0 }, { type: "ok", value: 0, final: true });
 
   const findings = run.diagnose(checkCounter);
-  expect(findings[0]?.story.because).toContain("to a spare key");
+  expect(findings[0]?.story.because).toContain("before its own last change");
   expect(listSentences(findings)).toContain('seq-kv sets "sync" to 0 for n0, as it was before');
 });
 
