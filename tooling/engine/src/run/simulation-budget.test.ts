@@ -56,7 +56,7 @@ describe("an official run", () => {
       return meter.record(createSendEvent(1e9, { id: 0, src: "c0", dest: "n0", body: {} }, undefined));
     };
     expect(project(100)).toBeNull();
-    expect(project(101)).toContain("wake up 101 times a second");
+    expect(project(101)).toContain("take 101 steps a second");
   });
 
   it("ends early if its traffic keeps growing, although the average is within the budget", () => {

@@ -165,7 +165,7 @@ export class BudgetMeter {
     const timers = (this.#length.countSteps?.() ?? 0) - this.#total.messages;
     const rate = timers / now;
     if (rate <= limit) return null;
-    return `The nodes wake up ${format(rate)} times a second without a message, and virtual time is faster only up to ${format(limit)}.`;
+    return `Beyond one step for each message, the nodes take ${format(rate)} steps a second, and virtual time is faster only up to ${format(limit)}.`;
   }
 }
 
