@@ -22,6 +22,7 @@ export {
 } from "./challenges/attempts/settle.ts";
 export {
   excuseByAnyWait,
+  mayFollowShortDelay,
   mayTimeCure,
   readSigns,
   readTraceSigns,

@@ -108,7 +108,7 @@ export function excuseMisses(
 
 /** Returns the longest wait in one sample, unless an idle machine has such waits too. */
 export function findAnyWait(load: MachineLoad): Wait | null {
-  const wait = findLongestWait(listSamples(load), 0, measureDelay);
+  const wait = findLongestWait(listSamples(load), 0, measureLostTime);
   return wait.waitedMs > NEGLIGIBLE_MS ? wait : null;
 }
 

@@ -1,22 +1,21 @@
 import { type FindingKind, phrase, plainFinding } from "@gossip-glomers/diagnostics";
-import type { Run, TraceEvent } from "@gossip-glomers/history";
+import type { TraceEvent } from "@gossip-glomers/history";
 import { describe, expect, it } from "vitest";
 import { parseTestArguments } from "../../options/command-line.ts";
 import type { RunOutcome } from "../../run/outcome.ts";
 import { createCrashedOutcome, judgeRecording } from "../../run/run-and-judge.ts";
 import { CHALLENGES } from "../challenges.ts";
-import { TraceBuilder } from "../trace-builder.fixture.ts";
 import { excuseByAnyWait, readTraceSigns } from "./signs.ts";
 
-/** Returns a judged outcome that has only this trace, this error and one stall of this length. */
-async function createOutcome(run: Run, kind: FindingKind, stallMs: number): Promise<RunOutcome> {
+/** Returns a judged outcome that has only this message, this error and one stall of this length. */
+async function createOutcome(message: TraceEvent, kind: FindingKind, stallMs: number): Promise<RunOutcome> {
   const options = parseTestArguments(["-w", "echo", "--bin", "node"]);
   const events: TraceEvent[] = [];
   const outcome = await judgeRecording({ options, seed: 1 }, { events, crash: null, stopReason: null });
   if (outcome.kind === "crashed") throw new Error(outcome.reason);
   const findings = [plainFinding(kind, "error", { headline: phrase("case-unexplained") })];
   const machineLoad = { seconds: 1, latestMs: stallMs, starvedSeconds: 0 };
-  return { ...outcome, judged: { ...outcome.judged, run, findings, machineLoad } };
+  return { ...outcome, events: [message], judged: { ...outcome.judged, findings, machineLoad } };
 }
 
 describe("how far a run has got", () => {
@@ -68,11 +67,10 @@ describe("for a process that is to confirm a pass", () => {
     ["no wait explains an exit of a node that calls nobody", "c1", "exited", 900, true],
     ["no wait explains a malformed line", "n1", "not-json", 900, true],
   ])("%s", async (_, dest, kind, stallMs, isProven) => {
-    const trace = new TraceBuilder();
-    trace.message(1, "n0", dest, { type: "ping" });
+    const message: TraceEvent = { kind: "send", at: 0, id: 0, src: "n0", dest, body: { type: "ping" } };
     const signs = excuseByAnyWait(
       { hasFailed: true, isProven: true },
-      await createOutcome(trace.run(), kind, stallMs),
+      await createOutcome(message, kind, stallMs),
     );
     expect([signs.isProven, signs.wait === undefined]).toEqual([isProven, isProven]);
   });

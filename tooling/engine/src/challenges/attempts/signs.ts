@@ -1,5 +1,5 @@
 /** Reads the signs of an attempt from its evidence and its trace. Only its executor knows the others. */
-import { describeLoggedErrors, getTraits } from "@gossip-glomers/diagnostics";
+import { describeLoggedErrors, type Finding, getTraits } from "@gossip-glomers/diagnostics";
 import {
   groupBy,
   hasTimedOut,
@@ -80,21 +80,23 @@ export function readTraceSigns(
 }
 
 /**
- * Adapts the signs of a process that is to confirm a pass. A node's own timeout may be very short, and it may exit or
- * answer wrongly once that expires. So any wait explains a failure there, if the nodes send each other messages.
- * Only malformed output is beyond that.
+ * Whether a short delay can have caused a failure. A node's own timeout may be very short, and it may exit or answer
+ * wrongly once that expires. So it can if the nodes send each other messages, unless their output is malformed.
  */
+export function mayFollowShortDelay(outcome: RunOutcome): boolean {
+  const hasCalls = outcome.events.some((event) => event.kind === "send" && !involvesClient(event));
+  if (outcome.kind === "crashed") return hasCalls;
+  const isBadOutput = (finding: Finding): boolean =>
+    provesBug(finding) && getTraits(finding).question === "bad-output";
+  return hasCalls && !outcome.judged.findings.some(isBadOutput);
+}
+
+/** Adapts the signs of a process that is to confirm a pass, and that load must never make fail. */
 export function excuseByAnyWait(signs: Signs, outcome: RunOutcome): Signs {
-  if (!signs.hasFailed || outcome.kind === "crashed") return signs;
-  const { run, findings, machineLoad } = outcome.judged;
+  if (!signs.hasFailed || outcome.kind === "crashed" || !mayFollowShortDelay(outcome)) return signs;
+  const { machineLoad } = outcome.judged;
   const wait = machineLoad && findAnyWait(machineLoad);
-  const hasCalls = [...run.messages.values()].some((message) => !involvesClient(message));
-  const hasBadOutput = findings.some(
-    (finding) => provesBug(finding) && getTraits(finding).question === "bad-output",
-  );
-  return wait === null || !hasCalls || hasBadOutput
-    ? signs
-    : { ...signs, isProven: false, wait: describeWait(wait) };
+  return wait === null ? signs : { ...signs, isProven: false, wait: describeWait(wait) };
 }
 
 /** Whether a longer recovery may cure a failure. A run that has crashed has not come as far as that. */

@@ -2,31 +2,27 @@
  * Makes the short run in which a process confirms a pass in virtual time. It runs beside the last runs in virtual time,
  * so the wait seldom grows. The engine's table of attempts asks for its result once the official run has passed.
  */
-import { monitorEventLoopDelay } from "node:perf_hooks";
 import { isDeepStrictEqual } from "node:util";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import {
   type Conditions,
   excuseByAnyWait,
+  mayFollowShortDelay,
   OptionError,
   planProcessRun,
   type Signs,
   wasStartCrowded,
 } from "@gossip-glomers/engine";
-import { NS_PER_MS } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
 import type { Confirmation } from "../../program/runtimes/runtime.ts";
 import { isRealTimeForbidden } from "../../run/run-test.ts";
-import { createExecutor, type Executor } from "./create-executor.ts";
+import { createExecutor } from "./create-executor.ts";
 import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import type { ProgressListener } from "./row-progress.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
-
-/** The thread that judges the other runs also delivers the process's messages. Few timeouts are shorter than this. */
-const HARMLESS_STALL_MS = 100;
 
 export interface GuestRunners {
   readonly virtual: Runner;
@@ -50,7 +46,6 @@ export function addConfirmation(
   const { row: challenge, subject } = task;
   const { directory, waitUntilAlone } = context;
   const planned = planProcessRun(challenge);
-  const stalls = monitorEventLoopDelay();
   /** A string says why the process was not started. */
   let started: StartedProcess | string | null = null;
 
@@ -99,26 +94,10 @@ export function addConfirmation(
       signal: context.interruption.signal,
       notify: (notice: string) => onProgress({ notice, text: "" }),
     } as const;
-    const runner = createProcessRunner(row, startAtOnce(executor));
+    // Virtual time keeps a core busy, so there would never be room.
+    const runner = createProcessRunner(row, { ...executor, hasRoom: async () => true });
     runner.startEarly(planned, { ...conditions, clock: "real in brief" });
     return { runner, confirmation };
-  }
-
-  /** Virtual time keeps a core busy, so there would never be room. Our stalls are measured until the nodes stop. */
-  function startAtOnce(executor: Executor): Executor {
-    const start: Executor["start"] = (run, options) => {
-      const { background } = options;
-      if (background === undefined) return executor.start(run, options);
-      stalls.enable();
-      const beforeJudging = () => {
-        stalls.disable();
-        return background.beforeJudging();
-      };
-      return executor
-        .start(run, { ...options, background: { ...background, beforeJudging } })
-        .finally(() => stalls.disable());
-    };
-    return { ...executor, start, hasRoom: async () => true };
   }
 
   async function close(): Promise<void> {
@@ -156,7 +135,7 @@ export function addConfirmation(
         const signs = readProcessSigns(attempt, confirmation);
         if (!isFirst) return { ...attempt, signs };
         // Beside virtual time, the nodes have had only a share of the processors, and of our thread.
-        const hasOverlapped = !signs.isProven || stalls.max > HARMLESS_STALL_MS * NS_PER_MS;
+        const hasOverlapped = !signs.isProven || mayFollowShortDelay(attempt.run.outcome);
         return { ...attempt, signs: { ...signs, hasOverlapped } };
       },
     },
