@@ -118,7 +118,7 @@ export type NodeFault =
       readonly line: string;
       readonly address: string;
       /** The line of code that sent the message, as in a `SendEvent`. */
-      readonly source?: SourceLocation;
+      readonly source?: Pick<SourceLocation, "file" | "line">;
     }
   | {
       readonly fault: "late-reply";
