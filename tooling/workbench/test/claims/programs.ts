@@ -20,7 +20,9 @@ import { verifyReport } from "./verify-report.ts";
 
 const { signal } = new AbortController();
 
-const PACKAGES = join(import.meta.dirname, "../../../../packages");
+function findAttempt(solution: string, file: string): string {
+  return join(import.meta.dirname, `../../../../packages/${solution}/attempts/${file}`);
+}
 
 /** The first loses no messages, and the second may. */
 const SEEDS = [1, 2];
@@ -82,11 +84,11 @@ const NODES: readonly BrokenNode[] = [
   ...listFiles("lin-kv", "refuses-cas.mjs"),
   ...listFiles(
     "g-counter",
-    join(PACKAGES, "g-counter/attempts/compare-and-set.ts"),
-    join(PACKAGES, "g-counter/attempts/read-and-write.ts"),
+    findAttempt("g-counter", "compare-and-set.ts"),
+    findAttempt("g-counter", "read-and-write.ts"),
   ),
-  ...listFiles("txn-rw-register", "newest-snapshot.mjs", join(PACKAGES, "txn/attempts/writes-first.ts")),
-  ...listFiles("unique-ids", join(PACKAGES, "unique-ids/attempts/count.ts")),
+  ...listFiles("txn-rw-register", "newest-snapshot.mjs", findAttempt("txn", "writes-first.ts")),
+  ...listFiles("unique-ids", findAttempt("unique-ids", "count.ts")),
   {
     workload: "txn-rw-register",
     file: "own-writes-first.mjs",
