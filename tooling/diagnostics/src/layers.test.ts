@@ -1,3 +1,5 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { listLayerViolations } from "@gossip-glomers/config/layers";
 import { expect, it } from "vitest";
 
@@ -40,4 +42,15 @@ const LAYERS = [
 it("no file imports from a higher layer", () => {
   expect(listLayerViolations(import.meta.dirname, LAYERS)).toEqual([]);
   expect(listLayerViolations(import.meta.dirname, LAYERS.toReversed())).not.toEqual([]);
+});
+
+it("only the constructors of steps give words to a message", () => {
+  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" });
+  const sources = files.filter((file) => /(?<!\.test)\.ts$/.test(file));
+  const citing = sources.filter((file) =>
+    /\bcite\(/.test(readFileSync(join(import.meta.dirname, file), "utf8")),
+  );
+  expect(citing.sort()).toEqual(
+    ["focus", "quoted-steps", "steps", "whole-run"].map((name) => join("steps", `${name}.ts`)),
+  );
 });

@@ -128,8 +128,15 @@ export type StoryStep = {
   readonly precedesSilence?: boolean;
 };
 
-/** A step before it is rendered. */
-export type Step = Omit<StoryStep, "sentence">;
+export type StepFields = Omit<StoryStep, "sentence">;
+
+/** A step that cites no message, such as a fault or a thread's wait. Its words are free. */
+export type EventStep = StepFields & { readonly message?: never };
+
+declare const isCited: unique symbol;
+
+/** A step before it is rendered. Only `cite` gives words to a message, so `{ ...step, phrase }` does not compile. */
+export type Step = EventStep | (StepFields & { readonly phrase: { readonly [isCited]: true } });
 
 /** Builds a story without steps. */
 export function plainStory(headline: HeadlinePhrase, because: readonly Phrase[] = []): Story {

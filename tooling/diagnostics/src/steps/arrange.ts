@@ -9,8 +9,8 @@ import {
 } from "@gossip-glomers/history";
 import { findMixedRow, findOddOutcome } from "../conversation/conversation.ts";
 import { findServiceCall, isStaleRead } from "../evidence/service-calls.ts";
-import type { Step } from "../finding/story.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { Step, StepFields } from "../finding/story.ts";
+import type { Params, Phrase, PhraseId } from "../wording/phrase.ts";
 import type { StepOutcome } from "../wording/phrases/steps.ts";
 
 /** A diagram with more steps no longer fits a screen together with its explanation. */
@@ -19,12 +19,13 @@ export const MAX_STEPS = 12;
 /**
  * Merges the steps of the same message or operation, and keeps as many as fit. Earlier steps take precedence.
  */
-export function selectSteps(steps: readonly Step[], limit: number = MAX_STEPS): readonly Step[] {
-  const byIdentity = new Map<string, Step>();
+export function selectSteps<S extends Step>(steps: readonly S[], limit: number = MAX_STEPS): readonly S[] {
+  const byIdentity = new Map<string, S>();
   for (const step of steps) {
     const identity = identify(step);
+    const earlier = byIdentity.get(identity) ?? step;
     // The earlier step wins in each field, and a later one only adds fields, such as a mark.
-    byIdentity.set(identity, { ...step, ...byIdentity.get(identity) });
+    byIdentity.set(identity, { ...step, ...earlier });
   }
   return [...byIdentity.values()].slice(0, limit);
 }
@@ -36,7 +37,7 @@ function identify(step: Step): string {
   return JSON.stringify(step.phrase);
 }
 
-export function sortSteps<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
+export function sortSteps<S extends StepFields>(run: Run, steps: readonly S[]): readonly S[] {
   return steps.toSorted((a, b) => compareMoments(run, a, b));
 }
 
@@ -58,29 +59,40 @@ function findPosition(run: Run, { message, operation, position }: Moment): numbe
   return run.events.indexOf(event, Journal.of(run).positionAt(event.at));
 }
 
+/** The ids of the phrases that contain a step's words, and add to them. */
+type ClauseId = { [Id in PhraseId]: Params[Id] extends { step: Phrase } ? Id : never }[PhraseId];
+
+export function addClause<S extends Step, Id extends ClauseId>(
+  step: S,
+  id: Id,
+  params: Omit<Params[Id], "step">,
+): S {
+  return { ...step, phrase: { id, params: { step: step.phrase, ...params } } };
+}
+
 /** Says what became of each message, unless it simply arrived. The steps must be sorted. */
 export function annotateArrivals<S extends Step>(run: Run, steps: readonly S[]): readonly S[] {
   return steps
     .map((step, index) => annotateAge(run, step) ?? annotateLateArrival(step, steps.slice(index + 1)))
-    .map((step) => ({ ...step, phrase: appendOutcome(run, step) }));
+    .map((step) => annotateOutcome(run, step));
 }
 
 export function findStepMessage(run: Run, { message }: Pick<Step, "message">): SendEvent | undefined {
   return message === undefined ? undefined : run.messages.get(message);
 }
 
-function appendOutcome(run: Run, drawn: Step): Phrase {
+function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
   const message = findStepMessage(run, drawn);
-  let step = drawn.phrase;
-  if (message === undefined || drawn.role !== "told") return step;
+  if (message === undefined || drawn.role !== "told") return drawn;
   const msgId = bodyField(message, "msg_id");
   // The envelope may be all that tells an ignored request from an answered one.
   const areSomeIgnored = (findMixedRow(run, message)?.ignored ?? 0) > 0;
-  if (areSomeIgnored && typeof msgId === "number") step = phrase("step-with-msg-id", { step, msgId });
+  const step =
+    areSomeIgnored && typeof msgId === "number" ? addClause(drawn, "step-with-msg-id", { msgId }) : drawn;
   const outcome = classifyOutcome(run, message);
   // The cause has just said so.
   if (outcome === "stale" && drawn.isGuilty) return step;
-  return outcome === undefined ? step : phrase("step-with-outcome", { step, to: message.dest, outcome });
+  return outcome === undefined ? step : addClause(step, "step-with-outcome", { to: message.dest, outcome });
 }
 
 /** Returns undefined if a message's body and its arrival say all there is to say. */
@@ -100,10 +112,10 @@ function annotateAge<S extends Step>(run: Run, step: S): S | undefined {
   if (message === undefined || disturbance === undefined) return undefined;
   const { kind, receivedAt: at } = disturbance;
   if (at === null || step.arrives === undefined) return undefined;
-  const late = { step: step.phrase, at, age: at - message.at };
+  const late = { at, age: at - message.at };
   return kind === "repeated"
-    ? { ...step, phrase: phrase("step-delivered-twice", { ...late, firstAt: step.arrives }) }
-    : { ...step, phrase: phrase("step-held-back", late) };
+    ? addClause(step, "step-delivered-twice", { ...late, firstAt: step.arrives })
+    : addClause(step, "step-held-back", late);
 }
 
 /**
@@ -117,10 +129,9 @@ function annotateLateArrival<S extends Step>(step: S, later: readonly Step[]): S
   const doesReceiverActFirst = later.some(
     (next) => next.node === to && next.role !== "request" && next.at < arrives,
   );
-  if (doesReceiverActFirst)
-    return { ...step, phrase: phrase("step-arriving-at", { step: step.phrase, at: arrives }) };
+  if (doesReceiverActFirst) return addClause(step, "step-arriving-at", { at: arrives });
   const isOvertaken = later.some(
     (next) => next.to === to && next.arrives !== undefined && next.arrives < arrives,
   );
-  return isOvertaken ? { ...step, phrase: phrase("step-overtaken", { step: step.phrase }) } : step;
+  return isOvertaken ? addClause(step, "step-overtaken", {}) : step;
 }

@@ -3,74 +3,55 @@ import {
   type Fault,
   findNodes,
   type Grudge,
+  isProcessFault,
   listOutages,
   type Nanoseconds,
   type Run,
   summarizePartition,
 } from "@gossip-glomers/history";
-import type { Step } from "../finding/story.ts";
+import type { EventStep } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** Returns no step for a fault that affects single messages. Their own steps show it. */
-export function drawStart(run: Run, fault: Fault): readonly Step[] {
+export function drawStart(run: Run, fault: Fault): readonly EventStep[] {
   const { from: at, startedBy } = fault;
   const when = startedBy === null ? { at } : { at, operation: startedBy.operation };
+  if (isPartition(fault)) return [{ role: "cut", ...describeCut(run, fault.grudge), ...when }];
+  if (!isProcessFault(fault)) return [];
+  const { node } = fault;
   switch (fault.kind) {
-    case "partition":
-    case "one-way":
-      return [{ role: "cut", ...describeCut(run, fault.grudge), ...when }];
     case "pause":
-      return [
-        { role: "cut", phrase: phrase("step-paused", { node: fault.node }), node: fault.node, ...when },
-      ];
+      return [{ role: "cut", phrase: phrase("step-paused", { node }), node, ...when }];
     case "kill":
-      return [{ role: "killed", phrase: describeKill(fault), node: fault.node, ...when }];
-    case "clock": {
-      const { node, skew } = fault;
-      return [{ role: "cut", phrase: phrase("step-clock-skewed", { node, ...skew }), node, ...when }];
-    }
+      return [{ role: "killed", phrase: describeKill(fault), node, ...when }];
+    case "clock":
+      return [{ role: "cut", phrase: phrase("step-clock-skewed", { node, ...fault.skew }), node, ...when }];
     case "exit":
-      return [
-        { role: "killed", phrase: phrase("step-exits", { node: fault.node }), node: fault.node, ...when },
-      ];
-    case "straggle":
-    case "links":
-    case "impairment":
-      return [];
+      return [{ role: "killed", phrase: phrase("step-exits", { node }), node, ...when }];
   }
 }
 
 /** Returns no step for a fault that the nemesis did not heal. */
-export function drawEnd(fault: Fault): readonly Step[] {
+export function drawEnd(fault: Fault): readonly EventStep[] {
   if (fault.endedBy === null) return [];
   const when = { at: fault.to, operation: fault.endedBy.operation };
+  if (isPartition(fault)) return [{ role: "healed", phrase: phrase("step-healed"), ...when }];
+  if (!isProcessFault(fault)) return [];
+  const { node } = fault;
   switch (fault.kind) {
-    case "partition":
-    case "one-way":
-      return [{ role: "healed", phrase: phrase("step-healed"), ...when }];
     case "pause":
-      return [
-        { role: "healed", phrase: phrase("step-resumed", { node: fault.node }), node: fault.node, ...when },
-      ];
+      return [{ role: "healed", phrase: phrase("step-resumed", { node }), node, ...when }];
     case "kill":
-      return [
-        {
-          role: "restarted",
-          phrase: phrase("step-restarted", { node: fault.node }),
-          node: fault.node,
-          ...when,
-        },
-      ];
-    case "clock": {
-      const { node } = fault;
+      return [{ role: "restarted", phrase: phrase("step-restarted", { node }), node, ...when }];
+    case "clock":
       return [{ role: "healed", phrase: phrase("step-clock-reset", { node }), node, ...when }];
-    }
     case "exit":
-    case "straggle":
-    case "links":
-    case "impairment":
       return [];
   }
+}
+
+export function isPartition(fault: Fault): fault is Extract<Fault, { grudge: Grudge }> {
+  return fault.kind === "partition" || fault.kind === "one-way";
 }
 
 /** The starts and ends of faults between two times, both inclusive, in order. */
@@ -79,20 +60,20 @@ export function faultSteps(
   from: Nanoseconds,
   to: Nanoseconds,
   faults: readonly Fault[] = listOutages(run),
-): readonly Step[] {
+): readonly EventStep[] {
   const steps = faults.flatMap((fault) => [...drawStart(run, fault), ...drawEnd(fault)]);
-  const getTieBreaker = ({ operation = Number.MAX_VALUE }: Step): number => operation;
+  const getTieBreaker = ({ operation = Number.MAX_VALUE }: EventStep): number => operation;
   return steps
     .filter(({ at }) => from <= at && at <= to)
     .sort((a, b) => a.at - b.at || getTieBreaker(a) - getTieBreaker(b));
 }
 
-function describeKill({ node, point, lost }: Extract<Fault, { kind: "kill" }>): Step["phrase"] {
+function describeKill({ node, point, lost }: Extract<Fault, { kind: "kill" }>): EventStep["phrase"] {
   if (lost !== null) return phrase("step-power-lost", { node, point, lost });
   return point === null ? phrase("step-killed", { node }) : phrase("step-killed-at", { node, point });
 }
 
-function describeCut(run: Run, grudge: Grudge): Pick<Step, "phrase" | "sides"> {
+function describeCut(run: Run, grudge: Grudge): Pick<EventStep, "phrase" | "sides"> {
   const links = [...grudge].map(([receiver, senders]) => ({ receiver, senders: [...senders] }));
   // A bare history names only the nodes in its grudges.
   const named = links.flatMap(({ receiver, senders }) => [receiver, ...senders]);

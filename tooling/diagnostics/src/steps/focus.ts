@@ -29,6 +29,7 @@ import { describePolledPair, describeRecord, type RecordFocus } from "./describe
 import { describeKeys } from "./describe-transaction.ts";
 import { describeElement, describeKeyValues, describeSpread } from "./describe-value.ts";
 import { keyParam } from "./log-records.ts";
+import { cite } from "./steps.ts";
 
 /** A part of a client's operation. The history has it, so the run needs no trace. */
 type OperationFocus =
@@ -39,7 +40,7 @@ type OperationFocus =
   | { readonly on: "call"; readonly call: DescribedCall };
 
 type MessageFocus =
-  | { readonly on: "body" | "type" | "overwrite" }
+  | { readonly on: "body" | "type" | "overwrite" | "forward" | "client" | "second-reply" }
   | { readonly on: "in-reply-to"; readonly request: SendEvent }
   | { readonly on: "listed-offset" | "carried-key"; readonly key: string }
   | { readonly on: "polled-pair"; readonly key: string; readonly index: number }
@@ -50,7 +51,7 @@ export type Focus = OperationFocus | MessageFocus;
 /** A step keeps its words if what it cites has no such part. */
 export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step {
   const focused = focus && (describeOperation(run, step, focus) ?? describeMessage(run, step, focus));
-  return focused === undefined ? step : { ...step, phrase: focused };
+  return focused === undefined ? step : cite({ ...step, phrase: focused });
 }
 
 function describeOperation(run: Run, step: Step, focus: Focus): Phrase | undefined {
@@ -86,6 +87,12 @@ function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined
       return phrase("step-sends-body", { from, to, body: excerptBody(message) });
     case "type":
       return phrase("step-client-message", { from, to, body: { type: typeOf(message) } });
+    case "forward":
+      return phrase("step-forwards", { from, to });
+    case "client":
+      return phrase("step-confirms-update", { node: from, client: to });
+    case "second-reply":
+      return phrase("step-replies-again", { node: from });
     case "overwrite": {
       const { value, previousUpdate: lost } = findServiceCall(run, message) ?? {};
       if (lost === undefined) return undefined;

@@ -17,7 +17,7 @@ import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evide
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
-import { messageStep } from "./steps.ts";
+import { cite, messageStep } from "./steps.ts";
 
 /**
  * `n1 sends n0 "ack": value 5`, or `n1 asks lin-kv to set "log" to [1,8]`.
@@ -32,12 +32,11 @@ export function quotedStep(
   written: readonly BodyValue[] = [],
 ): Step {
   const { id, src, dest } = message;
-  if (isClient(src) || isClient(dest)) return messageStep(run, message);
-  if (typeOf(message) === "") return messageStep(run, message);
+  if (isClient(src) || isClient(dest) || typeOf(message) === "") return messageStep(run, message);
   const quoted =
     describeServiceMessage(run, message, key, written) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
-  return { ...messageStep(run, message), phrase: appendDeliveryOutcome(run, id, quoted) };
+  return cite({ ...messageStep(run, message), phrase: appendDeliveryOutcome(run, id, quoted) });
 }
 
 /** Appends "but the message is lost" or "is late" to a step's phrase, unless the message was delivered. */

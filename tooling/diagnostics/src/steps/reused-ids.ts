@@ -9,12 +9,12 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
-import type { Step } from "../finding/story.ts";
+import type { StepFields } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage } from "./arrange.ts";
 
 /** Returns a line about the first request among the steps whose reply its sender may have mistaken, or none. */
-export function describeReusedId(run: Run, steps: readonly Step[]): readonly Phrase[] {
+export function describeReusedId(run: Run, steps: readonly StepFields[]): readonly Phrase[] {
   const messages = steps.flatMap((step) => findStepMessage(run, step) ?? []);
   const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
   if (request === undefined) return [];

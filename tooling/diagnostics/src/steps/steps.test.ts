@@ -1,6 +1,8 @@
 import { Script } from "@gossip-glomers/checkers/testing";
 import { keyword, type Operation, runOfEvents, runOfHistory } from "@gossip-glomers/history";
-import { describe, expect, test } from "vitest";
+import { describe, expect, expectTypeOf, test } from "vitest";
+import type { Step } from "../finding/story.ts";
+import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { sortSteps } from "./arrange.ts";
 import { faultSteps } from "./fault-steps.ts";
@@ -69,6 +71,15 @@ test("the step of a message says whether it arrived, and why not", () => {
     { role: "lost", sentence: 'n0 sends n2 "gossip", but the network is cut between them' },
     { role: "lost", sentence: "n0 sends n2 a message, but the run ends before it arrives" },
   ]);
+});
+
+test("words that are written beside a message make no step", () => {
+  const mark = (step: Step) => ({ ...step, isGuilty: true });
+  const reword = (step: Step, words: Phrase) => ({ ...step, phrase: words });
+  const redirect = (step: Step) => ({ ...step, message: 7 });
+  expectTypeOf(mark).returns.toExtend<Step>();
+  expectTypeOf(reword).returns.not.toExtend<Step>();
+  expectTypeOf(redirect).returns.not.toExtend<Step>();
 });
 
 test("only operations of the nemesis that had an effect become steps", () => {

@@ -29,7 +29,7 @@ import {
 } from "@gossip-glomers/history";
 import { findInvocation, nameClient } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
-import type { Step } from "../finding/story.ts";
+import type { Step, StepFields } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { nodeValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { MAX_STEP_VALUE_CHARS } from "../wording/values.ts";
@@ -52,6 +52,11 @@ export type StepMarks = Partial<Pick<Step, Mark>> & {
   readonly [Field in Exclude<keyof Step, Mark>]?: never;
 };
 
+/** Vouches that the words were read from what the step cites. layers.test.ts lists the files that may. */
+export function cite(step: StepFields): Step {
+  return step as Step;
+}
+
 /** `c4 asks n0 to write 7`. Accepts the operation's invocation or its completion. */
 export function requestStep(run: Run, operation: Operation, marks: StepMarks = {}): Step {
   const invocation = findInvocation(run, operation);
@@ -65,7 +70,7 @@ export function requestStep(run: Run, operation: Operation, marks: StepMarks = {
     node === undefined
       ? phrase("step-invokes", { client, request })
       : phrase("step-requests", { client, request, node });
-  return {
+  return cite({
     role: "request",
     phrase: quoteLogRequest(run, invocation) ?? asks,
     at: invocation.time,
@@ -73,7 +78,7 @@ export function requestStep(run: Run, operation: Operation, marks: StepMarks = {
     operation: invocation.index,
     ...(event?.request === undefined ? {} : { message: event.request }),
     ...marks,
-  };
+  });
 }
 
 /** `c4 writes 7`, for a view that shows the node in another way. */
@@ -105,7 +110,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   // A history without a trace has no replies at all, so a missing reply alone does not show silence.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
   const isUnanswered = replyId === undefined && hasNoOutcome();
-  return {
+  return cite({
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
       ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
@@ -116,7 +121,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
     operation: completion.index,
     ...(replyId === undefined ? {} : { message: replyId }),
     ...marks,
-  };
+  });
 }
 
 /** Whether a reply to an operation that timed out may have been sent after all. */
@@ -176,14 +181,13 @@ export function messageStep(run: Run, messageOrId: SendEvent | number, marks: St
   const sends = phrase("step-sends", { from: src, to: dest, type: typeof type === "string" ? type : null });
   const common = { at, node: src, to: dest };
   const deliveredAt = run.deliveries.get(id);
-  if (deliveredAt !== undefined) {
-    return { role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...marks };
-  }
+  if (deliveredAt !== undefined)
+    return cite({ role: "told", phrase: sends, ...common, arrives: deliveredAt, message: id, ...marks });
 
   // A message that was still in flight when the run ended was not dropped, and has no reason.
   const reason = run.drops.get(id)?.reason ?? null;
   const undelivered = phrase("step-undelivered", { step: sends, to: dest, reason });
-  return { role: "lost", phrase: undelivered, ...common, message: id, ...marks };
+  return cite({ role: "lost", phrase: undelivered, ...common, message: id, ...marks });
 }
 
 function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step {
@@ -198,7 +202,7 @@ function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step
   const type = bodyField(message, "type");
   const summary =
     typeof type === "string" ? { type } : { json: abbreviate(printExactJson(body), MAX_STEP_VALUE_CHARS) };
-  return {
+  return cite({
     role: isRequest ? "request" : "answer",
     phrase: phrase(isRequest ? "step-client-message" : "step-message-to-client", {
       from: src,
@@ -209,5 +213,5 @@ function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step
     node: isRequest ? dest : src,
     message: id,
     ...marks,
-  };
+  });
 }

@@ -22,8 +22,8 @@ import {
 } from "@gossip-glomers/history";
 import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { MAX_STEPS, selectSteps } from "./arrange.ts";
-import { drawEnd, drawStart } from "./fault-steps.ts";
+import { addClause, MAX_STEPS, selectSteps } from "./arrange.ts";
+import { drawEnd, drawStart, isPartition } from "./fault-steps.ts";
 import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
 
 /** A story that spans a long run may cross dozens of faults, which must not bury its own steps. */
@@ -88,9 +88,7 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
     const isEndDrawn = steps.some(
       ({ role, at }) => (role === "healed" || role === "cut") && at === partition.to,
     );
-    return isEndDrawn
-      ? step
-      : { ...step, phrase: phrase("step-lasting-until", { step: step.phrase, at: partition.to }) };
+    return isEndDrawn ? step : addClause(step, "step-lasting-until", { at: partition.to });
   });
 }
 
@@ -128,10 +126,6 @@ function listRelevantFaults(
       ...scripted.toReversed(),
     ]),
   ];
-}
-
-function isPartition({ kind }: Fault): boolean {
-  return kind === "partition" || kind === "one-way";
 }
 
 /** Before a script's partition that the story leaves out, "the network is whole again" would mislead. */

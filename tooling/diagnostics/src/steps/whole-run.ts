@@ -27,19 +27,18 @@ import { fingerprintFields } from "../evidence/message-body.ts";
 import { isReadOnly } from "../evidence/operation-values.ts";
 import type { Finding } from "../finding/finding.ts";
 import { hasProvenCause } from "../finding/proven-cause.ts";
-import type { Step } from "../finding/story.ts";
-import { renderStep } from "../finding/story.ts";
+import { renderStep, type Step, type StepFields } from "../finding/story.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { formatTime } from "../wording/time.ts";
-import { annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
+import { addClause, annotateArrivals, compareMoments, type Moment, sortSteps } from "./arrange.ts";
 import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { focusStep } from "./focus.ts";
 import { type Fold, type Foldable, foldRepeats } from "./fold-repeats.ts";
 import { quotedStep, repeatsRequest } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
-import { messageStep, replyStep, requestStep } from "./steps.ts";
+import { cite, messageStep, replyStep, requestStep } from "./steps.ts";
 
 /** A full report has room for the several elections that a replicated system takes to fail. */
 const MAX_STEPS_BY_VIEW = { screen: 24, "full-report": 64 };
@@ -120,9 +119,9 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
   const steps: Step[] = [];
   for (const { sentence: _sentence, gives: _gives, takes: _takes, ...step } of story.steps) {
     const message = step.message === undefined ? undefined : run.messages.get(step.message);
-    if (message === undefined || involvesClient(message)) steps.push(step);
+    if (message === undefined || involvesClient(message)) steps.push(cite(step));
     else if (step.isWrong === true || step.isGuilty === true || messages.includes(message.id))
-      steps.push({ ...step, phrase: quotedStep(run, message).phrase });
+      steps.push(cite({ ...step, phrase: quotedStep(run, message).phrase }));
   }
   return steps;
 }
@@ -148,15 +147,13 @@ function appendRepeats(step: Step, { first, repeats }: Fold): Step {
   for (const [client, { length }] of groupBy(repeats, (event) => event.client)) {
     if (client !== undefined && client !== first.client) otherClients.push({ client, count: length });
   }
-  const repeated = phrase("step-repeated", {
-    step: step.phrase,
+  return addClause(step, "step-repeated", {
     count: repeats.length,
     until: last.at,
     isAtOnce: formatTime(last.at) === formatTime(step.at),
     hasOtherValues: repeats.some(({ content }) => content !== first.content),
     otherClients,
   });
-  return { ...step, phrase: repeated };
 }
 
 /** Without latency, many messages follow the failure within its instant. */
@@ -172,7 +169,7 @@ function toUnfoldable(step: Step): Foldable {
   return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => step };
 }
 
-function listOperations(run: Run, end: Step, cited: readonly Step[]): readonly Foldable[] {
+function listOperations(run: Run, end: StepFields, cited: readonly Step[]): readonly Foldable[] {
   const drawnIds = new Set(cited.map(({ message }) => message));
   const citedIndices = new Set(cited.map(({ operation }) => operation));
   const isDrawn = ({ message, operation }: Step): boolean =>
@@ -208,7 +205,7 @@ function listOperations(run: Run, end: Step, cited: readonly Step[]): readonly F
 }
 
 /** Final reads go to all nodes at once. Without its answer, such a request tells the reader nothing. */
-function isIdleRead(run: Run, { op }: OperationEvent, end: Step): boolean {
+function isIdleRead(run: Run, { op }: OperationEvent, end: StepFields): boolean {
   const { request, reply } = exchangeOf(run, op.index);
   if (!isReadOnly(op) || request === undefined || request.dest === end.node) return false;
   if (reply === undefined || !isSentAfter(run, reply, end)) return false;
@@ -255,7 +252,8 @@ function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly S
     journal.sentBetween(reply.src, from, to).length === 0 &&
     journal.deliveriesBetween(reply.src, from, to).length === 0;
   if (!isAtomic) return steps;
-  return [{ ...answered, phrase: phrase("step-and-reply", { step: asked.phrase, reply: answered.phrase }) }];
+  const both = phrase("step-and-reply", { step: asked.phrase, reply: answered.phrase });
+  return [cite({ ...answered, phrase: both })];
 }
 
 function listServerMessages(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {

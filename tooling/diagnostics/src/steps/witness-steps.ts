@@ -17,10 +17,9 @@ import {
 import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
-import { phrase } from "../wording/phrase.ts";
 import { type Focus, focusStep } from "./focus.ts";
 import { quotedStep } from "./quoted-steps.ts";
-import { messageStep, replyStep, requestStep, type StepMarks } from "./steps.ts";
+import { replyStep, requestStep, type StepMarks } from "./steps.ts";
 
 export interface WitnessOperation {
   /** The completion, or the invocation if there is no reply to show. */
@@ -91,8 +90,7 @@ function nameConfirmedClient(run: Run, step: Step, operationSteps: readonly Step
   const isInterrupted = operationSteps.some(
     ({ role, message = reply.id }) => role !== "told" && request.id < message && message < reply.id,
   );
-  if (!isInterrupted) return step;
-  return { ...step, phrase: phrase("step-confirms-update", { node: reply.src, client: request.src }) };
+  return isInterrupted ? focusStep(run, step, { on: "client" }) : step;
 }
 
 function listOperationSteps(
@@ -103,10 +101,8 @@ function listOperationSteps(
   if (request !== null) steps.push(focusStep(run, requestStep(run, operation, request), focus));
   if (operation.type !== "invoke") steps.push(focusStep(run, replyStep(run, operation, reply), focus));
   for (const { firstAttempt } of findHandling(run, operation)?.forwards ?? []) {
-    const forwarding = phrase("step-forwards", { from: firstAttempt.src, to: firstAttempt.dest });
-    if (run.deliveries.has(firstAttempt.id))
-      steps.push({ ...messageStep(run, firstAttempt), phrase: forwarding });
-    else steps.push(quotedStep(run, firstAttempt));
+    const step = quotedStep(run, firstAttempt);
+    steps.push(run.deliveries.has(firstAttempt.id) ? focusStep(run, step, { on: "forward" }) : step);
   }
   return steps;
 }

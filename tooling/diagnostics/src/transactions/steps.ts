@@ -1,8 +1,8 @@
 /** Chooses the steps of a story about transactions. */
 import type { Identity, Transaction } from "@gossip-glomers/checkers";
 import type { Step } from "../finding/story.ts";
+import { addClause } from "../steps/arrange.ts";
 import type { WitnessOperation } from "../steps/witness-steps.ts";
-import { phrase } from "../wording/phrase.ts";
 import { numberTransaction } from "./dependencies.ts";
 
 export function describeTransaction(
@@ -18,7 +18,6 @@ export function labelRequests(steps: readonly Step[], transactions: readonly Tra
   return steps.map((step) => {
     const txn = transactions.find(({ invocation }) => invocation.index === step.operation);
     if (txn === undefined || step.role !== "request") return step;
-    const labelled = phrase("step-txn-labelled", { transaction: numberTransaction(txn), step: step.phrase });
-    return { ...step, phrase: labelled };
+    return addClause(step, "step-txn-labelled", { transaction: numberTransaction(txn) });
   });
 }

@@ -29,6 +29,8 @@ import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.t
 import type { Finding } from "../finding/finding.ts";
 import type { Step } from "../finding/story.ts";
 import type { OwnTraits } from "../finding/traits.ts";
+import { focusStep } from "../steps/focus.ts";
+import { messageStep } from "../steps/steps.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { quoteReply } from "./malformed-reply.ts";
@@ -120,7 +122,7 @@ function explainDuplicate(run: Run, duplicate: DuplicateReply, mutesNodes: boole
     headline: phrase("replied-twice", { node, type: typeOf(request), client: request.src }),
     facts,
     advice,
-    steps: listWitnessSteps(run, { messages: [request, first], symptom: secondReplyStep(node, second) }),
+    steps: listWitnessSteps(run, { messages: [request, first], symptom: secondReplyStep(run, node, second) }),
     details: [quoteReply(first), ...quoteSecondReply(second)],
     traits: isMuted ? { reach: "delays", explainsWait: true } : findReach(duplicate),
     at: first.at,
@@ -133,9 +135,9 @@ function findReach(duplicate: DuplicateReply): OwnTraits | undefined {
   return isContradictory(duplicate) ? { reach: "anything" } : undefined;
 }
 
-function secondReplyStep(node: string, second: DuplicateReply["second"]): Step {
-  const step: Step = { role: "answer", phrase: phrase("step-replies-again", { node }), at: second.at, node };
-  return second.kind === "send" ? { ...step, message: second.id } : step;
+function secondReplyStep(run: Run, node: string, second: DuplicateReply["second"]): Step {
+  if (second.kind === "send") return focusStep(run, messageStep(run, second), { on: "second-reply" });
+  return { role: "answer", phrase: phrase("step-replies-again", { node }), at: second.at, node };
 }
 
 function quoteSecondReply(second: DuplicateReply["second"]): readonly Phrase[] {
