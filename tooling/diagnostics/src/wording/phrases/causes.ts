@@ -159,12 +159,11 @@ export const CAUSE_WORDING = {
   // Updating a service
   "step-overwrites": (p: Overwrite): string => `${p.node} writes ${formatOverwrite(p)}`,
   "advice-wait-before-storing-again": "Wait for the answer before you store again.",
-  "advice-read-first-and-cas": "Read first, and use a cas.",
+  "advice-read-first-and-cas": "A write replaces whatever is stored.",
   "advice-relayed-value-is-old": "A value in a message may be out of date. A cas would have noticed.",
   "advice-cas-would-notice": "A cas would have noticed.",
   "advice-missing-key-is-empty": "A key that was never written gives error 20: treat it as 0, or as empty.",
-  "advice-retry-instead-of-failing":
-    "That is normal under contention: read again and retry, instead of passing the error on.",
+  "advice-retry-instead-of-failing": "That is normal under contention, and no reason to pass an error on.",
 
   // Messages between nodes
   "answered-after-old-message": ({ node, from, type, wait, age, f }: OldMessage): string => {

@@ -172,8 +172,7 @@ export const KAFKA_WORDING = {
   "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
 
   // Advice: conflicting offsets
-  "advice-one-source-of-offsets":
-    "Let one node assign all offsets of a key, or take them from lin-kv with a cas.",
+  "advice-one-source-of-offsets": "The nodes must agree on the offsets of a key.",
 
   // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
