@@ -13,6 +13,7 @@ export {
   type Interference,
   type Signs,
 } from "./challenges/attempts/attempt.ts";
+export { lagsBehind } from "./challenges/attempts/lag.ts";
 export {
   type Attempts,
   describeInterference,

@@ -74,6 +74,8 @@ export interface Signs {
 
   /** Whether a node has logged an error. */
   readonly hasLoggedError?: boolean;
+  /** Whether a process has done less within the short recovery than the same run in virtual time. */
+  readonly lagsBehind?: boolean;
 
   readonly realTimeNeed?: RealTimeNeed | undefined;
   /** Whether a run that was stopped for its budget has shown a bug by then. */

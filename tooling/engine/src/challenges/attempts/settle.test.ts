@@ -124,6 +124,18 @@ it.each<[string, Conditions, Signs[], string]>([
     "failed in real in brief, warned",
   ],
   [
+    "or lags behind virtual time",
+    VIRTUAL,
+    [officialPass, { ...lostValue, lagsBehind: true }, failure],
+    "failed in real in brief, warned",
+  ],
+  [
+    "which the full recovery may still excuse",
+    VIRTUAL,
+    [officialPass, { ...lostValue, lagsBehind: true }, { ...pass, sendsLate: true }],
+    "passed in virtual",
+  ],
+  [
     "nor by a failure that does not recur alone",
     VIRTUAL,
     [officialPass, { ...crash, hasOverlapped: true }, pass],
@@ -239,6 +251,7 @@ describe("for any signs", () => {
     obstacle: rarely(fc.constant("no process")),
     isConfirmable: fc.boolean(),
     hasLoggedError: flag,
+    lagsBehind: flag,
     isProven: fc.boolean(),
     requests: fc.nat(3),
     failedAfter: rarely(fc.nat(3)),

@@ -106,14 +106,19 @@ export function mayTimeCure({ problem, isProven, hasFallenSilent }: Evidence, ou
 }
 
 /** Whether a node sent a message to a node or service after a short recovery, and before the final operations. */
-export function sendsLate({ operationEvents, messages }: Run): boolean {
+export function sendsLate(run: Run): boolean {
+  const recovery = findRecovery(run);
+  const from = recovery.from + seconds(SHORT_RECOVERY_SECONDS);
+  return [...run.messages.values()].some(
+    (message) => !involvesClient(message) && from < message.at && message.at < recovery.until,
+  );
+}
+
+/** Returns the time between the main phase and the final operations. Without those, both ends are 0. */
+export function findRecovery({ operationEvents }: Run): { from: Nanoseconds; until: Nanoseconds } {
   const operations = [...operationEvents.values()].filter(({ op }) => op.process !== "nemesis");
   const finalIndex = operations.findIndex(isFinal);
-  const from = (operations[finalIndex - 1]?.at ?? 0) + seconds(SHORT_RECOVERY_SECONDS);
-  const until = operations[finalIndex]?.at ?? 0;
-  return [...messages.values()].some(
-    (message) => !involvesClient(message) && from < message.at && message.at < until,
-  );
+  return { from: operations[finalIndex - 1]?.at ?? 0, until: operations[finalIndex]?.at ?? 0 };
 }
 
 /**

@@ -179,10 +179,13 @@ function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
   return isDueToLoad(repeat) ? "leaves open" : "blames the node";
 }
 
-/** A correct node may need more than the short recovery. Only one that has also logged an error is worth the wait for the full one. */
+/**
+ * A correct node may need more than the short recovery. Only one that has also logged an error, or that lags behind
+ * virtual time, is worth the wait for the full one.
+ */
 function concludeFromConfirmation(repeat: Signs): Conclusion {
   if (repeat.obstacle !== undefined) return "leaves open";
-  const mayBeSlow = repeat.mayNeedLongerRecovery && !repeat.hasLoggedError;
+  const mayBeSlow = repeat.mayNeedLongerRecovery && !repeat.hasLoggedError && !repeat.lagsBehind;
   return repeat.hasFailed && !mayBeSlow ? "replaces" : "rules out";
 }
 

@@ -7,6 +7,7 @@ import { findLoggedError } from "@gossip-glomers/diagnostics";
 import {
   type Conditions,
   excuseByAnyWait,
+  lagsBehind,
   mayFollowShortDelay,
   OptionError,
   planProcessRun,
@@ -62,7 +63,11 @@ export function addConfirmation(
    * first with a partition, where most nodes fail, and a process would delay their report.
    */
   function isDue({ earlier }: Position): boolean {
-    return earlier.slice(0, -1).some((run) => isDeepStrictEqual(run.planned.args, planned.args));
+    return earlier.slice(0, -1).some(isSameRun);
+  }
+
+  function isSameRun(run: ExecutedRun): boolean {
+    return isDeepStrictEqual(run.planned.args, planned.args);
   }
 
   async function startProcess(
@@ -136,7 +141,8 @@ export function addConfirmation(
         if (!isFirst) return { ...attempt, signs };
         // Beside virtual time, the nodes have had only a share of the processors, and of our thread.
         const hasOverlapped = !signs.isProven || mayFollowShortDelay(attempt.run.outcome);
-        return { ...attempt, signs: { ...signs, hasOverlapped } };
+        const isLagging = hasUnexplainedLag(attempt, earlier.find(isSameRun));
+        return { ...attempt, signs: { ...signs, hasOverlapped, lagsBehind: isLagging } };
       },
     },
     close,
@@ -158,6 +164,14 @@ function readProcessSigns(
   if (signs.hasSetupFailed && !signs.isProven && wasStartCrowded(machineLoad))
     return { ...signs, wait: "the nodes' start kept every processor busy" };
   return excuseByAnyWait(signs, outcome);
+}
+
+/** A wait that explains the lost values also explains a lag, so a busy machine does not add the full recovery. */
+function hasUnexplainedLag({ signs, run }: MadeAttempt, inVirtualTime: ExecutedRun | undefined): boolean {
+  if (!signs.mayNeedLongerRecovery || signs.wait !== undefined) return false;
+  const virtual = inVirtualTime?.run.outcome;
+  if (run.outcome.kind !== "judged" || virtual?.kind !== "judged") return false;
+  return lagsBehind(run.outcome.judged.run, virtual.judged.run);
 }
 
 /** A process has the owner's folder, where virtual time has a disk of its own, or refuses the call. */
