@@ -118,9 +118,19 @@ export class MemoryDisk {
     return this.#root;
   }
 
-  /** Whether a path outside the data directory has been looked up. */
+  /** Whether a path outside the data directory has been looked up, other than in `readOnly`. */
   get hasLeftDataDirectory(): boolean {
     return this.#hasLeftDataDirectory;
+  }
+
+  /** Runs `action`, which a real process could do too without changing the machine's files. */
+  readOnly<T>(action: () => T): T {
+    const hadLeft = this.#hasLeftDataDirectory;
+    try {
+      return action();
+    } finally {
+      this.#hasLeftDataDirectory = hadLeft;
+    }
   }
 
   /** A folder of the machine has always been there, so its entry is no change that a power loss could undo. */

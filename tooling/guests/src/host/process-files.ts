@@ -166,6 +166,11 @@ export class ProcessFiles {
     this.#disk.install(action);
   }
 
+  /** See `MemoryDisk.readOnly`. */
+  readOnly<T>(action: () => T): T {
+    return this.#disk.readOnly(action);
+  }
+
   /** Makes a file's content durable, or a directory's entries. */
   fsync(descriptor: number): void {
     const { inode } = this.#getOpenFile(descriptor);

@@ -36,6 +36,8 @@ const SYSTEM_CALLS: Readonly<Record<string, string>> = {
 
 const TWO_PATH_FUNCTIONS: ReadonlySet<string> = new Set(["rename", "copyFile"]);
 
+const READING_FUNCTIONS: ReadonlySet<string> = new Set(["readFile", "readdir", "exists", "stat"]);
+
 const DEFAULT_READ_BYTES = 16_384;
 
 export interface FileSystemModules {
@@ -86,11 +88,16 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
 function toSync(name: string, call: Call, packageFiles: PackageFiles): Call {
   return (...args) => {
     const path = isPath(args[0]) ? toText(args[0]) : undefined;
-    try {
+    const perform = (): unknown => {
       if (path !== undefined) packageFiles.copy(path);
       if (TWO_PATH_FUNCTIONS.has(name) && isPath(args[1])) packageFiles.copy(toText(args[1]));
       if (path !== undefined && name === "readdir") packageFiles.copyEntries(path);
       return call(...args);
+    };
+    try {
+      // A flag such as "a+" makes even `readFile` create a file.
+      const isRead = READING_FUNCTIONS.has(name) && Object(args[1]).flag === undefined;
+      return path !== undefined && isRead ? packageFiles.read(path, perform) : perform();
     } catch (error) {
       if (!(error instanceof DiskError)) throw error;
       const syscall = SYSTEM_CALLS[name] ?? name;

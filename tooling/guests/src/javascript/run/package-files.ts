@@ -59,6 +59,15 @@ export class PackageFiles {
     for (const name of readdirSync(realPath).sort()) this.copy(posix.join(path, name));
   }
 
+  /**
+   * Runs `action`, which only reads `path`. A package's files are the same for a real process. Other files are not, so a
+   * process may go on to change one that it finds.
+   */
+  read<T>(path: string, action: () => T): T {
+    const isInPackage = this.#findRealPath(this.#files.resolve(path)) !== null;
+    return isInPackage ? this.#files.readOnly(action) : action();
+  }
+
   #findRealPath(path: string): string | null {
     for (const [folder, realFolder] of this.#folders) {
       if (path === folder || path.startsWith(`${folder}/`))
