@@ -185,8 +185,63 @@ describe("a pass in virtual time", () => {
     });
   });
 
-  it("stands, with a note, if only a bundler could load the program", async () => {
-    const folder = createProject({ "node.mjs": writeEcho("", 'import "./util";'), "util.mjs": "" });
+  const lacksExtension = { "node.mjs": writeEcho("", 'import "./util";'), "util.mjs": "" };
+
+  it.each([
+    ["has no extension", lacksExtension],
+    ["has no attribute", { "node.mjs": writeEcho("", 'import data from "./a.json";'), "a.json": "{}" }],
+  ])("is overturned if nothing builds the program, and an import %s", async (_, files) => {
+    expect(await runEcho(createProject(files))).toMatchObject({ outcome: "failed" });
+  });
+
+  it("is overturned by a process that only reads the files of its package", async () => {
+    const setup = 'import { readFileSync } from "node:fs"; readFileSync(new URL("a.json", import.meta.url));';
+    const node = writeEcho(asProcess('echo = "wrong";'), setup);
+    expect(await runEcho(createProject({ "node.mjs": node, "a.json": "{}" }))).toMatchObject({
+      outcome: "failed",
+    });
+  });
+
+  describe("of nodes that gossip", () => {
+    const row = {
+      ...withoutTargets(getChallenge("3b")),
+      args: "-w broadcast --node-count 2 --time-limit 1 --rate 20 --recovery 4",
+    };
+
+    function runGossip(periodMs: number, beforeGossip: string) {
+      const node = `import { createInterface } from "node:readline";
+        const values = new Set();
+        const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
+        function gossip(src) {
+          ${beforeGossip}
+          send(src, src === "n0" ? "n1" : "n0", { type: "gossip", values: [...values] });
+        }
+        createInterface({ input: process.stdin }).on("line", (line) => {
+          const { src, dest, body } = JSON.parse(line);
+          if (body.type === "gossip") return body.values.forEach((value) => values.add(value));
+          if (body.type === "init") setInterval(gossip, ${periodMs}, dest);
+          if (body.type === "broadcast") values.add(body.message);
+          const messages = body.type === "read" ? [...values] : undefined;
+          send(dest, src, { type: body.type + "_ok", in_reply_to: body.msg_id, messages });
+        });`;
+      return runEcho(createProject({ "node.mjs": node }), "node.mjs", { row });
+    }
+
+    it("is overturned by a process that loses values, and logs nothing", async () => {
+      const { outcome, report } = await runGossip(500, asProcess("return;"));
+      expect([outcome, report.again]).toEqual(["failed", expect.stringContaining("--bin")]);
+    });
+
+    it("stands if their period is longer than the short recovery", async () => {
+      expect(await runGossip(3_000, "")).toMatchObject({ outcome: "passed", report: { notes: [] } });
+    });
+  });
+
+  it("stands, with a note, if a bundler may be meant to load the program", async () => {
+    const folder = createProject({
+      ...lacksExtension,
+      "package.json": '{"devDependencies":{"esbuild":"*"}}',
+    });
     expect(await runEcho(folder)).toMatchObject({
       outcome: "passed",
       report: { notes: [expect.stringMatching(/^not tested: /)] },

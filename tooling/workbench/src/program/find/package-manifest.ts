@@ -17,6 +17,19 @@ export function hasJavaScriptNode(folder: string): boolean {
   return files.some((file) => file !== null && existsSync(join(folder, file)));
 }
 
+/** Starts a file with Node, and gives Node no flag. */
+const PLAIN_SCRIPT = /^node [^-\s]\S*$/;
+
+/** Whether the text of a package.json has a package or a script that may build or load the program. */
+export function mayNameTool(text: string): boolean {
+  const manifest = parseOrNull(text);
+  const listEntries = (field: string) => Object.entries(getField(manifest, field) ?? {});
+  const packages = [...listEntries("dependencies"), ...listEntries("devDependencies")];
+  if (packages.some(([name]) => name !== "glomers")) return true;
+  // `npm init` writes a script named `test`.
+  return listEntries("scripts").some(([name, script]) => name !== "test" && !PLAIN_SCRIPT.test(`${script}`));
+}
+
 function parseOrNull(text: string): unknown {
   try {
     return JSON.parse(text);

@@ -17,6 +17,7 @@ import { hasExecuteBit } from "../files/source-tree.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
 import { OTHER_RUNTIME_FILES } from "../find/discovery/script-launch.ts";
 import { findBin, GENERATED_NODES } from "../find/package-manifest.ts";
+import { mayHaveBuildTool } from "./build-tools.ts";
 import type { Confirmation, Language, LocatedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 
@@ -28,13 +29,16 @@ const OTHER_SHEBANG = /^#!.*\b(deno|bun)\b/;
 /** Names Node, and no flag. */
 const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 
-/**
- * Virtual time loads what a bundler or a newer Node would, such as TypeScript, or an import without an extension. These
- * are the errors with which a plain Node refuses that.
- */
-const LOADER_ERROR =
-  /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|REQUIRE_|IMPORT_|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(DIR|TYPESCRIPT|NODE_MODULES|ESM)))/;
+/** Virtual time loads what a bundler would, such as an import without an extension. Every version of Node refuses that. */
+const UNBUNDLED_ERROR =
+  /\b(MODULE_NOT_FOUND|ERR_(MODULE_NOT_FOUND|UNSUPPORTED_DIR_IMPORT|IMPORT_\w+_MISSING))\b/;
+
+/** It also loads what only some versions of Node do, such as TypeScript, or an ES module through `require`. */
+const VERSION_ERROR =
+  /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
 const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
+
+const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
 
 const TYPESCRIPT = /\.m?ts$/;
 
@@ -97,7 +101,7 @@ function startWithRunningNode({ subject, path }: LocatedGuest, directory: string
 
 async function planConfirmation(
   guest: LocatedGuest,
-  _: JavaScriptProgram,
+  program: JavaScriptProgram,
   directory: string,
 ): Promise<Confirmation | null> {
   const { path } = guest;
@@ -110,9 +114,24 @@ async function planConfirmation(
     subject,
     // Without a `cwd`, the nodes start in an empty folder, as they do in virtual time.
     executable: { file: process.execPath, args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args], env },
-    mayBeOurFault: ({ hasStarted, stderr }) =>
-      LOADER_ERROR.test(stderr) || (!hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr))),
+    mayBeOurFault({ hasStarted, stderr }) {
+      if (VERSION_ERROR.test(stderr)) return true;
+      if (UNBUNDLED_ERROR.test(stderr) && mayBeTransformed(guest, program, directory)) return true;
+      return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr));
+    },
   };
+}
+
+/** Unless a bundler or a loader transforms them, the source files are the very program that Node runs. */
+function mayBeTransformed(
+  { subject, path }: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+): boolean {
+  const hasTypeScript = program.modules.some((module) => /\.[cm]?ts$/.test(module.path));
+  const nodeOptions = subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? "";
+  if (hasTypeScript || subject.build !== undefined || LOADER_FLAG.test(nodeOptions)) return true;
+  return mayHaveBuildTool(path, directory);
 }
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
