@@ -52,6 +52,12 @@ describe("the wording", () => {
     expect(because).not.toContain(remedy);
   });
 
+  test("of a lost update does not give away the third hint once the code is edited", async () => {
+    const { because } = await explainStarter("4", ["export", "// Edited.\nexport"]);
+    expect(because).toContain("A cas would have noticed.");
+    expect(because).not.toContain("update");
+  });
+
   test("prints values as JavaScript, not as EDN", async () => {
     const { headline } = await explainStarter("2", ["id: count", "id: undefined + 1"]);
     expect(headline).toContain("the same id, null");
@@ -62,7 +68,8 @@ describe("the wording", () => {
 describe("the marked line", () => {
   test("of a stale read from a store is the line that made the request", async () => {
     const { because, markedLine } = await explainSolution("4", ["await kv.sync();", ""]);
-    expect(because).toContain("Before reading, call the store’s sync().");
+    expect(because).toContain("seq-kv may return old values.");
+    expect(because).not.toContain("sync");
     expect(markedLine).toContain("kv.readOr");
   });
 

@@ -1,6 +1,6 @@
 /**
  * The playground's wording of findings. The default wording suits nodes in any language. Here, phrases are
- * overridden by id, to use JavaScript's notation and the lessons' API.
+ * overridden by id, to use JavaScript's notation. Which part of the API solves a step is for its third hint to say.
  */
 import { type Overrides, phrase, type RenderOptions, render } from "@gossip-glomers/diagnostics";
 import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/history";
@@ -22,10 +22,6 @@ const JAVASCRIPT_WORDING: Overrides = {
   },
   "topology-named-neighbours": "",
   "advice-maelstrom-misses-stale-reads": "",
-
-  // Key-value stores
-  "advice-refresh-seq-kv": "Before reading, call the store’s sync().",
-  "advice-cas-would-notice": "Use the store’s update: it starts over if another node has written.",
 };
 
 /**
