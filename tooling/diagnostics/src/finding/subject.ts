@@ -7,7 +7,7 @@ import {
   type Run,
 } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import type { Step } from "./story.ts";
+import type { StepFields } from "./story.ts";
 
 /** It has no field if the subject is the marked message itself, such as a malformed one. */
 export interface Subject {
@@ -20,7 +20,7 @@ export interface Subject {
   readonly waiting?: ClientRequest | undefined;
 }
 
-export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly Step[]): Subject {
+export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): Subject {
   const { params }: { readonly params: unknown } = headline;
   const key = getText(params, "key");
   const silentNode = steps.find(({ isWrong, role }) => isWrong && role === "silence")?.node;
