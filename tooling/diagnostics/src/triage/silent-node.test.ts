@@ -67,7 +67,7 @@ describe("a node that falls silent", () => {
     for (const term of [2, 4, 5, 6, 9]) script.log(term * 1_000, "n1", `election ${term}: no leader`);
     script.events.sort((a, b) => a.at - b.at);
     expect(check(script)[0]?.story.quotes).toEqual([
-      "stderr of n1, 3 lines like this while the request waited: election 4: no leader",
+      "stderr of n1, at least 3 lines like this while the request waited: election 4: no leader",
     ]);
   });
 

@@ -17,6 +17,7 @@ export const FINDING_WORDING = {
     `${p.messages.length === 1 ? "Message" : "Messages"} ${joinWithAnd(p.messages.map(String))} may belong to another request that ${p.node} was handling.`,
   "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string =>
     `stderr of ${p.node} at ${formatTime(p.at)}: ${p.line}`,
+  // The trace may lack some of the lines, because a long log is cut.
   "detail-stderr-repeated": (p: { node: string; count: number; line: string }): string =>
-    `stderr of ${p.node}, ${p.count} lines like this while the request waited: ${p.line}`,
+    `stderr of ${p.node}, at least ${p.count} lines like this while the request waited: ${p.line}`,
 } as const;
