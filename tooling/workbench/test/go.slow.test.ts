@@ -8,6 +8,7 @@ import { type LineFact, parseTrace } from "@gossip-glomers/history";
 import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
+import { listReportedRuns, verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { glomers, useTempDirectories } from "./glomers.ts";
 import { FIXTURES, testAndCheck } from "./go-programs.ts";
 import { ANY_NUMBER, ANY_PHRASE, ANY_WORD, toPattern } from "./wording.ts";
@@ -31,6 +32,8 @@ function findLine(file: string, name: string): number {
   const lines = readFileSync(file, "utf8").split("\n");
   return lines.findIndex((line) => line.endsWith(`// at: ${name}`)) + 1;
 }
+
+verifyPrintedReports();
 
 describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   test("is preempted by default, and the stored trace says so", async () => {
@@ -108,6 +111,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
 
   test("shows where a handler returned without a reply", async () => {
     const out = await testFromAbove("no-reply");
+    expect(listReportedRuns()).not.toEqual([]);
     expect(out).toContain('sizes = {"queue":2}');
     expect(out).toContain(NO_REPLY);
     expect(out).toMatch(/generate client → node \d+ none/);

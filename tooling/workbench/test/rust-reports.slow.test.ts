@@ -6,6 +6,7 @@ import type { SourceLocation } from "@gossip-glomers/history";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { readCodeFile } from "../src/store/code-file.ts";
+import { verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "./glomers.ts";
 import { writeFiles } from "./released/user.ts";
 import { isSupported, listSenders, locate } from "./rust-programs.ts";
@@ -21,6 +22,8 @@ const describePackage = (name: string): string =>
 
 const FEW_REQUESTS = ["--concurrency", "1", "--rate", "10", "--time-limit", "1"];
 const CONTENTION = ["--concurrency", "4", "--rate", "300", "--time-limit", "5"];
+
+verifyPrintedReports();
 
 describe.runIf(isSupported)("a report on Rust", () => {
   let folder: TempDirectory;

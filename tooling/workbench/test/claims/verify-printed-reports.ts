@@ -1,0 +1,31 @@
+/** Verifies the reports that other tests produce anyway, since a program in Go or Rust is slow to build and run. */
+import type { RunResult } from "@gossip-glomers/engine";
+import { afterEach, beforeEach, expect, vi } from "vitest";
+import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
+import * as codeStore from "../../src/run/save-code.ts";
+import { verifyReport } from "./verify-report.ts";
+
+/**
+ * Fails each test of the suite whose commands have made a false claim. They must run in this process, and the
+ * tests must not be concurrent.
+ */
+export function verifyPrintedReports(): void {
+  beforeEach(() => {
+    // A command saves the code of each run that it reports, once the run has its lines and its experiments.
+    vi.spyOn(codeStore, "saveCode");
+  });
+  afterEach(() => {
+    const runs = listReportedRuns();
+    vi.mocked(codeStore.saveCode).mockRestore();
+    for (const { run, findings, header } of runs) {
+      const { problems } = verifyReport(run, findings, chooseDecoder(header.workload, run.events));
+      expect([...new Set(problems)]).toEqual([]);
+    }
+  });
+}
+
+/** Returns the runs of the current test that will be verified. A run that could not be set up has no findings. */
+export function listReportedRuns(): readonly RunResult[] {
+  const { calls } = vi.mocked(codeStore.saveCode).mock;
+  return calls.flatMap(([{ outcome }]) => (outcome.kind === "crashed" ? [] : [outcome.judged]));
+}
