@@ -15,6 +15,7 @@ it.each([
   "fn f() { match a { A => §b(), B => c() } }",
   "fn f() { match a { A => { §b() } B => c() } }",
   "fn f() { match a { A(x) if §x > 0 => b(), _ => {} } }",
+  "fn f() { let pair = §(a, b); }",
   "struct A; fn f() { let g: fn(u8) = §h; }",
 ])("takes the place for a statement in %s", (marked) => {
   expect(isStatement(marked)).toBe(true);
@@ -22,6 +23,7 @@ it.each([
 
 it.each([
   ["the entry of a function", "§pub async fn f() { g(); }"],
+  ["the resumption of an async function", "async fn f() §{ g().await; }"],
   ["the end of an async block", "fn f() { spawn(§async move { g(); }); }"],
   ["a parameter", "fn f(\n§message: Message,\n) { g(); }"],
   ["a field of a type", "struct A { §id: String }"],

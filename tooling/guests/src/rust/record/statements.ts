@@ -52,7 +52,10 @@ export function isInStatement(trees: readonly TokenTree[], offset: number): bool
   // No token is there if the offset is that of a closing bracket, or of the indentation before a function.
   if (tree === undefined || isOneOf(tree, ";", ",", "async")) return false;
   if (isInDeclaration(trees, index) || isInPattern(trees, index)) return false;
-  return tree.kind !== "group" || offset === tree.start || isInStatement(tree.trees, offset);
+  if (tree.kind !== "group") return true;
+  // An `async fn` resumes at the opening brace of its body, each time that it is polled.
+  if (offset === tree.start) return !isOneOf(tree, "{");
+  return isInStatement(tree.trees, offset);
 }
 
 /** Whether the tree belongs to a type, or to the signature of a function. */
