@@ -13,6 +13,8 @@ type Failure = Pick<ResultFinding, "kind" | "headline">;
 interface EarlierFailure extends Failure {
   readonly run: string;
   readonly cause: Cause;
+  /** Whether the last repeat has failed too, but a pass in virtual time stands, since a cause of ours may explain that. */
+  readonly isUnsettled?: boolean;
   /** An old file that the repeat did not see, as the user would write it. */
   readonly file?: string | undefined;
   /** Stores the attempt unless that is done, and returns its folder as the user would write it. */
@@ -26,17 +28,20 @@ export function keepReplacedRuns(
   shown: ExecutedRun,
   directory: string,
 ): readonly ResultFinding[] {
-  const replaced = runs.flatMap((run) => run.unexplained);
+  const replaced = runs.flatMap(({ unexplained, unconfirmed }) =>
+    unexplained.map((replacement) => ({ ...replacement, unconfirmed })),
+  );
   if (replaced.length === 0) return [];
   function describeFailure({ run, evidence }: MadeAttempt): Failure {
     const isOwnFinding = evidence.problem !== null && evidence.breach === undefined;
     const finding = isOwnFinding ? describeRun(run, null, directory).findings[0] : undefined;
     return finding ?? describeShortfall(challenge, evidence);
   }
-  const failures = replaced.map(({ failed, cause }) => ({
+  const failures = replaced.map(({ failed, cause, unconfirmed }) => ({
     ...describeFailure(failed),
     run: failed.planned.name,
     cause,
+    isUnsettled: unconfirmed !== null && failed.conditions.clock === "real in brief",
     file: failed.signs.writtenFile && displayPath(failed.signs.writtenFile, directory),
     keep: () => displayPath(failed.save(), directory),
   }));
@@ -66,16 +71,15 @@ export function keepUnrepeated(
   });
   return unrepeated.map((failure) => {
     const { run, cause, keep } = failure;
-    const { circumstance, explanation } = describeCause(failure);
     // A repeat that fails may end before it reaches the earlier failure, so it says nothing about that.
-    const headline =
+    const { headline, doubt } =
       final === null
-        ? `The ${run} run had a failure that did not recur ${circumstance}.`
-        : `An earlier attempt failed too, in the ${run} run.`;
+        ? describeBesidePass(failure)
+        : { headline: `An earlier attempt failed too, in the ${run} run.`, doubt: null };
     const store = keep();
     const sentences = [
       `The failure: ${failure.headline}`,
-      ...(final === null ? [`Either ${explanation}, or a bug shows only at times.`] : []),
+      ...(doubt === null ? [] : [doubt]),
       ...(cause === "overlap" || cause === "old files" ? [DATA_DIR_ADVICE] : []),
       ...(store === null ? [] : [`The run is in ${store}`]),
     ];
@@ -85,6 +89,19 @@ export function keepUnrepeated(
       cause: sentences.join(" "),
     };
   });
+}
+
+function describeBesidePass(failure: EarlierFailure): { readonly headline: string; readonly doubt: string } {
+  const { circumstance, explanation } = describeCause(failure);
+  if (failure.isUnsettled)
+    return {
+      headline: `The ${failure.run} run had a failure that no repeat could rule out.`,
+      doubt: `Either ${explanation}, or the node has a bug.`,
+    };
+  return {
+    headline: `The ${failure.run} run had a failure that did not recur ${circumstance}.`,
+    doubt: `Either ${explanation}, or a bug shows only at times.`,
+  };
 }
 
 function describeCause({ cause, file }: EarlierFailure): {
