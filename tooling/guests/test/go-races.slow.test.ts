@@ -12,6 +12,7 @@ import { createInstrumenter } from "../src/go/instrumenter.ts";
 import { buildGoGuest, type GuestProgram } from "../src/guest-program.ts";
 import { Recorder } from "../src/record/recorder.ts";
 import { loadProgram } from "../src/worker/load-program.ts";
+import { listStalledLines } from "./stalled-lines.ts";
 import { useTempDirectories } from "./temp-directories.ts";
 
 const PROGRAM = join(import.meta.dirname, "fixtures/go-races");
@@ -159,6 +160,17 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     const plain = await run(variant, BUSY);
     expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
     expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] }, 0)).not.toEqual([]);
+  });
+
+  test.each([
+    ["reader-sleeps", ["stood at time.Sleep(backoff())"]],
+    ["reader-ends", ["ended after return"]],
+    ["reader-feeds-sleeper", []],
+    ["waits-after-reply", []],
+  ])("names the line of a reader only if that holds up the messages (%s)", async (variant, expected) => {
+    const recorder = new Recorder();
+    await run(variant, "--node-count 1 --rate 10 --time-limit 4", recorder);
+    expect(listStalledLines(recorder, PROGRAM)).toEqual(expected);
   });
 
   test("is preempted at the same lines for the same seed", async () => {

@@ -117,6 +117,8 @@ export class Tallies {
 /** A time in which the thread that takes a node's messages stood at one line, such as a sleep in an event loop. */
 export interface Stall {
   readonly line: DraftLine;
+  /** Whether the thread has ended, and this was its last line. */
+  readonly hasEnded: boolean;
   readonly from: Nanoseconds;
   /** Infinity while it lasts. */
   to: Nanoseconds;

@@ -57,8 +57,8 @@ export class ProcessLog {
   }
 
   /** Notes that a thread which takes the node's messages stands at a line, until `endStalls`. */
-  beginStall(line: DraftLine): void {
-    const stall = { line, from: this.run.now(), to: Number.POSITIVE_INFINITY };
+  beginStall(line: DraftLine, hasEnded = false): void {
+    const stall = { line, hasEnded, from: this.run.now(), to: Number.POSITIVE_INFINITY };
     this.#stalls.push(stall);
     this.run.stalls.push(stall);
   }
@@ -66,6 +66,14 @@ export class ProcessLog {
   endStalls(): void {
     for (const stall of this.#stalls) stall.to = this.run.now();
     this.#stalls = [];
+  }
+
+  /**
+   * Whether a reader has also run this line for `init`, and so only passes messages on there. If it waits at such a line,
+   * as at a full channel, it is the receiver that has stalled.
+   */
+  isDispatch({ statement }: DraftLine): boolean {
+    return this.#drafts.find(({ type }) => type === "init")?.counts.has(statement) === true;
   }
 
   findHandlerOfRequest(reply: SendEvent): Draft | undefined {

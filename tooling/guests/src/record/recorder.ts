@@ -42,6 +42,7 @@ export class Recorder {
   };
   /** The latest process of each node. */
   readonly #processes = new Map<string, ProcessObserver>();
+  readonly #logs = new Map<string, ProcessLog>();
   /** The clock's time at the trace's time 0, which lasts until the nodes are set up. */
   #origin: Nanoseconds = 0;
 
@@ -60,7 +61,11 @@ export class Recorder {
     createObserver: (log: ProcessLog) => Observer,
   ): Observer {
     this.#records.now = () => system.now();
-    const observer = createObserver(new ProcessLog(system.node, this.#records));
+    // A stall does not outlast a restart.
+    this.#logs.get(system.node)?.endStalls();
+    const log = new ProcessLog(system.node, this.#records);
+    this.#logs.set(system.node, log);
+    const observer = createObserver(log);
     this.#processes.set(system.node, observer);
     return observer;
   }
@@ -115,8 +120,9 @@ export class Recorder {
     const onClock = { node, from: from + this.#origin, to: to + this.#origin };
     const stall = findLongStall(this.#records.stalls, onClock);
     if (stall === undefined) return [];
-    stall.line.facts.push({ kind: "stalled", duration: stall.duration });
-    return [stall.line.draft];
+    const { line, duration, hasEnded } = stall;
+    line.facts.push({ kind: "stalled", duration, ...(hasEnded && { hasEnded }) });
+    return [line.draft];
   }
 
   /** Links a send, and the statements on the way to it, to lines of other executions. Returns those. */

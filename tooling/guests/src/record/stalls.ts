@@ -1,6 +1,6 @@
 /** Finds the line at which a node stood while a request waited. */
 import { groupBy, type Nanoseconds } from "@gossip-glomers/history";
-import type { DraftLine, Stall } from "./drafts.ts";
+import type { Stall } from "./drafts.ts";
 
 /** The time for which a client waited for a node. */
 export interface Wait {
@@ -16,14 +16,14 @@ export interface Wait {
 export function findLongStall(
   stalls: readonly Stall[],
   { node, from, to }: Wait,
-): { readonly line: DraftLine; readonly duration: Nanoseconds } | undefined {
+): (Stall & { readonly duration: Nanoseconds }) | undefined {
   const measureOverlap = (stall: Stall): Nanoseconds => Math.min(stall.to, to) - Math.max(stall.from, from);
   const overlapping = stalls.filter((stall) => stall.line.draft.node === node && measureOverlap(stall) > 0);
   for (const group of groupBy(overlapping, ({ line }) => line.statement).values()) {
     const duration = group.reduce((sum, stall) => sum + measureOverlap(stall), 0);
     // A long loop keeps only some of its passes.
     const last = group.findLast(({ line }) => line.draft.lines.includes(line));
-    if (last !== undefined && duration > (to - from) / 2) return { line: last.line, duration };
+    if (last !== undefined && duration > (to - from) / 2) return { ...last, duration };
   }
   return undefined;
 }

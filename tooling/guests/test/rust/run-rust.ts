@@ -8,6 +8,7 @@ import { parseTestArguments, type RunOutcome, runAndJudge } from "@gossip-glomer
 import { onTestFinished } from "vitest";
 import { readSource } from "../../src/files.ts";
 import { asGuests } from "../../src/host/environment.ts";
+import type { Recorder } from "../../src/record/recorder.ts";
 import { hasHooks } from "../../src/rust/build/examine-executable.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { loadRust } from "../../src/rust/run/rust-guest.ts";
@@ -23,7 +24,7 @@ export const canTestRust: boolean =
   process.platform === "linux" && process.arch === "x64" && canTest("cargo");
 
 /** @param flags - those of `glomers test`, after the ones for one node of unique-ids and one second */
-export type Run = (flags?: string, seed?: number) => Promise<RunOutcome>;
+export type Run = (flags?: string, seed?: number, recorder?: Recorder) => Promise<RunOutcome>;
 
 async function execute(command: string, args: readonly string[], cwd: string): Promise<void> {
   await promisify(execFile)(command, args, { cwd });
@@ -87,10 +88,10 @@ function describeFixture(executable: string, root: string, shim: string): RustPr
 export function load(program: RustProgram, ...args: string[]): Run {
   const loaded = loadRust({ ...program, args });
   onTestFinished(loaded.close);
-  return (flags = "", seed = 1) => {
+  return (flags = "", seed = 1, recorder) => {
     const words = `${TEST} ${flags}`.trim().split(" ");
     const options = parseTestArguments([...words, "--module", program.root]);
-    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, true));
-    return runAndJudge({ options, seed, again: "", environment });
+    const environment = asGuests(loaded.prepareRun(options.preemptMs ?? 0, true, recorder));
+    return runAndJudge({ options, seed, again: "", environment, ...(recorder && { trace: recorder }) });
   };
 }

@@ -5,8 +5,10 @@ import { join } from "node:path";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { traceLine } from "@gossip-glomers/history";
 import { beforeAll, describe, expect, test } from "vitest";
+import { Recorder } from "../../src/record/recorder.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
 import { describeEnd, readReports } from "../python/run-python.ts";
+import { listStalledLines } from "../stalled-lines.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 import { buildCrates, canTestRust, compileFixture, compileShim, load, type Run } from "./run-rust.ts";
 
@@ -62,6 +64,17 @@ describe.runIf(canTestRust)("a Rust program", () => {
     const shim = await compileShim(createDirectory().path);
     threads = await compileFixture("threads", createDirectory().path, shim);
   }, BUILD_TIMEOUT_MS);
+
+  test.each([
+    ["reader-sleeps", ["stood at thread::sleep(HOUR);"]],
+    ["main-loop-sleeps", ["stood at thread::sleep(2 * HOUR);"]],
+    ["worker-sleeps", []],
+  ])("names the line of a thread only if that holds up the messages (%s)", async (variant, expected) => {
+    const flags = "--rate 10 --time-limit 4 --preempt 0";
+    const recorder = new Recorder();
+    await load(threads, "stall", variant)(flags, 1, recorder);
+    expect(listStalledLines(recorder, threads.root)).toEqual(expected);
+  });
 
   describe("with std's threads", () => {
     test("sees an ordinary machine, whose time is virtual", async () => {

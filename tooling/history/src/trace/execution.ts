@@ -107,8 +107,11 @@ export type LineFact =
   | { readonly kind: "not-decoded"; readonly name: string }
   /** An unexported field had a value when its struct was encoded. */
   | { readonly kind: "not-encoded"; readonly name: string }
-  /** The thread that takes the node's messages stood at the line for this long, while the story's request waited. */
-  | { readonly kind: "stalled"; readonly duration: Nanoseconds }
+  /**
+   * The loop that takes the node's messages stood at the line for this long, while the story's request waited. With
+   * `hasEnded`, its thread had ended after the line.
+   */
+  | { readonly kind: "stalled"; readonly duration: Nanoseconds; readonly hasEnded?: boolean }
   | { readonly kind: "late-reply" }
   | { readonly kind: "no-reply" }
   /** Like `no-reply`, for a handler that a callback might still have continued. */

@@ -18,7 +18,7 @@ test.each<[LineFact, string]>([
   [{ kind: "not-encoded", name: "serial" }, "JSON left out the field serial, which is not exported."],
   [
     { kind: "stalled", duration: 5e9 },
-    "While the request waited, the thread that takes the node's messages stood here for 5.0 s.",
+    "While the request waited, the loop that takes the node's messages stood here for 5.0 s.",
   ],
   [{ kind: "late-reply" }, "The reply is late: the client has given up."],
   [{ kind: "no-reply" }, "The handler ends here, and the request is never answered."],

@@ -79,7 +79,8 @@ export function describeFact(fact: LineFact): string {
     case "not-encoded":
       return `JSON left out the field ${fact.name}, which is not exported.`;
     case "stalled":
-      return `While the request waited, the thread that takes the node's messages stood here for ${formatSeconds(fact.duration)}.`;
+      if (fact.hasEnded) return "The thread that read the node's messages ran this line, and then ended.";
+      return `While the request waited, the loop that takes the node's messages stood here for ${formatSeconds(fact.duration)}.`;
     case "late-reply":
       return "The reply is late: the client has given up.";
     case "no-reply":

@@ -132,11 +132,14 @@ function selectStall(executions: readonly Execution[], focus: Focus): Excerpt[] 
   const stalled = executions.find(({ lines }) => lines.some(isStalled));
   const anchor = stalled?.lines.find(isStalled);
   if (stalled === undefined || anchor === undefined) return [];
-  const statements = listStatements(stalled);
-  const lines = statements.slice(0, statements.indexOf(anchor) + 1);
-  const inThread = lines.filter(({ thread }) => thread === anchor.thread);
-  const excerpts = [...foldLoops(stalled, inThread, focus, anchor)];
   const handler = executions.find(({ message }) => message === focus.subject.waiting?.request.id);
+  const statements = listStatements(stalled);
+  const end = statements.indexOf(anchor);
+  // The thread may be waiting for the request's own handler, as at `await handle(request)`.
+  const lines = statements.filter(({ thread }, index) =>
+    thread === anchor.thread ? index <= end : stalled === handler,
+  );
+  const excerpts = [...foldLoops(stalled, lines, focus, anchor)];
   if (handler === undefined || handler === stalled) return excerpts;
   const context = foldLoops(handler, listStatements(handler), focus);
   return [...excerpts, ...context.map((excerpt) => ({ ...excerpt, remoteness: 1 }))].sort(compareByAnchor);

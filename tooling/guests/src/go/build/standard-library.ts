@@ -54,7 +54,7 @@ function listPatches(minorVersion: number): Patch[] {
       file: "syscall/fs_js.go",
       declaration: "func Write(fd int, b []byte)",
       statement:
-        `if fd == Stdout { js.BeforeStdout(); return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
+        `if fd == Stdout { js.BeforeStream(); return js.CallHost(${HOST_CALLS.writeStdout}, b), nil }; ` +
         `if fd == Stderr { return js.CallHost(${HOST_CALLS.writeStderr}, b), nil }`,
     },
     {
@@ -148,7 +148,8 @@ func CallHost(call int, buffer []byte) int {
 	return callHost(call, buffer)
 }
 
-var BeforeStdout = func() {}
+// BeforeStream precedes each read of stdin and each write to stdout.
+var BeforeStream = func() {}
 
 var inputArrived = make(chan struct{}, 1)
 
@@ -156,6 +157,7 @@ var inputArrived = make(chan struct{}, 1)
 func ReadStdin(buffer []byte) int {
 	*runtime.GlomersTimerMark() = 0
 	for len(buffer) > 0 {
+		BeforeStream()
 		if count := callHost(${HOST_CALLS.readStdin}, buffer); count > 0 {
 			return count
 		}

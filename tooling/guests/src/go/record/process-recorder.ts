@@ -28,6 +28,7 @@ import {
 import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
 import type { GoProcess } from "../run/go-guest.ts";
+import { findAuthorFrame } from "../run/source-lines.ts";
 
 /** The name under which a line shows an error that it does not assign. */
 const DROPPED_ERROR = "ignored error";
@@ -37,6 +38,15 @@ interface Goroutine {
   readonly owner: Draft | null;
   /** The execution for which it ran last. */
   draft: Draft;
+}
+
+/** A goroutine that has read stdin or written to stdout. */
+interface StreamUser {
+  readonly id: number;
+  /** The address from which its stack can be walked while it waits. */
+  readonly context: number;
+  /** Set when a reader ends. Its last line is null if it has run none of the author's. */
+  lastLine?: DraftLine | null;
 }
 
 /** The executions of one turn, by their causes. */
@@ -57,6 +67,8 @@ export class ProcessRecorder implements ProcessObserver {
   #preemptedTurn: Turn = {};
   /** The goroutine of the latest record. */
   #current = MAIN_GOROUTINE;
+  #streamUser: StreamUser | undefined;
+  #reader: StreamUser | undefined;
 
   constructor(process: GoProcess, log: ProcessLog) {
     this.#process = process;
@@ -69,6 +81,21 @@ export class ProcessRecorder implements ProcessObserver {
 
   beginTurn(): void {
     this.#turn = {};
+    this.#log.endStalls();
+  }
+
+  /** Called at the end of a turn, if the goroutine that has read stdin is not waiting for more. */
+  noteStall(): void {
+    const reader = this.#reader;
+    if (reader === undefined || reader.lastLine === null) return;
+    if (reader.lastLine !== undefined) {
+      this.#log.beginStall(reader.lastLine, true);
+      return;
+    }
+    // Its latest statement would not do: in `time.Sleep(backoff())`, that is one of `backoff`.
+    const frame = findAuthorFrame(this.#process.listParkedFrames(reader.context));
+    const line = frame && this.#findLine(frame.location, reader.id);
+    if (line !== undefined && !this.#log.isDispatch(line)) this.#log.beginStall(line);
   }
 
   noteInput(message: number): void {
@@ -77,6 +104,7 @@ export class ProcessRecorder implements ProcessObserver {
 
   /** Called whenever the program reads stdin, even if that is empty. */
   noteRead(): void {
+    this.#reader = this.#streamUser;
     this.#goroutines.get(MAIN_GOROUTINE)?.draft.running.delete(MAIN_GOROUTINE);
     const [id, ...others] = this.#unread;
     if (id === undefined) return;
@@ -95,6 +123,7 @@ export class ProcessRecorder implements ProcessObserver {
 
   /** Called within the write that completes the message, so its sender is on the stack. */
   noteSend(message: SendEvent): void {
+    this.#current = this.#streamUser?.id ?? this.#current;
     const { source } = message;
     for (const frame of this.#process.listOwnFrames()) {
       if (frame.location.file === source?.file && frame.location.line === source.line) break;
@@ -112,10 +141,13 @@ export class ProcessRecorder implements ProcessObserver {
 
   addRecord(record: string): void {
     const [kind, goroutine, ...fields] = record.split("\t");
+    if (kind === "stream") {
+      this.#streamUser = { id: Number(goroutine), context: Number(fields[0]) };
+      return;
+    }
     this.#current = Number(goroutine);
-    // This record only names the goroutine for `noteSend`.
-    if (kind === "write") return;
     if (kind === "exit") {
+      if (this.#reader?.id === this.#current) this.#reader.lastLine = this.#findLine() ?? null;
       this.latestDraft?.running.delete(this.#current);
       this.#goroutines.delete(this.#current);
     } else if (kind === "unexported") {
@@ -185,10 +217,11 @@ export class ProcessRecorder implements ProcessObserver {
     return this.#turn.timer;
   }
 
-  /** Returns the current goroutine's latest statement, or its latest one at a location. */
-  #findLine(location?: SourceLocation): DraftLine | undefined {
-    return this.latestDraft?.lines.findLast(
-      (line) => line.thread === this.#current && (location === undefined || covers(line.statement, location)),
+  /** Returns a goroutine's latest statement, or its latest one at a location. */
+  #findLine(location?: SourceLocation, goroutine = this.#current): DraftLine | undefined {
+    const lines = this.#goroutines.get(goroutine)?.draft.lines;
+    return lines?.findLast(
+      (line) => line.thread === goroutine && (location === undefined || covers(line.statement, location)),
     );
   }
 }

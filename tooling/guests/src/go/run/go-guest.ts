@@ -64,6 +64,8 @@ export interface Instrumentation {
   /** Called when a message is put on stdin, and whenever the program reads there. */
   afterInput?(message: number): void;
   beforeRead?(): void;
+  /** Called when all goroutines wait, and none of them for input. */
+  whenNotReading?(): void;
   /** See `Guest.inspect`. */
   inspect?(): void;
 }
@@ -76,6 +78,8 @@ export interface GoProcess {
   invokeCallback(id: number): void;
   /** Returns the author's frames in the goroutine that is calling the host, innermost first. */
   listOwnFrames(): OwnFrame[];
+  /** Returns those in a goroutine that waits. See `SymbolTable.walkParkedStack`. */
+  listParkedFrames(context: number): OwnFrame[];
   /** Turns a path within the program's folder into one from the user's directory. */
   toUserPath(programPath: string): string;
 }
@@ -187,13 +191,21 @@ class GoGuest implements Guest, GoProcess {
     return this.#shared.sourceLines.listOwnFrames(this.#walkStack());
   }
 
+  listParkedFrames(context: number): OwnFrame[] {
+    return this.#shared.sourceLines.listOwnFrames(this.#getSymbols().walkParkedStack(this.#memory, context));
+  }
+
   toUserPath(programPath: string): string {
     return this.#shared.program.sources.get(programPath)?.file ?? programPath;
   }
 
   #walkStack(): StackFrame[] {
+    return this.#getSymbols().walkStack(this.#memory, this.#exports.getsp());
+  }
+
+  #getSymbols(): SymbolTable {
     this.#shared.symbols ??= new SymbolTable(this.#memory);
-    return this.#shared.symbols.walkStack(this.#memory, this.#exports.getsp());
+    return this.#shared.symbols;
   }
 
   /** Enters the program, and then delivers callbacks until it can only wait for input or time. */
@@ -208,6 +220,7 @@ class GoGuest implements Guest, GoProcess {
       }
       const isDeadlocked = !this.#hasExited && !this.#isWaitingForInput && this.#timers.size === 0;
       if (isDeadlocked) this.#deliverCallback({ id: DEADLOCK_CALLBACK_ID, args: [] });
+      if (!this.#hasExited && !this.#isWaitingForInput) this.#instrumentation?.whenNotReading?.();
     } catch (error) {
       // The engine throws a RangeError when its own stack, which is far smaller than Go's, is full.
       if (error instanceof RangeError) this.system.abortRun(`overflowed the stack${this.#describeCaller()}.`);

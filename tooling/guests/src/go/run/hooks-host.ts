@@ -91,6 +91,10 @@ class HooksHost implements Instrumentation {
     this.#recorder?.noteRead();
   }
 
+  whenNotReading(): void {
+    this.#recorder?.noteStall();
+  }
+
   handleCall(call: number, buffer: Uint8Array): number {
     const { system } = this.#process;
     switch (call) {

@@ -83,6 +83,17 @@ export class SymbolTable {
     return frames;
   }
 
+  /**
+   * Like `walkStack`, for a goroutine that waits.
+   *
+   * @param context - the address of its saved stack pointer, which its program counter follows
+   */
+  walkParkedStack(memory: GoMemory, context: number): StackFrame[] {
+    const frame = this.findFrame(memory, memory.readInt64(context + WORD_BYTES));
+    if (frame === null) return [];
+    return [frame, ...this.walkStack(memory, memory.readUint32(context) + frame.sizeBytes)];
+  }
+
   /** Describes the call that returns to `returnAddress`. */
   findFrame(memory: GoMemory, returnAddress: number): StackFrame | null {
     let frame = this.#frames.get(returnAddress);

@@ -18,6 +18,7 @@ import {
 import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
 import { captureCallSites } from "../run/source-locator.ts";
+import { ReadingLoop } from "./reading-loop.ts";
 import { peek, printValue } from "./values.ts";
 
 export const HOOKS_GLOBAL = "$glomers";
@@ -71,11 +72,15 @@ class Call {
 
   suspend(awaited: unknown): unknown {
     this.#isSuspended = true;
+    this.#getProcess()?.noteAwait(this.#thread, this.#openLine);
     return awaited;
   }
 
   resume(result: unknown): unknown {
-    if (this.#isSuspended) this.#getProcess()?.continueAfter(this.#line);
+    if (this.#isSuspended) {
+      this.#getProcess()?.noteAwait(this.#thread, undefined);
+      this.#getProcess()?.continueAfter(this.#line);
+    }
     this.#isSuspended = false;
     return result;
   }
@@ -121,6 +126,7 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #callers = new Set<Draft>();
   readonly #sendingStatements = new Set<Statement>();
   readonly #unread = new Set<unknown>();
+  readonly #reader: ReadingLoop;
   #current: Draft | undefined;
   /** The execution that has passed another's message to a function, as in `reply(queued, body)`. */
   #delegator: Draft | undefined;
@@ -130,6 +136,7 @@ export class ScriptRecorder implements ProcessObserver {
 
   constructor(log: ProcessLog) {
     this.#log = log;
+    this.#reader = new ReadingLoop(log);
   }
 
   get latestDraft(): Draft | undefined {
@@ -145,6 +152,12 @@ export class ScriptRecorder implements ProcessObserver {
 
   noteInput(message: number): void {
     this.#unread.add(message);
+    this.#reader.noteInput(message);
+  }
+
+  /** @param line - that of the `await` at which the call is suspended, or undefined once it goes on */
+  noteAwait(thread: number, line: DraftLine | undefined): void {
+    this.#reader.noteAwait(thread, line);
   }
 
   /** Called with any value that may be a message from stdin. */
@@ -157,6 +170,7 @@ export class ScriptRecorder implements ProcessObserver {
       for (const statement of this.#current?.counts.keys() ?? []) this.#log.run.plumbing.add(statement);
     }
     this.#current = this.#log.receive(Number(id));
+    this.#reader.noteDecoded(Number(id), this.#thread, this.#current);
     this.#delegator = undefined;
     // A callback may yet continue it, so nobody knows that it has ended.
     this.#current.running.add(FIRST_THREAD);

@@ -70,6 +70,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
   beginTurn(input: Chunk): PlannedPause | null {
     this.#threads.beginTurn(this.#system.now(), input);
     this.#recorder?.attribution.beginTurn(input.messages);
+    if (input.messages.length > 0) this.#recorder?.stalls.noteInput();
     return this.#pauses.plan(SITE_COUNT);
   }
 
@@ -99,17 +100,23 @@ export class RustInstrumentation implements ProcessInstrumentation {
       case "ran":
         this.#running = readNumber(effect, 1);
         if (this.#waiters === null) this.#threads.noteRun(this.#running);
+        this.#recorder?.stalls.noteRun(this.#running);
         break;
       case "read":
         this.#threads.noteRead();
         this.#recorder?.attribution.noteRead(this.#running);
+        this.#recorder?.stalls.noteRead(this.#running);
         break;
       case "blocks":
         for (const offset of readOffsets(effect, 1))
           this.#recorder?.addBlock(this.#running, this.#frames.resolve([offset]));
         break;
       case "stops":
-        this.#recorder?.addCall(this.#running, this.#readStack(effect, 1));
+        this.#recorder?.addStop(
+          this.#running,
+          this.#readStack(effect, 1),
+          this.#threads.isMainLoop(this.#running),
+        );
         break;
       case "started":
         this.#recorder?.attribution.noteStart(this.#running, readNumber(effect, 1));

@@ -12,6 +12,7 @@ import type { ProcessLog } from "../../record/process-log.ts";
 import type { ProcessObserver } from "../../record/recorder.ts";
 import { Attribution } from "./attribution.ts";
 import { findCall, type Stack } from "./frames.ts";
+import { Stalls } from "./stalls.ts";
 import type { StatementTable } from "./statements.ts";
 
 /** The lines of Go's main goroutine may count as plumbing, so no thread gets its number. */
@@ -31,6 +32,7 @@ interface Thread {
 export class ProcessRecorder implements ProcessObserver {
   latestDraft: Draft | undefined;
   readonly attribution: Attribution;
+  readonly stalls: Stalls;
   readonly #log: ProcessLog;
   readonly #table: StatementTable;
   readonly #threads = new Map<number, Thread>();
@@ -40,6 +42,7 @@ export class ProcessRecorder implements ProcessObserver {
 
   constructor(log: ProcessLog, table: StatementTable) {
     this.attribution = new Attribution(log);
+    this.stalls = new Stalls(log);
     this.#log = log;
     this.#table = table;
   }
@@ -73,6 +76,19 @@ export class ProcessRecorder implements ProcessObserver {
     if (draft !== null) this.#addLine(draft, statement, id);
   }
 
+  /** @param isMainLoop - whether the thread has run for most of the input */
+  addStop(id: number, stack: Stack, isMainLoop: boolean): void {
+    this.addCall(id, stack);
+    const call = findCall(stack);
+    if (call === undefined || !this.stalls.mayHoldUpMessages(id, call, isMainLoop)) return;
+    const line = this.attribution
+      .find(id)
+      ?.lines.findLast(
+        ({ thread, statement }) => thread === FIRST_THREAD + id && covers(statement, call.source),
+      );
+    if (line !== undefined) this.stalls.noteStop(id, line);
+  }
+
   noteWrite(thread: number): void {
     // A thread without lines only writes for others, as that of tokio's stdout does.
     const isWriter = this.#threads.get(thread)?.hasLines !== true;
@@ -84,6 +100,7 @@ export class ProcessRecorder implements ProcessObserver {
     if (this.#write === undefined) return;
     const { draft, thread } = this.#write;
     this.attribution.noteSend(draft);
+    this.stalls.noteSend(thread, message);
     const line = draft && this.#findSender(draft, thread, message);
     if (line) this.#log.noteSend(line, message);
   }

@@ -109,6 +109,10 @@ export class Threads {
     return { message: this.#running.message, overtakenBy };
   }
 
+  isMainLoop(id: number): boolean {
+    return isMainLoop(this.#threads.get(id) ?? createThread());
+  }
+
   summarize(id: number): ThreadSummary {
     const thread = this.#threads.get(id) ?? createThread();
     const { message, ranAt, isHandler, hasSent, servedUpTo } = thread;

@@ -31,8 +31,9 @@ type (
 const maxDecodedBytes = 8 * 1024
 
 func startRecording() {
-	js.BeforeStdout = func() {
-		beginRecord("write")
+	js.BeforeStream = func() {
+		beginRecord("stream")
+		addNumber(int(runtime.GlomersCurrentGoroutine().ContextAddress()))
 		endRecord()
 	}
 	runtime.GlomersBeforeExit = func() {

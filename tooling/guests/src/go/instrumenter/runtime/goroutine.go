@@ -39,6 +39,12 @@ func (r GlomersGoroutine) Callers(pcs []uintptr) int {
 	return gcallers((*g)(r.Descriptor), 0, pcs)
 }
 
+// ContextAddress returns the address at which the goroutine saves its stack pointer, and then its program counter,
+// when it waits. The host walks its stack from there.
+func (r GlomersGoroutine) ContextAddress() uintptr {
+	return uintptr(unsafe.Pointer(&(*g)(r.Descriptor).sched))
+}
+
 // The thread's state, which includes its random number generators, whatever their fields are called.
 type glomersThreadState [unsafe.Sizeof(m{})]byte
 

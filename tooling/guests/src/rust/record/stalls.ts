@@ -1,0 +1,68 @@
+/**
+ * Notes where a thread stands while it holds up the node's messages. Two threads can do that:
+ *
+ * - The *reader* of stdin, while input is unread. Otherwise it may only be waiting for more.
+ * - A *main loop* that a reader feeds, while it sleeps. In any other wait, it may be idle. It must be the only thread
+ *   that has answered requests, because a worker that gossips each value also runs for most of the input.
+ *
+ * A reader that has ended gets no line. Its last one may share a basic block with another, and so go unrecorded.
+ */
+import type { SendEvent } from "@gossip-glomers/history";
+import type { DraftLine } from "../../record/drafts.ts";
+import type { ProcessLog } from "../../record/process-log.ts";
+import type { Call } from "./frames.ts";
+
+const SLEEP = /\bthread::(\w+::)?sleep\b/;
+
+export class Stalls {
+  readonly #log: ProcessLog;
+  readonly #stops = new Map<number, DraftLine>();
+  /** The threads that have answered a request after the setup. */
+  readonly #repliers = new Set<number>();
+  #reader: number | undefined;
+  #hasUnreadInput = false;
+
+  constructor(log: ProcessLog) {
+    this.#log = log;
+  }
+
+  noteInput(): void {
+    this.#hasUnreadInput = true;
+    this.#update();
+  }
+
+  noteRead(thread: number): void {
+    if (this.#reader !== undefined) this.#stops.delete(this.#reader);
+    this.#reader = thread;
+    this.#hasUnreadInput = false;
+    this.#update();
+  }
+
+  noteRun(thread: number): void {
+    if (this.#stops.delete(thread)) this.#update();
+  }
+
+  noteSend(thread: number, message: SendEvent): void {
+    if (this.#log.findHandlerOfRequest(message)?.isSetup === false) this.#repliers.add(thread);
+  }
+
+  /** @param isMainLoop - whether the thread has run for most of the input */
+  mayHoldUpMessages(thread: number, { callees }: Call, isMainLoop: boolean): boolean {
+    if (thread === this.#reader) return true;
+    const isOnlyReplier = this.#repliers.size === 1 && this.#repliers.has(thread);
+    return isMainLoop && isOnlyReplier && callees.some((callee) => SLEEP.test(callee));
+  }
+
+  noteStop(thread: number, line: DraftLine): void {
+    if (thread === this.#reader && this.#log.isDispatch(line)) return;
+    this.#stops.set(thread, line);
+    this.#update();
+  }
+
+  #update(): void {
+    this.#log.endStalls();
+    for (const [thread, line] of this.#stops) {
+      if (thread !== this.#reader || this.#hasUnreadInput) this.#log.beginStall(line);
+    }
+  }
+}
