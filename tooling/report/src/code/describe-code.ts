@@ -1,5 +1,6 @@
 /** Words the executions of a run, for the terminal and the page. */
 import {
+  bodyField,
   type ExecutedLine,
   type Execution,
   isExactRecord,
@@ -21,15 +22,25 @@ export function quoteSource(code: RunCode, { file, line }: SourceLocation): stri
   return listSourceLines(code, file)[line - 1]?.trim() ?? "";
 }
 
+/** Whether a line uses a `msg_id` for something other than a reply, such as a key or a timestamp. */
+export function usesMessageId(code: RunCode, line: SourceLocation): boolean {
+  const source = quoteSource(code, line);
+  return /\bmsg_?id\b/i.test(source) && !/reply/i.test(source);
+}
+
 /** `n0 handles message 14 from c3: read {"key":0}` */
 export function describeExecution(
   { node, message, at }: Pick<Execution, "node" | "message" | "at">,
   run: Run | null,
+  { showsMessageId = false }: { readonly showsMessageId?: boolean } = {},
 ): string {
   if (message === null) return `${node} runs at ${formatSeconds(at)}`;
   const handled = run?.messages.get(message);
   const title = `${node} handles message ${message}`;
-  return handled === undefined ? title : `${title} from ${handled.src}: ${summarizeBody(handled)}`;
+  if (handled === undefined) return title;
+  const msgId = showsMessageId ? bodyField(handled, "msg_id") : undefined;
+  const idNote = msgId === undefined ? "" : ` with msg_id ${printExactJson(msgId)}`;
+  return `${title} from ${handled.src}${idNote}: ${summarizeBody(handled)}`;
 }
 
 /** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */

@@ -60,6 +60,17 @@ it("lists a loop in the pass of the guilty step, and marks the gaps around it", 
   ]);
 });
 
+it.each([
+  ["pending[body.msg_id] = value", "n0 handles message 1 from c1 with msg_id 7: add"],
+  ["send({ in_reply_to: body.msg_id })", "n0 handles message 1 from c1: add"],
+])("names the msg_id of a request only if its handler has a use for it: %s", (text, title) => {
+  const body = { type: "add", msg_id: 7 };
+  const run = runOfEvents([{ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body }]);
+  const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, [createLine(1)])] };
+  const failure = { steps: [createStep({ message: 1, isGuilty: true })], subject: {} };
+  expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toContain(title);
+});
+
 it("lists the pass that has a message of the story, if the wrong reply follows the loop", () => {
   const steps = [createStep({ message: 10 }), createStep({ role: "answer", message: 20, isWrong: true })];
   expect(list(steps, [summing])).toEqual([

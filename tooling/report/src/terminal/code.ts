@@ -7,6 +7,7 @@ import {
   listMessageNotes,
   listValueNotes,
   quoteSource,
+  usesMessageId,
 } from "../code/describe-code.ts";
 import { hasFact, isStore, listStatements } from "../code/lines.ts";
 import { rankCuts } from "../code/rank-lines.ts";
@@ -120,7 +121,9 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
   for (const { execution, lines, ambiguousLines, concurrentLines } of excerpts) {
     const listed = lines.filter((line) => shown.has(line));
     if (listed.length === 0) continue;
-    const title = truncate(clean(describeExecution(execution, run)), columns - INDENT.length);
+    const showsMessageId = listed.some((line) => usesMessageId(code, line));
+    const description = describeExecution(execution, run, { showsMessageId });
+    const title = truncate(clean(description), columns - INDENT.length);
     const titleIndex = rows.length;
     const hasRoomForLegend = (INDENT + title + SKIP_LEGEND).length <= columns;
     rows.push(INDENT + palette.bold(title));
