@@ -175,6 +175,22 @@ function explainMissingAtN2(between: (run: RunBuilder) => void): Finding["story"
   return diagnoseEvents(run.events)[0]?.story;
 }
 
+test.each([
+  { fields: { message: 1 }, marked: "n1 acknowledges it" },
+  { fields: { messages: [1] }, marked: 'n1 sends n0 "gossip": messages [1]' },
+])(
+  "in a short run, a message with $fields is marked only if it had room for the value",
+  ({ fields, marked }) => {
+    const run = new RunBuilder();
+    for (const value of [1, 2]) run.reply(run.callBroadcast("n1", value), { type: "broadcast_ok" });
+    run.wait(100).send("n1", "n0", { type: "gossip", ...fields });
+    readSet(run.wait(9000), "n0", [1]);
+    readSet(run, "n1", [1, 2]);
+    const steps = diagnoseEvents(run.events)[0]?.story.steps;
+    expect(steps?.find(({ isGuilty }) => isGuilty)?.sentence).toBe(marked);
+  },
+);
+
 test("does not single out an origin that passed the value on", () => {
   expect(explainMissingAtN2(() => {})?.because).toBe(
     "Several nodes were told of 5, but none had told n2 of it.",

@@ -16,6 +16,7 @@ import {
 } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
 import { describeFrame } from "../../crashes/crash.ts";
+import type { ValueFlow } from "../../evidence/value-flow.ts";
 import { type Cause, joinCauses } from "../../finding/cause.ts";
 import { findLoggedError } from "../../logs/stack-trace.ts";
 import { firstWords } from "../../wording/excerpts.ts";
@@ -35,19 +36,28 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const omission = findOmission(missing);
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
   const silence = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
-  if (omission === undefined || !flow.isForOneValue(omission))
+  if (omission === undefined || !mayBeForOtherValue(flow, omission))
     return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
 
   // A message for another value has done nothing wrong. The handler that was given this one is to blame.
   const { src: node, dest: to } = omission;
   const arrival = arrivals.get(node);
+  const facts = flow.isForOneValue(omission) ? [phrase("other-value-sent", { node, to })] : [];
   return {
-    ...joinCauses(silence, { facts: [phrase("other-value-sent", { node, to })] }),
+    ...joinCauses(silence, { facts }),
     node,
     messages: [omission],
     rootCause: arrival ?? request,
     endsInSilence: arrival !== undefined,
   };
+}
+
+/** A short run does not prove which fields carry values. But a body without a collection has no room for a second. */
+function mayBeForOtherValue(flow: ValueFlow, message: SendEvent): boolean {
+  if (flow.hasCarrierType(message)) return flow.isForOneValue(message);
+  const fields = isExactRecord(message.body) ? Object.values(message.body) : [];
+  const hasCollection = fields.some((field) => isExactList(field) || isExactRecord(field));
+  return !hasCollection && flow.possiblyIn(message).length === 1;
 }
 
 /** Finds the first message to a lacking node from one that had the value. A type that carries values is best. */
