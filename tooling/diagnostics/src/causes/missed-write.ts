@@ -4,16 +4,15 @@
  */
 import { type Datum, Journal, type Operation, type Run } from "@gossip-glomers/history";
 import { mayCarry } from "../evidence/carriers.ts";
-import { listHandlerCalls, listHandlerReads, listRoundTripPeers } from "../evidence/handler-activity.ts";
+import { listHandlerCalls, listRoundTripPeers } from "../evidence/handler-activity.ts";
 import { findHandling, type Handling } from "../evidence/handling.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
-import { mayConcernKey } from "../evidence/service-keys.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { Cause, CauseWithFaults } from "../finding/cause.ts";
 import { explainIsolatedNodes } from "./isolated-nodes.ts";
 import { explainLoss, locateLoss } from "./lost-write.ts";
 import { explainRestart } from "./restart.ts";
-import { explainReadWithoutServiceCall, explainStaleServiceRead } from "./service-reads.ts";
+import { explainReadWithoutServiceCall, explainStaleInput } from "./service-reads.ts";
 
 export interface MissedWrite {
   /** The completions of the two operations. */
@@ -51,20 +50,6 @@ function mayBeInService(run: Run, value: Datum, writing: Handling): boolean {
 export function explainReadOfService(run: Run, read: Operation, key: string): Cause | undefined {
   if (findHandling(run, read) === null) return undefined;
   return explainStaleInput(run, read, key) ?? explainReadWithoutServiceCall(run, read);
-}
-
-/** Says that a service gave the handler of a wrong reply an old value. */
-export function explainStaleInput(run: Run, read: Operation, key: string): Cause | undefined {
-  const reading = findHandling(run, read);
-  if (reading === null) return undefined;
-  // A node may read until it gets a fresh value, so only its last read of each of the service's keys counts.
-  const calls = listHandlerReads(run, reading).filter((call) => mayConcernKey(run, call.key, key));
-  const lastCalls = new Map(calls.map((call) => [`${call.service} ${call.key}`, call]));
-  for (const call of lastCalls.values()) {
-    const stale = explainStaleServiceRead(call, key);
-    if (stale !== undefined) return stale;
-  }
-  return undefined;
 }
 
 function explainFate(

@@ -5,6 +5,7 @@
  * The callers have established that the client's read is wrong. These functions only say where the old data
  * came from.
  */
+
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {
   bodyField,
@@ -15,9 +16,50 @@ import {
   type Operation,
   type Run,
 } from "@gossip-glomers/history";
-import { isStaleRead, KEY_DOES_NOT_EXIST, type ServiceCall } from "../evidence/service-calls.ts";
+import { listHandlerCalls, listHandlerReads } from "../evidence/handler-activity.ts";
+import { findHandling } from "../evidence/handling.ts";
+import {
+  isStaleRead,
+  KEY_DOES_NOT_EXIST,
+  listServiceCalls,
+  nameEntry,
+  type ServiceCall,
+} from "../evidence/service-calls.ts";
+import { mayConcernKey } from "../evidence/service-keys.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
-import { bodyValue, phrase } from "../wording/phrase.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+
+/**
+ * Says that a service gave the handler of a wrong reply an old value.
+ *
+ * @param key the clients' key that the story is about, if the workload has keys
+ */
+export function explainStaleInput(run: Run, operation: Operation, key?: string): Cause | undefined {
+  const handling = findHandling(run, operation);
+  if (handling === null) return undefined;
+  const reads = listHandlerReads(run, handling).filter(
+    (call) => key === undefined || mayConcernKey(run, call.key, key),
+  );
+  // A node may read until it gets a fresh value, so only its last read of each of the service's keys counts.
+  for (const read of new Map(reads.map((call) => [nameEntry(call), call])).values()) {
+    const stale = explainStaleServiceRead(read, key);
+    if (stale === undefined) continue;
+    const facts = [...stale.facts, ...describeLackOfChange(run, read)];
+    return explainNoOpCas(stale, read, listHandlerCalls(run, handling)) ?? { ...stale, facts };
+  }
+  return undefined;
+}
+
+/** Says why seq-kv was allowed to miss an update: it must show a node only what preceded that node's own change. */
+function describeLackOfChange(run: Run, { node, service, previousUpdate, reply }: ServiceCall): Phrase[] {
+  const since = previousUpdate?.reply.id ?? 0;
+  const hasChanged = listServiceCalls(run)
+    .filter((call) => call.node === node && since <= call.reply.id && call.reply.id < reply.id)
+    .some(
+      (call) => call.type !== "read" && call.isOk && !isSameDatum(call.value, call.previousUpdate?.value),
+    );
+  return service === "seq-kv" && !hasChanged ? [phrase("changed-no-key-since", { node })] : [];
+}
 
 /**
  * Recognises a read that the service answered from an old state, as seq-kv and lww-kv may.
@@ -55,10 +97,13 @@ export function explainStaleServiceRead(read: ServiceCall, key?: string): Cause 
  *
  * @param calls the calls among which to look for the cas
  */
-export function explainNoOpCas(read: ServiceCall, calls: readonly ServiceCall[]): Cause | undefined {
-  const staleRead = explainStaleServiceRead(read);
+function explainNoOpCas(
+  staleRead: Cause,
+  read: ServiceCall,
+  calls: readonly ServiceCall[],
+): Cause | undefined {
   const cas = calls.find((call) => call.lastRead === read && isSuccessfulNoOpCas(call, read));
-  if (staleRead === undefined || cas === undefined) return undefined;
+  if (cas === undefined) return undefined;
 
   const succeeded = phrase("no-op-cas-succeeded", {
     node: cas.node,

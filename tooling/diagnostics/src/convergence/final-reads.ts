@@ -1,15 +1,12 @@
 /** Warns of the nodes whose final state was not checked, in the workloads that end with a read on each node. */
-import { type Call, groupBy, type Operation, type Run } from "@gossip-glomers/history";
+
+import { type Call, groupBy, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { nameNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import { phrase } from "../wording/phrase.ts";
-
-/** A history without a trace names no nodes, so each process stands for one. */
-export function nameReader(run: Run, { index, process }: Operation): string {
-  return run.operationEvents.get(index)?.node ?? `process ${process}`;
-}
 
 export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): readonly Finding[] {
   if (finalReads.every(isSuccessful)) return [];
@@ -17,7 +14,7 @@ export function warnOfFailedFinalReads(run: Run, finalReads: readonly Call[]): r
     return buildFindings(run, "no-final-read", "warning", [{ headline: phrase("no-final-read") }]);
   }
   const cases: FindingCase[] = [];
-  for (const [node, reads] of groupBy(finalReads, ({ invocation }) => nameReader(run, invocation))) {
+  for (const [node, reads] of groupBy(finalReads, ({ invocation }) => nameNode(run, invocation))) {
     const [first] = reads;
     if (first === undefined || reads.some(isSuccessful)) continue;
     const { invocation, completion } = first;

@@ -7,11 +7,11 @@ import { countBefore, groupBy, type Operation, type Run } from "@gossip-glomers/
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type LazyCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
+import { nameNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { replyStep, requestStep } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
-import { nameReader } from "./final-reads.ts";
 
 interface Read {
   readonly invocation: Operation;
@@ -30,7 +30,7 @@ export function warnOfNonmonotonicReads<T extends Read>(
   describeLoss: (earlier: T, later: T, node: string) => HeadlinePhrase | undefined,
 ): readonly Finding[] {
   const cases: LazyCase[] = [];
-  for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameReader(run, completion))) {
+  for (const [node, ofNode] of groupBy(reads, ({ completion }) => nameNode(run, completion))) {
     for (const later of ofNode) {
       const earlier =
         ofNode[countBefore(ofNode, ({ completion }) => completion.index, later.invocation.index) - 1];

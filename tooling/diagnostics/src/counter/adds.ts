@@ -63,6 +63,12 @@ export function boundPartialSums(run: Run): { readonly min: number; readonly max
   return { min, max };
 }
 
+/** Whether leaving out adds can lead to a total. If not, no lost message, stale read or kill is its cause. */
+export function mayBePartialSum(run: Run, total: number | bigint): boolean {
+  const { min, max } = boundPartialSums(run);
+  return min <= total && total <= max;
+}
+
 /** Whether some add has a negative delta, as in the pn-counter workload. A total may then rightly fall. */
 export function hasDecrements(adds: readonly Add[]): boolean {
   return adds.some(({ delta }) => delta < 0);

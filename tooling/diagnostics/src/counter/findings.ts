@@ -26,11 +26,11 @@ import type { Quote } from "../finding/story.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {
-  boundPartialSums,
   isAcknowledged,
   listAdds,
   listAddsAt,
   listCounterNodes,
+  mayBePartialSum,
   sumDeltas,
 } from "./adds.ts";
 import { explainLostDeltas } from "./lost-adds.ts";
@@ -56,11 +56,6 @@ export function explainCounter(run: Run, analysis: CounterAnalysis): readonly Fi
   // Missing adds, which a lost message or a crash may explain, do not explain an impossible read.
   const areAddsOnlyMissing = wrong.every(({ read }) => mayBePartialSum(run, totalOf(read)));
   return areAddsOnlyMissing ? [...findings, ...explainEarlierReads(run, analysis)] : findings;
-}
-
-function mayBePartialSum(run: Run, total: number | bigint): boolean {
-  const { min, max } = boundPartialSums(run);
-  return min <= total && total <= max;
 }
 
 function explainEarlierReads(

@@ -13,9 +13,10 @@ import { groupBy, Journal, type Run } from "@gossip-glomers/history";
 import { explainRestart } from "../causes/restart.ts";
 import { explainOverwrite, explainRelayedOverwrite } from "../causes/service-updates.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
+import { nameEntry } from "../evidence/service-calls.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
 import { hasDecrements, listAdds, listAddsAt } from "./adds.ts";
-import { getStorageKey, getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
+import { getStoredNumber, listCounterUpdates } from "./stored-numbers.ts";
 
 export function explainLostUpdate(run: Run): Cause | undefined {
   const updates = listCounterUpdates(run).filter(({ isOk }) => isOk);
@@ -23,7 +24,7 @@ export function explainLostUpdate(run: Run): Cause | undefined {
   const overOtherNode = uninformedWrites.filter(({ node, previousUpdate }) => previousUpdate?.node !== node);
   // A node that remembers its sum repairs a loss with its next write, so the last update of a key matters
   // most.
-  const lastUpdates = [...new Map(updates.map((update) => [getStorageKey(update), update])).values()];
+  const lastUpdates = [...new Map(updates.map((update) => [nameEntry(update), update])).values()];
   const lowering = hasDecrements(listAdds(run)) ? [] : overOtherNode.filter(lowersNumber);
   const lasting = listLastingWrites(run, lowering, updates, lastUpdates);
   // A write whose number can be traced to a message says more than one that can only be compared with a read.
@@ -107,7 +108,7 @@ function explainOvertakenWrite(
 
 /** Whether the same node sent `update` after `older`, with another number for the same key. */
 function wasMeantToReplace(update: ServiceCall, older: ServiceCall): boolean {
-  const isSameTarget = update.node === older.node && getStorageKey(update) === getStorageKey(older);
+  const isSameTarget = update.node === older.node && nameEntry(update) === nameEntry(older);
   return isSameTarget && update.value !== older.value && update.request.id > older.request.id;
 }
 

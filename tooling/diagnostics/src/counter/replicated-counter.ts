@@ -7,10 +7,10 @@
 import type { Run } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import type { Cause } from "../finding/cause.ts";
-import { listCounterNodes } from "./adds.ts";
+import { listCounterNodes, mayBePartialSum } from "./adds.ts";
 import { explainLostDeltas, explainUnreachedAdd } from "./lost-adds.ts";
 import { explainConcurrentAdds, explainKilledNode, explainPartialSum } from "./missing-adds.ts";
-import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
+import type { WrongRead } from "./wrong-read.ts";
 
 export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | undefined {
   const nodes = listCounterNodes(run);
@@ -22,7 +22,7 @@ export function explainReplicatedCounter(run: Run, read: WrongRead): Cause | und
 }
 
 function explainSingleNode(run: Run, read: WrongRead): Cause | undefined {
-  if (!mayLackAdds(run, read)) return undefined;
+  if (!mayBePartialSum(run, read.total)) return undefined;
   return (
     explainKilledNode(run, [read.node]) ?? explainPartialSum(run, read) ?? explainConcurrentAdds(run, read)
   );
@@ -30,7 +30,7 @@ function explainSingleNode(run: Run, read: WrongRead): Cause | undefined {
 
 /** Looks for adds that the reading node did not know of. An exact match of the missing sum comes first. */
 function explainUnknownAdds(run: Run, read: WrongRead): Cause | undefined {
-  if (!mayLackAdds(run, read)) return undefined;
+  if (!mayBePartialSum(run, read.total)) return undefined;
   return (
     explainLostDeltas(run, read) ?? explainKilledNode(run, [read.node]) ?? explainUnreachedAdd(run, read)
   );

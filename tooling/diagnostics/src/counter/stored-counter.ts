@@ -5,20 +5,16 @@
  * the right total, the mistake is in the read, which this file examines. Otherwise it is in an update: a
  * write lost another (lost-updates.ts), or a node did not store what its clients added (unstored-adds.ts).
  */
-import { exchangeOf, isBetweenNodes, type Run } from "@gossip-glomers/history";
-import {
-  explainNoOpCas,
-  explainReadWithoutServiceCall,
-  explainStaleServiceRead,
-} from "../causes/service-reads.ts";
-import { listServiceCalls, type ServiceCall } from "../evidence/service-calls.ts";
+import { isBetweenNodes, type Run } from "@gossip-glomers/history";
+import { explainReadWithoutServiceCall, explainStaleInput } from "../causes/service-reads.ts";
+import { listServiceCalls, nameEntry } from "../evidence/service-calls.ts";
 import type { Cause } from "../finding/cause.ts";
-import { listCounterNodes } from "./adds.ts";
+import { listCounterNodes, mayBePartialSum } from "./adds.ts";
 import { explainLostUpdate } from "./lost-updates.ts";
 import { explainKilledNode, explainPartialSum } from "./missing-adds.ts";
-import { getStorageKey, getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
+import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { explainUnstoredAdds } from "./unstored-adds.ts";
-import { mayLackAdds, type WrongRead } from "./wrong-read.ts";
+import type { WrongRead } from "./wrong-read.ts";
 
 /**
  * Whether the nodes store numbers in a service, or talk to nothing but a service. Any call would be too weak
@@ -39,11 +35,10 @@ export function explainStoredCounter(
   const storesPlainNumbers = listCounterUpdates(run).length > 0;
   if (storesPlainNumbers && !isAcceptable(sumStoredNumbers(run))) return explainWrongUpdates(run, read);
 
-  const calls = listCallsBeforeReply(run, read);
   // Old data can only lack adds.
-  if (!mayLackAdds(run, read)) return undefined;
+  if (!mayBePartialSum(run, read.total)) return undefined;
   return (
-    explainStaleRead(run, read, calls) ??
+    explainStaleInput(run, read.operation) ??
     // A cache can be blamed only if the service is known to hold the right total.
     (storesPlainNumbers ? explainReadWithoutServiceCall(run, read.operation) : undefined) ??
     explainPartialSum(run, read)
@@ -51,7 +46,7 @@ export function explainStoredCounter(
 }
 
 function explainWrongUpdates(run: Run, read: WrongRead): Cause | undefined {
-  if (!mayLackAdds(run, read)) return explainUnstoredAdds(run, read);
+  if (!mayBePartialSum(run, read.total)) return explainUnstoredAdds(run, read);
   const nodes = listCounterNodes(run);
   return explainLostUpdate(run) ?? explainUnstoredAdds(run, read) ?? explainKilledNode(run, nodes);
 }
@@ -61,28 +56,7 @@ function sumStoredNumbers(run: Run): number {
   const numberByKey = new Map<string, number>();
   for (const update of listCounterUpdates(run)) {
     // seq-kv may apply a cas that changes nothing to an old state, so it does not show the newest value.
-    if (update.isOk && !isNoOpCas(update)) numberByKey.set(getStorageKey(update), getStoredNumber(update));
+    if (update.isOk && !isNoOpCas(update)) numberByKey.set(nameEntry(update), getStoredNumber(update));
   }
   return [...numberByKey.values()].reduce((sum, number) => sum + number, 0);
-}
-
-/** Lists the calls of the node that the client asked, as far as they had returned by the end of the read. */
-function listCallsBeforeReply(run: Run, { operation }: WrongRead): readonly ServiceCall[] {
-  const node = exchangeOf(run, operation.index).request?.dest;
-  return listServiceCalls(run).filter((call) => call.node === node && call.receivedAt <= operation.time);
-}
-
-/** Looks for a stale read among the calls that the node made after the client's read had arrived. */
-function explainStaleRead(run: Run, read: WrongRead, calls: readonly ServiceCall[]): Cause | undefined {
-  const { request } = exchangeOf(run, read.operation.index);
-  const arrivedAt = (request && run.deliveries.get(request.id)) ?? 0;
-  const callsForRead = calls.filter((call) => call.request.at >= arrivedAt);
-  // A stale value did no harm if the node read its key again.
-  const reads = callsForRead.filter(({ type }) => type === "read");
-  const lastReadByKey = new Map(reads.map((call) => [getStorageKey(call), call]));
-  for (const call of lastReadByKey.values()) {
-    const staleRead = explainNoOpCas(call, callsForRead) ?? explainStaleServiceRead(call);
-    if (staleRead !== undefined) return staleRead;
-  }
-  return undefined;
 }

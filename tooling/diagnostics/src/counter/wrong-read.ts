@@ -14,13 +14,3 @@ export interface WrongRead extends Reading {
 export function measureShortfall(run: Run, { total }: WrongRead): number {
   return sumDeltas(listAdds(run).filter(isAcknowledged)) - total;
 }
-
-/**
- * Whether leaving out adds can lead to the total. It cannot if the total is above the sum of all increments,
- * or below that of all decrements. A lost message, a stale read or a kill is then not the cause.
- */
-export function mayLackAdds(run: Run, { total }: WrongRead): boolean {
-  const increments = listAdds(run).filter(({ delta }) => delta > 0);
-  const decrements = listAdds(run).filter(({ delta }) => delta < 0);
-  return sumDeltas(decrements) <= total && total <= sumDeltas(increments);
-}

@@ -1,10 +1,10 @@
 /** Explains echoes with the wrong text, and echo requests that a node refused. */
 
 import type { CompletedCall, EchoAnalysis } from "@gossip-glomers/checkers";
-import { exchangeOf, type Run } from "@gossip-glomers/history";
+import type { Run } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { findReplyingNode, operationMessageIds } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { describeErrorOutcome } from "../replies/failed-operation.ts";
 import { focusStep, readEcho } from "../steps/focus.ts";
@@ -24,7 +24,7 @@ export function explainEcho(run: Run, { wrong }: EchoAnalysis): readonly Finding
 
 function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
   const { invocation, completion } = call;
-  const node = findReplier(run, call);
+  const node = findReplyingNode(run, completion);
   const echo = readEcho(run, completion);
   const wrongReply = replyStep(run, completion, { isWrong: true, isGuilty: true });
   return buildCase({
@@ -37,18 +37,15 @@ function buildMismatchCase(run: Run, call: CompletedCall): FindingCase {
 function buildRefusalCase(run: Run, call: CompletedCall): FindingCase {
   const { invocation, completion } = call;
   const refusalCase = buildCase({
-    headline: phrase("echo-refused", { node: findReplier(run, call), text: historyValue(invocation.value) }),
+    headline: phrase("echo-refused", {
+      node: findReplyingNode(run, completion),
+      text: historyValue(invocation.value),
+    }),
     steps: [requestStep(run, completion), replyStep(run, completion, { isWrong: true, isGuilty: true })],
     ...locateCall(run, call),
   });
   const refusal = describeErrorOutcome(run, completion);
   return { ...refusalCase, because: [phrase("error-is-not-an-echo", { refusal })] };
-}
-
-/** Returns null if the run has no trace. */
-function findReplier(run: Run, { completion }: CompletedCall): string | null {
-  const { reply } = exchangeOf(run, completion.index);
-  return reply?.src ?? run.operationEvents.get(completion.index)?.node ?? null;
 }
 
 /** Returns the fields that link a case to its operation and messages. */

@@ -18,7 +18,6 @@ import {
   Journal,
   type Nanoseconds,
   type Operation,
-  printExactJson,
   type Run,
   type SendEvent,
   type TracePosition,
@@ -26,7 +25,7 @@ import {
 } from "@gossip-glomers/history";
 import { mayCarry } from "./carriers.ts";
 import { findInvocation } from "./operations.ts";
-import { KEY_DOES_NOT_EXIST } from "./service-calls.ts";
+import { KEY_DOES_NOT_EXIST, printKey } from "./service-calls.ts";
 import { mayConcernKey } from "./service-keys.ts";
 
 export interface HandlerExchange {
@@ -139,7 +138,7 @@ function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): b
 
 function isAbout(run: Run, message: SendEvent, { data, key }: Subject): boolean {
   if (!isService(message.dest)) return mayCarry(message, data);
-  return key === undefined || mayConcernKey(run, printExactJson(bodyField(message, "key") ?? null), key);
+  return key === undefined || mayConcernKey(run, printKey(message), key);
 }
 
 function classifyOutcome(

@@ -4,6 +4,7 @@
  * If c1 asks the follower n1, which forwards the request to its leader n0, then n0 is the *handler*. A stale
  * result is n0's mistake, and what n0 knew when the forward arrived is what counts.
  */
+
 import {
   exchangeOf,
   Journal,
@@ -14,6 +15,7 @@ import {
   type TracePosition,
 } from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";
+import { nameNode } from "./operations.ts";
 
 export interface Handling {
   /** The handler: the last node to which the request was forwarded, or else the one that was asked. */
@@ -48,6 +50,5 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
 
 /** Names the handler of an operation. A history without a trace has no nodes, so it names the process. */
 export function nameHandler(run: Run, operation: Operation): string {
-  const node = findHandling(run, operation)?.node ?? run.operationEvents.get(operation.index)?.node;
-  return node ?? `process ${operation.process}`;
+  return findHandling(run, operation)?.node ?? nameNode(run, operation);
 }

@@ -1,5 +1,5 @@
 /** Finds what belongs to an operation of the history: its invocation and its messages. */
-import { type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/history";
+import { exchangeOf, type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/history";
 
 /** The ids of an operation's request and reply, as far as the trace has them. */
 export function operationMessageIds(run: Run, index: number): readonly number[] {
@@ -24,6 +24,16 @@ export function nameClient(run: Run, { index, process }: Operation): string {
 }
 
 /** Like `nameClient`, for the node that was asked. */
-export function nameNode(run: Run, { index, process }: Operation): string {
-  return run.operationEvents.get(index)?.node ?? `process ${process}`;
+export function nameNode(run: Run, operation: Operation): string {
+  return findAskedNode(run, operation) ?? `process ${operation.process}`;
+}
+
+export function findAskedNode(run: Run, { index }: Operation): string | undefined {
+  return run.operationEvents.get(index)?.node;
+}
+
+/** A leader may reply in place of the node that was asked. Returns null if the run has no trace. */
+export function findReplyingNode(run: Run, operation: Operation | undefined): string | null {
+  if (operation === undefined) return null;
+  return exchangeOf(run, operation.index).reply?.src ?? findAskedNode(run, operation) ?? null;
 }

@@ -4,8 +4,8 @@
  * No message says for which request it was sent. So a call counts if it directly follows the arrival of the request, or
  * of the reply to an earlier such call. If other input comes in between, the trail ends early.
  */
+
 import {
-  bodyField,
   clientRequests,
   findOutcome,
   groupBy,
@@ -13,12 +13,12 @@ import {
   isService,
   Journal,
   type Nanoseconds,
-  printExactJson,
   type Run,
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import { listSentBeforeNextInput } from "./handler-activity.ts";
+import { printKey } from "./service-calls.ts";
 
 /** A message that follows its node's last input by more than this is put down to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
@@ -55,7 +55,7 @@ export function listAftermath(run: Run, reply: SendEvent): readonly SendEvent[] 
 
 /** Equal for the calls that one line makes in each round of a loop, whatever values it has read by then. */
 export function identifyCall(call: SendEvent): string {
-  return `${call.dest} ${typeOf(call)} ${printExactJson(bodyField(call, "key") ?? null)}`;
+  return `${call.dest} ${typeOf(call)} ${printKey(call)}`;
 }
 
 /**

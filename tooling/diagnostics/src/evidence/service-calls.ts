@@ -61,7 +61,7 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
     const type = CALL_TYPES.find((name) => name === bodyField(request, "type"));
     if (type === undefined) continue;
 
-    const key = printExactJson(bodyField(request, "key") ?? null);
+    const key = printKey(request);
     const serviceKey = `${service} ${key}`;
     const reads = getOrAdd(readsByNodeAndKey, `${node} ${serviceKey}`, (): ServiceCall[] => []);
     const valueField = type === "cas" ? "to" : "value";
@@ -105,6 +105,16 @@ const indexServiceCalls = perRun((run): ReadonlyMap<SendEvent | undefined, Servi
 /** Returns the call of which a message is the request or the reply. */
 export function findServiceCall(run: Run, message: SendEvent | undefined): ServiceCall | undefined {
   return indexServiceCalls(run).get(message);
+}
+
+/** The key of a request to a service, as JSON. */
+export function printKey(request: SendEvent): string {
+  return printExactJson(bodyField(request, "key") ?? null);
+}
+
+/** Equal for all calls about one key of one service. */
+export function nameEntry({ request }: { readonly request: SendEvent }): string {
+  return `${request.dest} ${printKey(request)}`;
 }
 
 export function isStaleRead({ type, value, previousUpdate }: ServiceCall): boolean {

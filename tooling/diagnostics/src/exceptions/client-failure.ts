@@ -15,6 +15,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
+import { nameNode } from "../evidence/operations.ts";
 import { abbreviateError } from "../wording/excerpts.ts";
 import type { ErrorReply } from "../wording/phrases/replies.ts";
 import { classifyMaelstromException } from "./maelstrom-text.ts";
@@ -41,8 +42,7 @@ export function isTimeout(run: Run, op: Operation): boolean {
 
 /** Names the node that replied, which may differ from the one that was asked. A bare history has no nodes. */
 export function findReplier(run: Run, op: Operation): string {
-  const asked = run.operationEvents.get(op.index)?.node;
-  return findLastExchange(run, op).reply?.src ?? asked ?? `process ${op.process}`;
+  return findLastExchange(run, op).reply?.src ?? nameNode(run, op);
 }
 
 /** The error's text shares a headline with its code and name. */

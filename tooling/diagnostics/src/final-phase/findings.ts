@@ -11,16 +11,15 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, exchangeOf, type Operation, type Run, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { explainStaleServiceRead } from "../causes/service-reads.ts";
+import { explainStaleInput } from "../causes/service-reads.ts";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
 import { nameNode } from "../evidence/operations.ts";
-import { listServiceCalls } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Step } from "../finding/story.ts";
 import { type Focus, focusStep } from "../steps/focus.ts";
 import { messageStep, replyStep, requestStep, type StepMarks } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
+import { phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
 import { fitWordLimit } from "../wording/word-limit.ts";
 
@@ -101,6 +100,8 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
     ...writes.flatMap((write) => listCallSteps(run, write)),
     ...reads.flatMap((read) => listCallSteps(run, read, focusOnKey(key))),
   ];
+  // Nodes that keep their data in a service have no replicas. They differ because it answered one from an old state.
+  const stale = explainStaleInput(run, first.completion) ?? explainStaleInput(run, second.completion);
   return {
     headline: phrase("txn-replicas-diverge", {
       key: formatValue(key),
@@ -109,27 +110,11 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
       otherNode: nameNode(run, second.completion),
       otherResult: toReadResult(second.value),
     }),
-    because: explainStaleSource(run, reads) ?? [],
+    because: stale === undefined ? [] : fitWordLimit(...stale.facts, stale.advice),
     steps: steps.sort((a, b) => a.at - b.at),
     at: second.completion.time,
     operations: [...writes, ...reads].map(({ completion }) => completion.index),
   };
-}
-
-/** Nodes that keep their data in a service have no replicas. They differ because it answered one from an old state. */
-function explainStaleSource(run: Run, reads: readonly CompletedCall[]): readonly Phrase[] | undefined {
-  for (const read of reads) {
-    const node = nameNode(run, read.completion);
-    const calls = listServiceCalls(run).filter(
-      (call) =>
-        call.node === node &&
-        call.request.at >= read.invocation.time &&
-        call.receivedAt <= read.completion.time,
-    );
-    const cause = calls.map((call) => explainStaleServiceRead(call)).find((found) => found !== undefined);
-    if (cause !== undefined) return fitWordLimit(...cause.facts, cause.advice);
-  }
-  return undefined;
 }
 
 function focusOnKey(key: Datum): Focus {

@@ -4,10 +4,11 @@
  *     c1 -> n0   send 15 to key 7, which gets offset 4
  *     c2 -> n1   poll of key 7 from offset 4, answered with nothing until the run ends
  */
+
 import type { KafkaAnalysis, LogAnalysis, LogCase } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { findReplyingNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { nameReplier } from "../steps/describe-record.ts";
 import { recordParams } from "../steps/log-records.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainOmission } from "./missing-records.ts";
@@ -21,7 +22,7 @@ export function explainUnseenAtEnd({ log, unseenAtEnd, isByDefinition }: KafkaAn
 function buildUnseenCase(analysis: LogAnalysis, { key, values, operations }: LogCase): FindingCase {
   const record = { key, value: values[0] ?? null };
   const [send, poll] = operations;
-  const node = nameReplier(analysis, poll);
+  const node = findReplyingNode(analysis.run, poll);
   return buildRecordCase(analysis, {
     headline: phrase("final-polls-lack-record", { node, ...recordParams(record) }),
     record,

@@ -20,9 +20,9 @@ import {
   type MaelstromFailureKind,
 } from "@gossip-glomers/checkers";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
-import { explainStaleInput } from "../causes/missed-write.ts";
+import { explainStaleInput } from "../causes/service-reads.ts";
+import { findReplyingNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
-import { nameReplier } from "../steps/describe-record.ts";
 import { keyParam, type LogRecord, recordParams } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -96,7 +96,7 @@ function describeFailure(
     case "phantom":
       return phrase("unsent-record-polled", {
         ...recordParams(record),
-        node: nameReplier(analysis, operations[0]),
+        node: findReplyingNode(analysis.run, operations[0]),
       });
     case "negative-offset":
       return phrase("record-has-offset", { ...recordParams(record), offset: offsets[0] ?? 0 });

@@ -21,10 +21,9 @@ import { getOrAdd, isExactList, type Nanoseconds, type Operation, type Run } fro
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainMissedWrite } from "../causes/missed-write.ts";
 import { findPoll, listAcknowledged, listPolls, readOffset } from "../evidence/log-exchanges.ts";
-import { nameClient } from "../evidence/operations.ts";
+import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
-import { nameReplier } from "../steps/describe-record.ts";
 import {
   findSentRecord,
   type LogRecord,
@@ -113,7 +112,7 @@ export function explainSkippedFirstRecords(analysis: LogAnalysis): readonly Find
 export function explainMissingRecord(analysis: LogAnalysis, record: DueRecord): FindingCase {
   const omittingPoll = findOmittingPoll(analysis, record);
   // A history without a trace does not say what polls asked for, so only the anomaly can name the poll.
-  const hasTrace = nameReplier(analysis, record.send) !== null;
+  const hasTrace = findReplyingNode(analysis.run, record.send) !== null;
   const poll = omittingPoll ?? record.skippingPoll ?? (hasTrace ? undefined : record.laterPoll);
   if (poll === undefined) return explainRecordWithoutPoll(analysis, record);
 

@@ -5,14 +5,15 @@
  * `[5,15]`. Then 15 has two offsets, and shares offset 5 with the next record. The move is the clearer
  * symptom, so it becomes the headline wherever it occurs.
  */
+
 import { type Identity, type LogAnalysis, type LogCase, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
 import type { FindingCase } from "../cases/build-findings.ts";
 import { explainIsolatedNodes } from "../causes/isolated-nodes.ts";
 import { explainLostUpdate } from "../causes/service-updates.ts";
 import { findHandling } from "../evidence/handling.ts";
+import { findReplyingNode } from "../evidence/operations.ts";
 import type { Cause } from "../finding/cause.ts";
-import { nameReplier } from "../steps/describe-record.ts";
 import {
   findSentRecord,
   keyParam,
@@ -110,7 +111,7 @@ function explainMovedRecord(
   observation: Observation,
 ): FindingCase | undefined {
   const { poll, offset: polledOffset } = observation;
-  const node = nameReplier(analysis, poll);
+  const node = findReplyingNode(analysis.run, poll);
   if (node === null || record.send.type !== "ok") return undefined;
 
   // If another node gave the same offset to another record, one of the two had to move.

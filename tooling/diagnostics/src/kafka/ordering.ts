@@ -7,10 +7,9 @@ import type { CasesByType, LogAnalysis, LogAnomalyName, LogCase } from "@gossip-
 import type { Operation } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { findPoll, readOffset } from "../evidence/log-exchanges.ts";
-import { nameClient } from "../evidence/operations.ts";
+import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
-import { nameReplier } from "../steps/describe-record.ts";
 import { keyParam, type LogRecord, recordParams, valueParam } from "../steps/log-records.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -71,7 +70,7 @@ export function explainNonmonotonicSend(analysis: LogAnalysis, logCase: LogCase)
 /** G1a: a poll returned a record whose send had failed. */
 export function explainAbortedRead(analysis: LogAnalysis, { key, values, operations }: LogCase): FindingCase {
   const record = { key, value: values[0] ?? null };
-  const node = nameReplier(analysis, operations.at(-1));
+  const node = findReplyingNode(analysis.run, operations.at(-1));
   return buildRecordCase(analysis, {
     headline: phrase("failed-send-polled", { ...recordParams(record), node }),
     record,

@@ -22,14 +22,13 @@ import {
   isExactRecord,
   isKvService,
   Journal,
-  printExactJson,
   type Run,
   type SendEvent,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import { containsError, fingerprintMessage } from "../evidence/message-body.ts";
-import { namesKey } from "../evidence/service-calls.ts";
+import { namesKey, printKey } from "../evidence/service-calls.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {
@@ -145,7 +144,7 @@ function passesUpdateOn(run: Run, request: SendEvent, update: RegisterCall): boo
 function storesUpdate(request: SendEvent, { key, newValue }: RegisterCall): boolean {
   const stored = bodyField(request, bodyField(request, "type") === "cas" ? "to" : "value");
   if (isExactRecord(stored)) return isSameDatum(stored[String(key)] ?? null, newValue);
-  const serviceKey = printExactJson(bodyField(request, "key") ?? null);
+  const serviceKey = printKey(request);
   return stored !== undefined && namesKey(key, serviceKey) && isSameDatum(stored, newValue);
 }
 

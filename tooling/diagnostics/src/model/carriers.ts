@@ -10,6 +10,7 @@ import {
   type SendEvent,
 } from "@gossip-glomers/history";
 import { listScalars, mayCarry } from "../evidence/carriers.ts";
+import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import { mentions } from "../evidence/message-body.ts";
 
 /** A carrier that the network delivered more than once. */
@@ -19,9 +20,6 @@ export interface DuplicatedCarrier {
   readonly firstAt: Nanoseconds;
   readonly secondAt: Nanoseconds;
 }
-
-/** A node that passes a request on, or replicates after it has replied, does so within this time. */
-const REACTION_NS: Nanoseconds = 1e6;
 
 /** The index of the call's completion, or of its invocation if the history ends first. */
 export function endIndex({ invocation, completion }: DescribedCall): number {

@@ -16,17 +16,12 @@ import type {
 import { exchangeOf, type Run, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
+import { findAskedNode } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingKind } from "../finding/kinds.ts";
 import type { Quote } from "../finding/story.ts";
-import {
-  abbreviateOutcome,
-  describeCall,
-  describeCalls,
-  MAX_VALUE_CHARS,
-  nodeOf,
-} from "../steps/describe-call.ts";
+import { abbreviateOutcome, describeCall, describeCalls, MAX_VALUE_CHARS } from "../steps/describe-call.ts";
 import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
@@ -250,7 +245,7 @@ function findKill(run: Run, calls: readonly DescribedCall[]): CauseWithFaults | 
   const [last, ...earlier] = calls.toReversed();
   if (last === undefined) return undefined;
   for (const call of earlier) {
-    const node = nodeOf(run, call);
+    const node = findAskedNode(run, call.invocation);
     const isConfirmedUpdate = call.outcome.type === "ok" && !call.isReadOnly;
     if (node === undefined || !isConfirmedUpdate) continue;
     const restart = explainRestart(run, node, endTime(call), endTime(last));
@@ -280,7 +275,7 @@ function explainUndecidedKey(run: Run, { deadEnd, steps }: StuckKey): FindingCas
       phrase("advice-smaller-search"),
     ],
     operations: [endIndex(blocked)],
-    node: nodeOf(run, blocked) ?? null,
+    node: findAskedNode(run, blocked.invocation) ?? null,
   };
 }
 

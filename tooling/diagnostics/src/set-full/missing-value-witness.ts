@@ -1,7 +1,8 @@
 /** The witness of a missing value: its add, the reads with and without it, and the route that it took. */
 
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
-import type { Datum, Operation, Run, SendEvent } from "@gossip-glomers/history";
+import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
+import { findAskedNode } from "../evidence/operations.ts";
 import type { Focus } from "../steps/focus.ts";
 import { findMistakableReply } from "../steps/reused-ids.ts";
 import type { MessageView, Witness, WitnessOperation } from "../steps/witness-steps.ts";
@@ -19,14 +20,14 @@ export function listSetOperations(
   { element, add, lastPresent }: ElementTimeline,
   readsWithout: readonly SetRead[],
 ): readonly WitnessOperation[] {
-  const node = findNode(run, add.invocation);
+  const node = findAskedNode(run, add.invocation);
   const addition: WitnessOperation = {
     operation: add.completion?.type === "ok" ? add.completion : add.invocation,
     focus: { on: "element", element },
     request: node === undefined ? {} : { gives: [node] },
   };
   // If the origin's own read were left out, the diagram would suggest that it still has the element.
-  const rank = ({ completion }: SetRead) => (findNode(run, completion) === node ? 0 : 1);
+  const rank = ({ completion }: SetRead) => (findAskedNode(run, completion) === node ? 0 : 1);
   const reads = readsWithout.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_READS_WITHOUT);
   if (lastPresent !== null) reads.push(lastPresent);
   return [addition, ...reads.map((read) => describeRead(run, read, element, read === lastPresent))];
@@ -72,7 +73,7 @@ function listContext(
   const reply = findMistakableReply(run, rootCause);
   const replies = reply === undefined ? [] : [reply];
   const senders = [...cited, ...messages].filter(({ id }) => run.drops.has(id)).map(({ src }) => src);
-  const readers = operations.flatMap(({ operation }) => run.operationEvents.get(operation.index)?.node ?? []);
+  const readers = operations.flatMap(({ operation }) => findAskedNode(run, operation) ?? []);
   const shownNodes =
     nodes.length <= MAX_NODES_FOR_ALL_ROUTES
       ? [...senders, ...replies.map(({ src }) => src), ...readers]
@@ -90,14 +91,10 @@ function describeRead(
   element: Datum,
   isPresent: boolean,
 ): WitnessOperation {
-  const node = findNode(run, completion);
+  const node = findAskedNode(run, completion);
   const nodes = node === undefined ? [] : [node];
   const reply = isPresent ? { gives: nodes } : { takes: nodes, isWrong: true };
   return { operation: completion, focus: { on: "element", element }, request: null, reply };
-}
-
-function findNode(run: Run, { index }: Operation): string | undefined {
-  return run.operationEvents.get(index)?.node;
 }
 
 /** A message that is not certain to carry the value is quoted instead. */

@@ -11,6 +11,7 @@ import {
   type TracePosition,
 } from "@gossip-glomers/history";
 import { type LostWrite, locateLoss } from "../causes/lost-write.ts";
+import { findAskedNode } from "../evidence/operations.ts";
 import type { Spread, ValueFlow } from "../evidence/value-flow.ts";
 import type { WrittenValue } from "../evidence/written-values.ts";
 import type { NodeReads } from "./node-reads.ts";
@@ -94,9 +95,7 @@ export function traceMissingValue(
   const { run, journal } = trace.flow;
   const add = run.operationEvents.get(addIndex);
   const spread = trace.missingSpreads.find(({ writtenValue }) => writtenValue === written);
-  const nodes = readsWithout.flatMap(
-    ({ completion }) => run.operationEvents.get(completion.index)?.node ?? [],
-  );
+  const nodes = readsWithout.flatMap(({ completion }) => findAskedNode(run, completion) ?? []);
   const [firstNode, ...otherNodes] = nodes;
   if (add?.node === undefined || spread === undefined || firstNode === undefined) return undefined;
 

@@ -81,6 +81,10 @@ export function findStepMessage(run: Run, { message }: Pick<Step, "message">): S
   return message === undefined ? undefined : run.messages.get(message);
 }
 
+export function listStepMessages(run: Run, steps: readonly StepFields[]): readonly SendEvent[] {
+  return steps.flatMap((step) => findStepMessage(run, step) ?? []);
+}
+
 function annotateOutcome<S extends Step>(run: Run, drawn: S): S {
   const message = findStepMessage(run, drawn);
   if (message === undefined || drawn.role !== "told") return drawn;

@@ -5,14 +5,13 @@
  * In a long run that is nearly every message. So the past is restricted to the story's values or its key, one message
  * stands for each series, and the search goes backwards breadth-first, so that the nearest come first.
  */
+
 import {
-  bodyField,
   findDisturbance,
   groupBy,
   isBetweenNodes,
   isService,
   Journal,
-  printExactJson,
   type Run,
   type SendEvent,
   type TracePosition,
@@ -21,10 +20,11 @@ import {
 import { mayCarry } from "../evidence/carriers.ts";
 import { fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
+import { printKey } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import type { Subject } from "../finding/subject.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { classifyOutcome } from "./arrange.ts";
+import { classifyOutcome, findStepMessage, listStepMessages } from "./arrange.ts";
 
 /** A page has a hundred stories, and a node may have received a hundred thousand messages. */
 const MAX_SEARCHED_INPUTS = 500;
@@ -54,12 +54,11 @@ export function* walkCausalPast(
     node: message.src,
     position: journal.sendPosition(message),
   });
-  const findMessage = (id: number | undefined) => (id === undefined ? undefined : run.messages.get(id));
-  const cited = steps.flatMap(({ message }) => findMessage(message) ?? []).filter(isBetweenNodes);
+  const cited = listStepMessages(run, steps).filter(isBetweenNodes);
   const queue = cited.map(toMoment);
   const wrong = steps.find(({ isWrong }) => isWrong);
   if (wrong?.node !== undefined) {
-    const reply = findMessage(wrong.message);
+    const reply = findStepMessage(run, wrong);
     queue.unshift(
       reply?.src === wrong.node
         ? toMoment(reply)
@@ -142,7 +141,7 @@ export function hasFields(message: SendEvent): boolean {
 export function nameSeries(run: Run, message: SendEvent): string {
   const { src, dest } = message;
   const call = isService(src) ? (Journal.of(run).requestOf(message) ?? message) : message;
-  const key = isService(call.dest) ? printExactJson(bodyField(call, "key") ?? null) : "";
+  const key = isService(call.dest) ? printKey(call) : "";
   const fate = `${findDisturbance(run, message)?.kind} ${classifyOutcome(run, message)}`;
   return `${src} ${dest} ${typeOf(message)} ${key} ${fate}`;
 }

@@ -2,7 +2,7 @@
 
 import type { DescribedCall, DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Operation, Run } from "@gossip-glomers/history";
-import { nameClient } from "../evidence/operations.ts";
+import { findAskedNode, nameClient } from "../evidence/operations.ts";
 import { abbreviateMiddle } from "../wording/abbreviate-middle.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { StepMarks } from "./steps.ts";
@@ -34,7 +34,7 @@ export function describeModelCall(run: Run, operation: Operation, call: Describe
     call: abbreviateMiddle(call.text, MAX_VALUE_CHARS),
   };
   if (operation.index === call.invocation.index)
-    return phrase("step-model-request", { ...params, node: nodeOf(run, call) ?? null });
+    return phrase("step-model-request", { ...params, node: findAskedNode(run, operation) ?? null });
   if (operation.index !== call.completion?.index) return undefined;
   const outcome = abbreviateOutcome(call.outcome, (output) => abbreviateMiddle(output, MAX_REPLY_CHARS));
   return phrase("step-model-reply", { ...params, outcome });
@@ -43,8 +43,4 @@ export function describeModelCall(run: Run, operation: Operation, call: Describe
 /** @param calls in the order of their completions. The last is the one that got a wrong reply. */
 export function describeCalls(calls: readonly DescribedCall[]): readonly WitnessOperation[] {
   return calls.toReversed().map((call, index) => describeCall(call, index === 0 ? { isWrong: true } : {}));
-}
-
-export function nodeOf(run: Run, { invocation }: DescribedCall): string | undefined {
-  return run.operationEvents.get(invocation.index)?.node;
 }

@@ -15,7 +15,7 @@ import {
 } from "@gossip-glomers/checkers";
 import { type Datum, itemsOf, type Operation, type Run, type SendEvent } from "@gossip-glomers/history";
 import { findPoll, listAcknowledged } from "../evidence/log-exchanges.ts";
-import { nameClient } from "../evidence/operations.ts";
+import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import type { OffsetRange, SentOffset } from "../wording/phrases/kafka.ts";
 import { describeLogRequest } from "./describe-log-request.ts";
@@ -32,13 +32,6 @@ export interface RecordFocus extends LogRecord {
 /** The offsets of a poll with more gaps are counted instead of listed. */
 const MAX_LISTED_RANGES = 4;
 
-/** Names the node that replied to an operation. A history without a trace has no nodes. */
-export function nameReplier({ run }: LogAnalysis, operation: Operation | undefined): string | null {
-  const event = operation ? run.operationEvents.get(operation.index) : undefined;
-  const reply = event?.reply === undefined ? undefined : run.messages.get(event.reply);
-  return reply?.src ?? event?.node ?? null;
-}
-
 export function describeOperation(
   analysis: LogAnalysis,
   operation: Operation,
@@ -47,7 +40,7 @@ export function describeOperation(
 ): WitnessOperation {
   // The step of a poll's reply repeats the requested offset, so the request needs no step.
   const isReplyEnough =
-    nameReplier(analysis, operation) === null
+    findReplyingNode(analysis.run, operation) === null
       ? describeInvocation(analysis, operation, record) === undefined
       : isPollOfKey(operation, record);
   const focus = { on: "record", analysis, record } as const;
@@ -63,7 +56,7 @@ export function describeRecord(
   operation: Operation,
   focus: RecordFocus,
 ): Phrase | undefined {
-  const node = nameReplier(analysis, operation);
+  const node = findReplyingNode(analysis.run, operation);
   if (node === null) {
     const describe = operation.type === "invoke" ? describeInvocation : describeCompletion;
     return describe(analysis, operation, focus);

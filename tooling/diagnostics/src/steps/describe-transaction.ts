@@ -3,8 +3,8 @@
  * `[["r",3,null],["w",7,5]]`, a story about key 7 says "c1 writes 5 to key 7".
  */
 import { formatValue, type Identity, identityOf } from "@gossip-glomers/checkers";
-import { type Datum, exchangeOf, itemsOf, type Operation, type Run, toName } from "@gossip-glomers/history";
-import { findInvocation, nameClient } from "../evidence/operations.ts";
+import { type Datum, itemsOf, type Operation, type Run, toName } from "@gossip-glomers/history";
+import { findInvocation, findReplyingNode, nameClient } from "../evidence/operations.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedMicroOp, ReturnedRead } from "../wording/phrases/transactions.ts";
@@ -31,8 +31,7 @@ export function describeKeys(
 
   // A transaction that timed out may be recorded as failed, although the node never said that it aborted.
   if (operation.type === "info" || isTimeout(run, operation)) return undefined;
-  const node = exchangeOf(run, operation.index).reply?.src ?? run.operationEvents.get(operation.index)?.node;
-  const parties = { node: node ?? null, client };
+  const parties = { node: findReplyingNode(run, operation), client };
   if (operation.type === "fail") return phrase("step-txn-aborts", parties);
 
   const reads: ReturnedRead[] = [];

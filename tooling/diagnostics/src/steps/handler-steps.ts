@@ -14,7 +14,6 @@ import {
   isService,
   Journal,
   type Operation,
-  printExactJson,
   type Run,
   type SendEvent,
   typeOf,
@@ -29,10 +28,10 @@ import {
 import { containsError, fingerprintFields } from "../evidence/message-body.ts";
 import { valuesWrittenBy } from "../evidence/operation-values.ts";
 import { findInvocation } from "../evidence/operations.ts";
-import { findServiceCall } from "../evidence/service-calls.ts";
+import { findServiceCall, nameEntry } from "../evidence/service-calls.ts";
 import type { Step } from "../finding/story.ts";
 import { bodyValue } from "../wording/phrase.ts";
-import { findStepMessage } from "./arrange.ts";
+import { findStepMessage, listStepMessages } from "./arrange.ts";
 import { hasFields } from "./causal-past.ts";
 import { quotedStep } from "./quoted-steps.ts";
 
@@ -91,7 +90,7 @@ function isBesideThePoint(run: Run, call: SendEvent, operation: Operation, steps
   const guilty = steps.find(({ isGuilty }) => isGuilty);
   const blamed = guilty && findServiceCall(run, findStepMessage(run, guilty));
   if (blamed === undefined || blamed.type === "read" || !isService(call.dest)) return false;
-  if (nameEntry(call) === nameEntry(blamed.request)) return false;
+  if (nameEntry({ request: call }) === nameEntry(blamed)) return false;
   return findTrigger(run, call) !== exchangeOf(run, operation.index).request;
 }
 
@@ -142,16 +141,12 @@ function wasRepaired(run: Run, lost: SendEvent, operation: Operation, wrong: Ste
 /** Lists the services' keys that the story cites, and those under which a handler may have stored its write. */
 function listEntries(run: Run, handlers: readonly Handler[], steps: readonly Step[]): ReadonlySet<string> {
   const journal = Journal.of(run);
-  const calls: SendEvent[] = [];
-  for (const { message: id } of steps) {
-    const message = id === undefined ? undefined : run.messages.get(id);
-    if (message !== undefined) calls.push(journal.requestOf(message) ?? message);
-  }
+  const calls = listStepMessages(run, steps).map((message) => journal.requestOf(message) ?? message);
   for (const { operation, exchanges } of handlers) {
     const storing = exchanges.find(({ request }) => storesWrite(request, operation));
     if (storing !== undefined) calls.push(storing.request);
   }
-  return new Set(calls.filter(({ dest }) => isService(dest)).map(nameEntry));
+  return new Set(calls.filter(({ dest }) => isService(dest)).map((request) => nameEntry({ request })));
 }
 
 /** Orders the exchanges that did not fail: the write itself, calls about the story's entries, errors, the rest. */
@@ -173,7 +168,7 @@ function rankExchanges(
   });
   const rank = ({ request, reply }: HandlerExchange) => {
     if (storesWrite(request, operation)) return 0;
-    if (entries.has(nameEntry(request))) return 1;
+    if (entries.has(nameEntry({ request }))) return 1;
     return containsError(reply?.body) ? 2 : 3;
   };
   const distinct = keepFirst(
@@ -182,10 +177,6 @@ function rankExchanges(
       `${request.dest} ${fingerprintFields(request)} ${reply && fingerprintFields(reply)}`,
   );
   return distinct.toSorted((a, b) => rank(a) - rank(b));
-}
-
-function nameEntry(call: SendEvent): string {
-  return `${call.dest} ${printExactJson(bodyField(call, "key") ?? null)}`;
 }
 
 function storesWrite(call: SendEvent, operation: Operation): boolean {

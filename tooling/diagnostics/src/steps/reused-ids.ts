@@ -11,11 +11,11 @@ import {
 import { fingerprintFields } from "../evidence/message-body.ts";
 import type { StepFields } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { findStepMessage } from "./arrange.ts";
+import { listStepMessages } from "./arrange.ts";
 
 /** Returns a line about the first request among the steps whose reply its sender may have mistaken, or none. */
 export function describeReusedId(run: Run, steps: readonly StepFields[]): readonly Phrase[] {
-  const messages = steps.flatMap((step) => findStepMessage(run, step) ?? []);
+  const messages = listStepMessages(run, steps);
   const request = messages.find((message) => findMistakableReply(run, message) !== undefined);
   if (request === undefined) return [];
   const msgId = Number(bodyField(request, "msg_id"));

@@ -18,11 +18,10 @@ import {
   listFaultsOnMessage,
   type Nanoseconds,
   type Run,
-  type SendEvent,
 } from "@gossip-glomers/history";
 import type { Step } from "../finding/story.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
-import { addClause, MAX_STEPS, selectSteps } from "./arrange.ts";
+import { addClause, listStepMessages, MAX_STEPS, selectSteps } from "./arrange.ts";
 import { drawEnd, drawStart, isPartition } from "./fault-steps.ts";
 import { drawTouchedMessages, isScripted, quoteTouchedMessages, type Span } from "./touched-messages.ts";
 
@@ -44,10 +43,7 @@ export function findStoryFaults(run: Run, ownSteps: readonly Step[]): StoryFault
     from: Math.min(...own.map(({ at }) => at)),
     to: Math.max(...own.map(({ at, arrives }) => arrives ?? at)),
   };
-  const messages = own.flatMap(({ message }) =>
-    message === undefined ? [] : (run.messages.get(message) ?? []),
-  );
-  const faults = listRelevantFaults(run, own, messages, span);
+  const faults = listRelevantFaults(run, own, span);
   const starts = faults.flatMap((fault) => drawStart(run, fault));
   const ends = faults.flatMap((fault) => drawEndAmong(run, fault, faults)).filter(({ at }) => at <= span.to);
   const touched = drawTouchedMessages(run, faults, own, span);
@@ -92,14 +88,9 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
   });
 }
 
-function listRelevantFaults(
-  run: Run,
-  steps: readonly Step[],
-  messages: readonly SendEvent[],
-  span: Span,
-): readonly Fault[] {
+function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): readonly Fault[] {
   const nodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
-  const onMessages = messages.flatMap((message) => listFaultsOnMessage(run, message));
+  const onMessages = listStepMessages(run, steps).flatMap((message) => listFaultsOnMessage(run, message));
   const onNodes = listFaults(run).filter((fault) => touchesNodes(fault, nodes, span));
   const dataLosses = listFaults(run).filter(
     (fault) =>

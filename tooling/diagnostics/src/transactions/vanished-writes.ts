@@ -16,6 +16,7 @@
  *     the nodes use lww-kv                        that service returns old values even to their writer
  *     a missed write shows up later               the node applies writes late, but does not lose them
  */
+
 import {
   completedBefore,
   formatValue,
@@ -23,13 +24,13 @@ import {
   isSameDatum,
   isWrite,
   lastWrite,
-  type Transaction,
   type TransactionAccess,
 } from "@gossip-glomers/checkers";
 import { countBefore, getOrAdd, groupBy, Journal, listCrashes, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { findHandling } from "../evidence/handling.ts";
+import { findAskedNode } from "../evidence/operations.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -76,7 +77,7 @@ export function warnOfVanishedWrites(context: TransactionContext): readonly Find
 function listRegisters(context: TransactionContext): readonly Register[] {
   const registersByNode = new Map<string, Map<Identity, Register>>();
   function findRegister({ transaction, step }: TransactionAccess): Register | undefined {
-    const node = findAskedNode(context.run, transaction);
+    const node = findAskedNode(context.run, transaction.completion);
     if (node === undefined) return undefined;
     const registers = getOrAdd(registersByNode, node, () => new Map<Identity, Register>());
     return getOrAdd(registers, step.keyIdentity, () => ({ node, writes: [], reads: [] }));
@@ -108,14 +109,10 @@ function findMissedWrite(
 
   const returned = context.findWrite(read.step, read.step.value);
   if (returned?.transaction.status !== "ok") return undefined;
-  const isOwnWrite = findAskedNode(context.run, returned.transaction) === register.node;
+  const isOwnWrite = findAskedNode(context.run, returned.transaction.completion) === register.node;
   const isOlder = completedBefore(returned.transaction, write.transaction);
   if (!isOwnWrite || !isOlder || wasForwarded(context.run, returned)) return undefined;
   return { register, read, write, olderWrite: returned };
-}
-
-function findAskedNode(run: Run, { completion }: Transaction): string | undefined {
-  return run.operationEvents.get(completion.index)?.node;
 }
 
 function wasForwarded(run: Run, { transaction }: TransactionAccess): boolean {

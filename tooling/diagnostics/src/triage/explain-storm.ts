@@ -16,13 +16,13 @@ import {
   isService,
   Journal,
   type Nanoseconds,
-  printExactJson,
   type Run,
   type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
+import { printKey } from "../evidence/service-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { FindingTraits } from "../finding/traits.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -118,7 +118,6 @@ function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCau
 
 /** Lists the calls of a retry loop: all that its node sent to the same receiver about the same key. */
 function listCallsOfLoop(run: Run, { first }: Repetition): readonly SendEvent[] {
-  const printKey = (message: SendEvent) => printExactJson(bodyField(message, "key") ?? null);
   const sent = Journal.of(run).sentOnLink(first.src, first.dest);
   return sent.filter((message) => printKey(message) === printKey(first));
 }

@@ -49,6 +49,22 @@ export const SERVICE_PROOFS: Proofs = {
     return count === between.filter((call) => changes.includes(call) && !isShown(call)).length;
   },
 
+  "changed-no-key-since": ({ node }, raw, shown) =>
+    shown
+      .filter((reply) => isOnLink(reply, "seq-kv", node) && isStaleReply(raw, reply))
+      .some((reply) => {
+        const calls = raw.to("seq-kv").filter(({ src }) => src === node);
+        const read = calls.findLast((call) => raw.replyTo(call) === reply);
+        const since = (read && findPreviousUpdate(raw, read))?.arrivalPosition ?? 0;
+        return calls
+          .filter(({ arrivalPosition }) => since <= arrivalPosition && arrivalPosition < reply.sendPosition)
+          .filter((call) => call.body.type !== "read" && hasSucceeded(raw, call))
+          .every((update) => {
+            const previous = findPreviousUpdate(raw, update);
+            return previous !== undefined && isSameJson(getStoredValue(previous), getStoredValue(update));
+          });
+      }),
+
   // This advice has "never written" as its premise.
   "advice-missing-key-is-empty": (_, raw, shown) => {
     const refusal = shown.findLast(({ src, body }) => src.endsWith("-kv") && body.code === 20);

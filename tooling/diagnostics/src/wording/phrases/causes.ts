@@ -110,6 +110,7 @@ export const CAUSE_WORDING = {
     const newer = formatBodyValue(p.lost, p.value, p.key);
     return `${p.service} answered ${p.node}'s read with ${stale}, although ${p.by} had stored ${newer} there ${formatTimeBefore(p.time)}.`;
   },
+  "changed-no-key-since": (p: { node: string }): string => `${p.node} had changed no key since.`,
   "no-op-cas-succeeded": (p: Update): string =>
     `${p.node}'s cas from ${formatBodyValue(p.value)} to ${formatBodyValue(p.value)} still succeeded.`,
   "read-without-service-call": (p: { node: string; service: string; at: Nanoseconds }): string =>
@@ -152,7 +153,7 @@ export const CAUSE_WORDING = {
 
   // Reading from a service
   "advice-service-may-be-stale": (p: { service: string }): string => `${p.service} may return old values.`,
-  "advice-refresh-seq-kv": "But a node never sees a state from before its own last change.",
+  "advice-refresh-seq-kv": "Only the reader's own change forces it to catch up.",
   "advice-ask-service-again": "Ask again, or use lin-kv.",
   "advice-no-op-cas-proves-nothing": "A cas that changes nothing can succeed against an old state.",
 
