@@ -30,6 +30,8 @@ export interface Report extends Result {
   readonly text: string;
   /** Why the challenge has the hard run that failed, or empty. */
   readonly basis: string;
+  /** Whether the explanation leaves the remedy to the challenge's hints. */
+  readonly withholdsRemedy?: boolean;
   /** The URL of the run's HTML report. A run that crashed has none. */
   readonly pageUrl: string | null;
   /** Warnings that are shown even if the challenge passed. */

@@ -158,8 +158,8 @@ export async function concludeFailure(
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
-  // Whoever began with `glomers new` is learning. The owner of a finished repository needs no hints.
-  if (program.guess?.isTemplate && verdict === "failed")
+  // Whoever began with `glomers new` is learning. Others need a hint only if the report stops short of a remedy.
+  if ((program.guess?.isTemplate || report?.withholdsRemedy) && verdict === "failed")
     lines.push(labelCommand("Hint", buildHintCommand(row), output));
   if (isExplained && report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));
   if (isExplained && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));

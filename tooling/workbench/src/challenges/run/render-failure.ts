@@ -71,7 +71,7 @@ interface Reason {
   readonly finding: Finding | null;
 }
 
-type Explanation = Pick<Report, "text" | "basis" | "pageUrl">;
+type Explanation = Pick<Report, "text" | "basis" | "pageUrl" | "withholdsRemedy">;
 
 /** Writes the run's HTML report, and returns the text for the terminal. */
 export function renderFailure(run: CompletedRun, failure: Failure, presentation: Presentation): Explanation {
@@ -101,7 +101,12 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   const reason = findReason(judged, failure);
   const render = isVerbose ? renderInFull : renderBriefly;
   const text = [...preface, render(judged, reason, { ...failure, page, basis }, presentation)].join("\n\n");
-  return { text, basis, pageUrl: page };
+  return { text, basis, pageUrl: page, withholdsRemedy: withholdsRemedy(reason) };
+}
+
+/** To avoid a stale read is the point of a challenge, so a report leaves that to the hints. */
+function withholdsRemedy({ finding }: Reason): boolean {
+  return finding?.story.phrases.because.some(({ id }) => id === "stale-service-read") === true;
 }
 
 function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): string {
@@ -164,7 +169,8 @@ function renderBriefly(
   const code = isFirst || finding?.kind === "disqualified" ? readCodeFile(folder) : null;
   const shrunk = isFirst ? failure.shrunk : null;
   const basisRows = basis === "" ? 0 : countRows(wrap(basis, presentation));
-  const reservedRows = SURROUNDING_ROWS + basisRows + (presentation.offersHint ? 1 : 0);
+  const hintRows = presentation.offersHint || withholdsRemedy(reason) ? 1 : 0;
+  const reservedRows = SURROUNDING_ROWS + basisRows + hintRows;
   const screen =
     finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
   if (presentation.isOwnProgram) return screen;
