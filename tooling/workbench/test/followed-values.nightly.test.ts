@@ -1,7 +1,10 @@
 /** The lines of Go that a report lists for a lost value. Each test compiles a program of its own. */
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { expect, test } from "vitest";
+import { verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { CUT_OFF, DESCENDING, runFixture, script, TWO_ADDS, testMistakes } from "./lost-values.ts";
+
+verifyPrintedReports();
 
 testMistakes([
   { file: "main.go", mistake: "overwrite", args: TWO_ADDS, note: "total = 4 (was 3)" },

@@ -4,10 +4,13 @@ import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
+import { verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { fixture, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
 import { testAndCheck } from "./go-programs.ts";
 
 const createDirectory = useTempDirectories();
+
+verifyPrintedReports();
 
 describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
   test("fails a challenge for its wrong result, with its race beneath, or else for the race", async () => {

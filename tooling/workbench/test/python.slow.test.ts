@@ -8,10 +8,13 @@ import { exitCode } from "../src/cli/exit-code.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";
 import { describeWait } from "../src/watch/watch.ts";
+import { verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { challenge, ONE_ECHO } from "./echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers } from "./glomers.ts";
 import { ECHO, WRONG_ECHO } from "./python-programs.ts";
 import { writeFiles } from "./released/user.ts";
+
+verifyPrintedReports();
 
 describe.skipIf(!canTest("python3"))("a Python program", () => {
   it("is guessed for virtual time, and leaves only its store behind", async () => {
