@@ -1,308 +1,96 @@
 /**
- * Measures how long a learner waits for `glomers challenges`, beside an older build, on the nodes in `nodes/`.
- * Each runs in virtual time with `--module`, or in real time with `--bin`. `--rows` selects rows by their ids.
+ * Measures how long a learner waits for `glomers challenges`, on the nodes in `nodes/`, and for the root's `start`.
  *
- *     node bench/loop.ts [--against OTHER/dist/bin.js] [--rows 3c,crash.py,6c.py] [--rounds 3] [--same-clock]
+ *     node bench/loop.ts [--against COMMIT|FOLDER|real-time] [--rows python,go-save,start] [--rounds 5]
  *
- * The rows that `--rows python` and `--rows rust` select run in virtual time, and stand beside `--bin` of this build.
- * With `--same-clock`, they stand beside the older build, as the others do. Without `--against`, it builds the commit `BASELINE`
- * first. Times are wall times, so the machine must
- * be idle. Every program has been built before it is measured, so only the edit's time includes a compiler.
+ * `--against` names a rival: another commit, the folder of a built clone, or this build with `--bin`. `--rows` selects
+ * rows by their ids, or by the word before the hyphen. Times are wall times, so the machine must be idle.
+ *
+ * Other load only ever adds time, so the table compares the best rounds. The *spread* is how much longer the worst
+ * round took. The *range* has the lowest and the highest ratio of two measurements in the same round.
  */
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { buildCommit } from "./build-commit.ts";
+import { findOrBuild, OWN_BIN } from "./build-commit.ts";
+import { ROWS, type Row } from "./loop-rows.ts";
+import { measureStart, measureWait } from "./measure-wait.ts";
 import { createProject } from "./node-project.ts";
 
-const BASELINE = "97e378c";
+const START = "start";
+const REAL_TIME = "real-time";
 
-const OWN_BIN = fileURLToPath(new URL("../dist/bin.js", import.meta.url));
-
-const COLUMN_WIDTH = 36;
-
-interface Row {
-  readonly id: string;
-  readonly challenge: string;
-  readonly name: string;
-  /** A file in `nodes/`. */
-  readonly node: string;
-  readonly way: "--module" | "--bin";
-  /** Returns seconds. */
-  measure(bin: string, row: Row, project: string): number | Promise<number>;
-}
-
-const RELEASE_ROWS: readonly Row[] = [
-  {
-    id: "3c",
-    challenge: "3c",
-    name: "a failure in 3c, on saving",
-    node: "send-once.go",
-    way: "--module",
-    measure: measureSave,
-  },
-  { id: "3d", challenge: "3d", name: "a pass of 3d", node: "star.go", way: "--module", measure: measurePass },
-  {
-    id: "5b",
-    challenge: "5b",
-    name: "a pass of 5b",
-    node: "shared-log.go",
-    way: "--module",
-    measure: measurePass,
-  },
-  {
-    id: "6c",
-    challenge: "6c",
-    name: "a pass of 6c",
-    node: "last-write-wins.go",
-    way: "--module",
-    measure: measurePass,
-  },
-  {
-    id: "empty.py",
-    challenge: "1",
-    name: "an empty template, in real time",
-    node: "unwritten.py",
-    way: "--bin",
-    measure: measureFailure,
-  },
-  {
-    id: "crash.py",
-    challenge: "1",
-    name: "a crash, in real time",
-    node: "crash.py",
-    way: "--bin",
-    measure: measureFailure,
-  },
-  {
-    id: "storm.py",
-    challenge: "3b",
-    name: "a storm, in real time",
-    node: "forward_again.py",
-    way: "--bin",
-    measure: measureFailure,
-  },
-  {
-    id: "1.py",
-    challenge: "1",
-    name: "a pass of 1, in real time",
-    node: "echo.py",
-    way: "--bin",
-    measure: measurePass,
-  },
-  {
-    id: "3c.py",
-    challenge: "3c",
-    name: "a pass of 3c, in real time",
-    node: "resend.py",
-    way: "--bin",
-    measure: measurePass,
-  },
-  {
-    id: "4.py",
-    challenge: "4",
-    name: "a pass of 4, in real time",
-    node: "cas_counter.py",
-    way: "--bin",
-    measure: measurePass,
-  },
-  {
-    id: "6c.py",
-    challenge: "6c",
-    name: "a pass of 6c, in real time",
-    node: "last_write_wins.py",
-    way: "--bin",
-    measure: measurePass,
-  },
-];
-
-function createPass(language: "Python" | "Rust", challenge: string, node: string): Row {
-  const id = `${language.toLowerCase()}-${challenge}`;
-  const name = `a pass of ${challenge}, in ${language}`;
-  return { id, challenge, name, node, way: "--module", measure: measurePass };
-}
-
-const PYTHON_ROWS: readonly Row[] = [
-  {
-    id: "python-save",
-    challenge: "3c",
-    name: "a failure in 3c, on saving Python",
-    node: "send_once.py",
-    way: "--module",
-    measure: measureSave,
-  },
-  createPass("Python", "1", "echo.py"),
-  createPass("Python", "3c", "resend.py"),
-  createPass("Python", "3d", "star.py"),
-  createPass("Python", "4", "cas_counter.py"),
-  createPass("Python", "5b", "shared_log.py"),
-  createPass("Python", "6c", "last_write_wins.py"),
-];
-
-const RUST_ROWS: readonly Row[] = [
-  {
-    id: "rust-save",
-    challenge: "3c",
-    name: "a failure in 3c, on saving Rust",
-    node: "send_once.rs",
-    way: "--module",
-    measure: measureSave,
-  },
-  createPass("Rust", "1", "echo.rs"),
-  createPass("Rust", "3c", "resend.rs"),
-  createPass("Rust", "4", "cas_counter.rs"),
-  createPass("Rust", "6c", "last_write_wins.rs"),
-];
-
-const ROWS: readonly Row[] = [...RELEASE_ROWS, ...PYTHON_ROWS, ...RUST_ROWS];
+type Measure = () => number | Promise<number>;
 
 const scratch = mkdtempSync(join(tmpdir(), "glomers-bench-loop-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
+// The user's remembered programs and passes are neither read nor changed.
+process.env.XDG_STATE_HOME = join(scratch, "state");
 
-function listArguments(bin: string, row: Row): string[] {
-  return [bin, "challenges", row.challenge, row.way, getProgram(row), "--seed", "1"];
+function selectRows(selector: string): readonly (Row | typeof START)[] {
+  if (selector === START) return [START];
+  const rows = ROWS.filter(({ id }) => id === selector || id.startsWith(`${selector}-`));
+  if (rows.length === 0) throw new Error(`--rows: the benchmark has no row ${selector}`);
+  return rows;
 }
 
-function getProgram({ node }: Row): string {
-  return node.endsWith(".go") ? "." : getMainFile(node);
-}
-
-function getMainFile(node: string): string {
-  if (node.endsWith(".go")) return "main.go";
-  return node.endsWith(".rs") ? "src/main.rs" : node;
-}
-
-/** Returns a line that no cache has seen. */
-function createEdit(node: string): string {
-  if (node.endsWith(".go")) return `var editedAt${Date.now()} = true`;
-  return node.endsWith(".rs") ? `const _: u64 = ${Date.now()};` : `edited_at = ${Date.now()}`;
-}
-
-function measurePass(bin: string, row: Row, project: string): number {
-  return measureCommand(bin, row, project, [0]);
-}
-
-/** An older build may let a storm pass, or not judge it. */
-function measureFailure(bin: string, row: Row, project: string): number {
-  return measureCommand(bin, row, project, bin === OWN_BIN ? [1] : [0, 1, 2]);
-}
-
-function measureCommand(bin: string, row: Row, project: string, exitCodes: readonly number[]): number {
-  // Any short run fills the build cache, whatever its verdict, and makes the self-test.
-  const shortRun = [bin, "test", "-w", "echo", row.way, getProgram(row), "--time-limit", "0.1"];
-  const hasBuild = row.way === "--module" || row.node.endsWith(".rs");
-  if (hasBuild) spawnSync(process.execPath, shortRun, { cwd: project, stdio: "ignore" });
-
-  const start = performance.now();
-  const { status, stdout, stderr } = spawnSync(process.execPath, listArguments(bin, row), {
-    cwd: project,
-    encoding: "utf8",
+/** Returns the measure of this build, and then that of its rival, if it has one. */
+function listMeasures(row: Row | typeof START, rival: string | undefined): readonly Measure[] {
+  const bins = rival === undefined || rival === REAL_TIME ? [OWN_BIN] : [OWN_BIN, rival];
+  if (row === START) return bins.map((bin) => () => measureStart(bin, scratch));
+  const variants = bins.map((bin) => ({ bin, row }));
+  if (rival === REAL_TIME) variants.push({ bin: OWN_BIN, row: { ...row, way: "--bin" } });
+  return variants.map((variant) => {
+    const project = createProject(row.node, scratch);
+    return () => measureWait(variant.bin, variant.row, project);
   });
-  if (status === null || !exitCodes.includes(status)) {
-    throw new Error(`${bin} exited with ${status} in the row ${row.id}:\n${stdout}${stderr}`);
-  }
-  return (performance.now() - start) / 1_000;
 }
 
-/** Measures from saving an edit under `--watch` to the end of the report. */
-async function measureSave(bin: string, row: Row, project: string): Promise<number> {
-  const { challenge } = row;
-  const watch = spawn(process.execPath, [...listArguments(bin, row), "--watch"], {
-    cwd: project,
-    stdio: ["ignore", "pipe", "ignore"],
-  });
-  const exited = once(watch, "exit");
-  const lines = createInterface(watch.stdout)[Symbol.asyncIterator]();
-
-  async function waitForFailure(): Promise<void> {
-    let report = "";
-    while (!report.includes("Waiting for a change")) {
-      const line = await lines.next();
-      if (line.done) throw new Error(`${bin} has stopped watching:\n${report}`);
-      report += `${line.value}\n`;
-    }
-    if (!report.includes(`Challenge ${challenge} failed`)) {
-      throw new Error(`${bin} did not fail ${challenge}:\n${report}`);
-    }
+/** The two take turns, and also in going first, so that a drift of the machine slows them equally. */
+async function measureRounds(measures: readonly Measure[], rounds: number): Promise<readonly number[][]> {
+  const series = measures.map((measure) => ({ measure, seconds: [] as number[] }));
+  for (let round = 0; round < rounds; round++) {
+    const order = round % 2 === 0 ? series : [...series].reverse();
+    for (const { measure, seconds } of order) seconds.push(await measure());
   }
-
-  try {
-    const path = join(project, getMainFile(row.node));
-    const source = readFileSync(path, "utf8");
-    await waitForFailure();
-    const edit = createEdit(row.node);
-    const start = performance.now();
-    writeFileSync(path, `${source}\n${edit}\n`);
-    await waitForFailure();
-    return (performance.now() - start) / 1_000;
-  } finally {
-    watch.kill("SIGINT");
-    await exited;
-  }
+  return series.map(({ seconds }) => seconds);
 }
 
-function printRow(cells: readonly string[]): void {
-  const [name = "", ...figures] = cells;
-  process.stdout.write(`${name.padEnd(COLUMN_WIDTH)}${figures.map((cell) => cell.padStart(12)).join("")}\n`);
+function formatSeries(seconds: readonly number[]): string[] {
+  const best = Math.min(...seconds);
+  const spread = Math.max(...seconds) / best - 1;
+  return [`${best.toFixed(2)} s`, `${Math.round(spread * 100)} %`];
+}
+
+function formatRatio(own: readonly number[], rival: readonly number[]): string[] {
+  const ratio = Math.min(...own) / Math.min(...rival);
+  const ratios = own.map((seconds, round) => seconds / (rival[round] ?? Number.NaN));
+  return [ratio.toFixed(2), `${Math.min(...ratios).toFixed(2)}–${Math.max(...ratios).toFixed(2)}`];
+}
+
+function printRow(name: string, figures: readonly string[]): void {
+  process.stdout.write(`${name.padEnd(14)}${figures.map((cell) => cell.padStart(12)).join("")}\n`);
 }
 
 const { values } = parseArgs({
   options: {
     against: { type: "string" },
-    rows: { type: "string", default: ROWS.map(({ id }) => id).join(",") },
-    rounds: { type: "string", default: "3" },
-    "same-clock": { type: "boolean", default: false },
+    rows: { type: "string", default: `go,python,rust,real,${START}` },
+    rounds: { type: "string", default: "5" },
   },
 });
 const rounds = Number(values.rounds);
 if (!Number.isInteger(rounds) || rounds < 1)
   throw new Error(`--rounds ${values.rounds} is no positive integer`);
-const rows = values.rows.split(",").flatMap((id) => {
-  if (id === "python") return PYTHON_ROWS;
-  if (id === "rust") return RUST_ROWS;
-  const row = ROWS.find((candidate) => candidate.id === id);
-  if (row === undefined) throw new Error(`--rows: the benchmark has no row ${id}`);
-  return row;
-});
+const rows = values.rows.split(",").flatMap(selectRows);
+const { against } = values;
+const rival = against === undefined || against === REAL_TIME ? against : findOrBuild(against, scratch);
 
-/** Returns the build and the row beside which a row is measured. */
-type Rival = (row: Row) => readonly [bin: string, row: Row];
-
-async function printTable(
-  tableRows: readonly Row[],
-  headings: readonly string[],
-  findRival: Rival,
-): Promise<void> {
-  printRow([`best of ${rounds}`, ...headings, "ratio"]);
-  for (const row of tableRows) {
-    const { name, measure } = row;
-    const project = createProject(row.node, scratch);
-    let otherSeconds = Number.POSITIVE_INFINITY;
-    let ownSeconds = Number.POSITIVE_INFINITY;
-    // The two take turns, so that other load slows them equally.
-    for (let round = 0; round < rounds; round++) {
-      otherSeconds = Math.min(otherSeconds, await measure(...findRival(row), project));
-      ownSeconds = Math.min(ownSeconds, await measure(OWN_BIN, row, project));
-    }
-    const ratio = (ownSeconds / otherSeconds).toFixed(2);
-    printRow([name, `${otherSeconds.toFixed(1)} s`, `${ownSeconds.toFixed(1)} s`, ratio]);
-  }
+const rivalHeadings = rival === undefined ? [] : ["rival", "spread", "ratio", "range"];
+printRow(`best of ${rounds}`, ["this build", "spread", ...rivalHeadings]);
+for (const row of rows) {
+  const [own = [], other] = await measureRounds(listMeasures(row, rival), rounds);
+  const comparison = other === undefined ? [] : [...formatSeries(other), ...formatRatio(own, other)];
+  printRow(row === START ? START : row.id, [...formatSeries(own), ...comparison]);
 }
-
-const releaseRows = rows.filter((row) => values["same-clock"] || RELEASE_ROWS.includes(row));
-if (releaseRows.length > 0) {
-  const { against } = values;
-  const otherBin = against === undefined ? buildCommit(BASELINE, join(scratch, BASELINE)) : resolve(against);
-  await printTable(releaseRows, [against === undefined ? BASELINE : "other", "this build"], (row) => [
-    otherBin,
-    row,
-  ]);
-}
-const guestRows = rows.filter((row) => !releaseRows.includes(row));
-if (guestRows.length > 0)
-  await printTable(guestRows, ["--bin", "--module"], (row) => [OWN_BIN, { ...row, way: "--bin" }]);
