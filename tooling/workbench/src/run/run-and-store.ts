@@ -65,24 +65,37 @@ export async function runAndStore(
 /**
  * Runs a test and writes each event as it happens. After an interruption or a crash, the folder has
  * all events up to that point, and results.edn gives the reason.
+ *
+ * @param isWanted - for a run that may yet be cancelled. It gets no folder, and holds its events back, until this is true
  */
 export async function runIntoStore(
   test: Test,
   controls: RunControls & { readonly again: string },
   storeConfig: StoreConfig,
+  isWanted: () => boolean = () => true,
 ): Promise<UnsavedRun> {
-  const store = openStore(withSubjectDefaults(test), controls.again, storeConfig);
-  const write = (event: TraceEvent): void => {
-    store.write(event);
+  const backlog: TraceEvent[] = [];
+  let opened: RunStore | null = null;
+  function getStore(): RunStore {
+    if (opened !== null) return opened;
+    opened = openStore(withSubjectDefaults(test), controls.again, storeConfig);
+    for (const event of backlog.splice(0)) opened.write(event);
+    return opened;
+  }
+  function write(event: TraceEvent): void {
+    if (isWanted()) getStore().write(event);
+    else backlog.push(event);
     controls.trace?.write(event);
-  };
+  }
+  if (isWanted()) getStore();
   const run = await runForVerdict(test, { ...controls, trace: { write } }).catch((error: unknown) => {
-    if (error instanceof WorkloadError) store.finish(createCrashedOutcome([], error.message).results);
-    store.close();
+    if (error instanceof WorkloadError) opened?.finish(createCrashedOutcome([], error.message).results);
+    opened?.close();
     throw error;
   });
   let isOpen = true;
   function save(explained = run): string {
+    const store = getStore();
     if (!isOpen) return store.directory;
     isOpen = false;
     try {

@@ -122,11 +122,15 @@ export function createExecutor(
       observer,
       trace: { write },
     } satisfies RunControls;
-    const isAlwaysStored = task.storesPassingRuns && planned.kind === "official" && background === undefined;
-    const run = isAlwaysStored ? runIntoStore : runInMemory;
-    return withHiddenFiles(subject, hiddenFiles, (program) =>
-      run(createBuiltInTest(program, options, seed), controls, storeConfig),
-    );
+    // Writing the events of an early start all at once would delay the messages of processes.
+    const mayCatchUp = background === undefined || subject.kind !== "bin";
+    const isAlwaysStored = task.storesPassingRuns && planned.kind === "official" && mayCatchUp;
+    return withHiddenFiles(subject, hiddenFiles, (program) => {
+      const test = createBuiltInTest(program, options, seed);
+      return isAlwaysStored
+        ? runIntoStore(test, controls, storeConfig, background?.isClaimed)
+        : runInMemory(test, controls, storeConfig);
+    });
   }
 
   return {

@@ -9,10 +9,11 @@ import {
 import type { LoadedProcess, Program } from "../../program/program.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
 import { addConfirmation, type GuestRunners } from "./confirm-pass.ts";
-import { createExecutor } from "./create-executor.ts";
+import { createExecutor, type Executor } from "./create-executor.ts";
 import { type Execution, executePlan, type Row, type Runner } from "./execute-plan.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import type { ProgressListener } from "./row-progress.ts";
+import { maySimulateAhead, type OverlappingRunner, simulateAhead } from "./simulate-ahead.ts";
 import type { ChallengeTask, RowContext } from "./task.ts";
 import { createVirtualRunner } from "./virtual-runner.ts";
 
@@ -28,7 +29,8 @@ export async function executeRow(
   const { signal } = context.interruption;
   const notify = (notice: string) => onProgress({ notice, text: "" });
   const mayMove = task.subject.kind === "module" && !task.isVirtualOnly;
-  const runners: { guest?: GuestRunners; real?: ProcessRunner } = {};
+  const virtualPlan = planRuns(challenge, { isOfficialOnly });
+  const runners: { guest?: GuestRunners; overlapping?: OverlappingRunner; real?: ProcessRunner } = {};
 
   function openProcess({ subject, resolved }: LoadedProcess): void {
     const plan = planRuns(challenge, { isOfficialOnly, isRealTime: true });
@@ -40,7 +42,11 @@ export async function executeRow(
   }
 
   function openGuest(guest: TestSubject): void {
-    const virtual = createVirtualRunner(challenge, createExecutor(task, guest, context, onProgress), signal);
+    const executor = createExecutor(task, guest, context, onProgress);
+    const createRunner = (given: Executor) => createVirtualRunner(challenge, given, signal);
+    if (maySimulateAhead(guest, overlapsWith))
+      runners.overlapping = simulateAhead(virtualPlan, executor, createRunner);
+    const virtual = runners.overlapping ?? createRunner(executor);
     runners.guest = addConfirmation(virtual, guest, task, context, onProgress);
   }
 
@@ -73,11 +79,11 @@ export async function executeRow(
     return runner.begin(position, conditions);
   };
 
-  const plan = planRuns(challenge, { isOfficialOnly });
   const start = await load();
   try {
-    return await executePlan({ ...start, plan, begin, openRunner, directory, signal, notify });
+    return await executePlan({ ...start, plan: virtualPlan, begin, openRunner, directory, signal, notify });
   } finally {
+    runners.overlapping?.cancel();
     await Promise.all([runners.real?.close(), runners.guest?.close()]);
   }
 }

@@ -1,12 +1,16 @@
 /**
  * Starts a run beside the ones before it. In real time, nodes mostly sleep, so several clusters fit on most machines.
+ * In virtual time, each run needs a core.
  *
  * The earlier runs go first: this one starts only once there is room, and is judged only after them, because
  * a checker blocks the thread that delivers their messages.
  */
 import type { RunControls } from "../../run/run-test.ts";
 
-export type BackgroundControls = Required<Pick<RunControls, "signal" | "beforeJudging">>;
+export interface BackgroundControls extends Required<Pick<RunControls, "signal" | "beforeJudging">> {
+  /** Whether the run's turn has come. */
+  isClaimed(): boolean;
+}
 
 export interface BackgroundRun<Run> {
   /** Lets the run finish. Returns null if it has not started, which it then never will. */
@@ -38,7 +42,8 @@ export function runBeside<Run>(
     let isRoomy = false;
     while (!isRoomy && !isDecided) isRoomy = await hasRoom();
     if (isDecided) return;
-    running = start({ signal: cancellation.signal, beforeJudging });
+    const { signal } = cancellation;
+    running = start({ signal, beforeJudging, isClaimed: () => isDecided && !signal.aborted });
     // An error is for whoever claims the run.
     await Promise.allSettled([running]);
   }
