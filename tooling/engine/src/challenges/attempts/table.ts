@@ -1,6 +1,6 @@
 /**
  * The table of attempts: every reason to repeat a run, to move it to real time, or to leave it not judged.
- * "Second attempts" in docs/reference/challenges.md has the same rows, and `settle.ts` applies them.
+ * docs/internals/attempts.md has the same rows, and `settle.ts` applies them.
  *
  * A new row needs a correct, public program that fails without it.
  */
