@@ -30,7 +30,7 @@ text { font: 13px Helvetica, Arial, sans-serif; fill: currentColor; stroke: var(
 const ARROWHEAD_PX = 8;
 const ARROWHEAD_RADIANS = 0.4;
 
-const escapeText = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
+export const escapeText = (text: string): string => text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
 
 export function drawPicture(title: string, heightPx: number, shapes: readonly string[]): string {
   return [
