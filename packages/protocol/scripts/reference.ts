@@ -14,34 +14,79 @@ const commonKeys = {
   in_reply_to: integer("Required in replies: the `msg_id` of the request."),
 };
 
+const INTRODUCTION = [
+  "A *node* is a program, in any language, that reads messages from stdin and writes messages to stdout, one JSON object per line. A tester starts several copies of it, and acts as the clients and the network. That tester is `glomers`, or Maelstrom, which defined these messages. Where Maelstrom silently discards an invalid message, `glomers` reports it.",
+  "Your node does this:",
+  [
+    "1. It receives [`init`](#init), which tells it its own name and those of the other nodes, and it replies.",
+    "2. It answers each request of a client. In the reply's [envelope](#envelope), `src` and `dest` change places. In its [body](#bodies), `in_reply_to` is the request's `msg_id`.",
+    "3. At any time after `init`, it may send messages to [other nodes](#between-nodes) and to [services](#services).",
+  ].join("\n"),
+  "Flush stdout after each message, and write nothing else there. Log to stderr. If you start with `glomers new`, its library answers `init` and writes the envelopes, so you write only the bodies.",
+  "The requests of the clients depend on the *workload*, the problem that the nodes must solve. Each challenge of the Gossip Glomers has one:",
+  [
+    "| challenge | workload | service that it suggests |",
+    "| --- | --- | --- |",
+    "| 1 | [`echo`](#echo) | |",
+    "| 2 | [`unique-ids`](#unique-ids) | |",
+    "| 3 | [`broadcast`](#broadcast) | |",
+    "| 4 | [`g-counter`](#g-counter) | [`seq-kv`](#kv) |",
+    "| 5 | [`kafka`](#kafka) | [`lin-kv`](#kv) |",
+    "| 6 | [`txn-rw-register`](#txn-rw-register) | |",
+  ].join("\n"),
+  "`glomers workloads NAME` prints the section of one workload or service in the terminal.",
+];
+
+const BETWEEN_NODES = [
+  'You design the messages between your nodes yourself. Put the other node\'s name in `dest`, and give the body any `type` and any keys, as in `{"type":"gossip","values":[1,8]}`. If you want a reply, add a `msg_id`, and let the other node answer as it would a client.',
+  "The network may delay these messages. During a *partition*, it drops those between some of the nodes, and does not tell the sender. Nodes start in parallel, so another node's message can even arrive before your node's `init`.",
+];
+
+const SERVICES = [
+  "A *service*, such as a key-value store, is run by the tester, and all nodes share it. Here your node is the client: it sends a request with a `msg_id` and with the service's name as `dest`. The reply arrives on stdin, among the node's other messages:",
+  [
+    "```json",
+    '{"src":"n0","dest":"seq-kv","body":{"type":"read","msg_id":7,"key":"a"}}',
+    '{"src":"seq-kv","dest":"n0","body":{"type":"read_ok","in_reply_to":7,"value":5}}',
+    "```",
+  ].join("\n"),
+  "Partitions do not affect services. Services do not reply to unknown types of requests.",
+];
+
+const SCHEMAS = [
+  "To validate messages or to generate types, use the JSON Schemas (draft-07) in the package `@gossip-glomers/protocol`. Each workload and service has a file with the name of its section, such as `schema/echo.json` or `schema/kv.json`. There are also `schema/envelope.json`, `schema/init.json` and `schema/error.json`.",
+  "The schema of a workload or service accepts all of its message bodies. To validate a single type, use its schema in `#/definitions`.",
+];
+
 export function renderReference(catalogue: readonly Protocol[]): string {
   const renderKind = (kind: Protocol["kind"]): readonly string[] =>
     catalogue.filter((protocol) => protocol.kind === kind).flatMap(renderProtocol);
   return `${[
     "<!-- Generated from src/schema by `pnpm run reference`. Do not edit. -->",
     "# Messages",
-    "This page documents every message that a Maelstrom node receives or sends. Nodes read messages from stdin and write them to stdout, one JSON object per line. Write nothing else to stdout; log to stderr.",
-    `Each section has a JSON Schema (draft-07), such as \`@gossip-glomers/protocol/schema/echo.json\`. The schema of a workload or service accepts all of its message bodies. To validate a single type, use its schema in \`#/definitions\`.`,
-    "`glomers workloads NAME` prints the section of one workload or service in the terminal.",
+    ...INTRODUCTION,
     "## Envelope",
     envelope.description ?? "",
     ...renderObject(envelope),
-    schemaNote("envelope"),
     "## Bodies",
     "These keys are common to all bodies. The tables below omit them.",
     renderTable(Object.keys(commonKeys), { properties: commonKeys, required: ["type"] }),
     "The `type` of a reply is that of the request followed by `_ok`. A node can also reply to any request with an [error](#errors).",
     "**Requests can contain additional keys**, which nodes should ignore. **Replies cannot**: Maelstrom discards a reply with an unknown key, as if the node had not replied. Where the type is “list or null”, Maelstrom treats null as an empty list.",
-    "Clients wait 5 s for a reply (10 s for `init_ok`). Do not reply later: Maelstrom then stops reading the node's output.",
+    "Clients wait 5 s for a reply, and 10 s for `init_ok`. In the workload `lin-kv`, they wait for ten times the network's latency, but at least 1 s. Do not reply later: Maelstrom then stops reading the node's output.",
     ...renderKind("setup"),
     "## Errors",
     ...renderErrors(),
+    "## Between nodes",
+    ...BETWEEN_NODES,
     "## Workloads",
-    "Requests from clients to nodes. Clients are named `c0`, `c1`, ….",
+    "These are the requests that clients send to your node. Clients are named `c0`, `c1`, …. The examples show only the bodies. A request is *acknowledged* once a node has sent its `_ok` reply. A *final read* is one that a client makes at the end of the test, after the nodes have had time to catch up.",
     ...renderKind("workload"),
     "## Services",
-    "Requests from nodes to the services that Maelstrom provides. Send them to the service's name. Services do not reply to unknown types of requests.",
+    ...SERVICES,
     ...renderKind("service"),
+    "## JSON Schemas",
+    ...SCHEMAS,
   ].join("\n\n")}\n`;
 }
 
@@ -51,7 +96,6 @@ function renderProtocol(protocol: Protocol): readonly string[] {
     protocol.description,
     ...Object.entries(protocol.guarantees).map(([name, text]) => `**Guarantee of \`${name}\`:** ${text}`),
     ...protocol.rpcs.flatMap((rpc) => renderRpc(rpc, protocol.rpcs.length > 1)),
-    schemaNote(protocol.name),
   ];
 }
 
@@ -82,7 +126,6 @@ function renderErrors(): readonly string[] {
       "| other | unknown | no | Custom codes start at 1000. |",
     ].join("\n"),
     "Errors can contain additional keys.",
-    schemaNote("error"),
   ];
 }
 
@@ -107,8 +150,4 @@ function renderTable(keys: readonly string[], schema: JsonSchema): string {
     return `| \`${key}\` | ${describeType(property)}${optional} | ${property.description ?? ""} |`;
   });
   return ["| key | type | meaning |", "| --- | --- | --- |", ...rows].join("\n");
-}
-
-function schemaNote(name: string): string {
-  return `Schema: \`schema/${name}.json\``;
 }
