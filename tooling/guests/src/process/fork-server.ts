@@ -4,6 +4,7 @@ import { closeSync, constants, openSync, readFileSync } from "node:fs";
 import { Channel, ProcessLost } from "./channel.ts";
 import { type Keeper, openPlaceholder } from "./keeper.ts";
 import { trackMemory } from "./memory.ts";
+import { readProcessState } from "./process-state.ts";
 import { type Effect, ProtocolError, type Reply, readNumber } from "./protocol.ts";
 
 /** A program whose runner has not loaded may loop for ever. The limit on a step would then blame a node. */
@@ -33,8 +34,8 @@ export class ForkServer {
   /** Reads what the server has printed. The file itself is gone as soon as the server is lost. */
   readonly #logFd: number;
   readonly #requestFd: number;
-  /** The id of the process that was spawned. Undefined if there is none. */
-  readonly #launcherPid: number | undefined;
+  /** The id of the process that answers. That is the launcher, until it has forked the server. Undefined if none has started. */
+  #pid: number | undefined;
   #channel: Channel | null = null;
 
   /** Does not wait, so that several servers can load at the same time. */
@@ -51,7 +52,7 @@ export class ForkServer {
     // It leads a process group, which the nodes inherit.
     const launcher = spawn(executable, args, { cwd: directory, env, stdio, detached: true });
     launcher.on("error", () => {}).unref();
-    this.#launcherPid = launcher.pid;
+    this.#pid = launcher.pid;
     if (launcher.pid !== undefined) keeper.adopt(launcher.pid);
     for (const fd of [placeholder, readFd, logFd]) closeSync(fd);
   }
@@ -75,6 +76,10 @@ export class ForkServer {
     return this.#use((channel) => channel.exchange(head).effects);
   }
 
+  hasEnded(): boolean {
+    return this.#pid === undefined || readProcessState(this.#pid) === "ended";
+  }
+
   close(): void {
     closeSync(this.#requestFd);
     closeSync(this.#logFd);
@@ -93,10 +98,11 @@ export class ForkServer {
   }
 
   #connect(): Channel {
-    if (this.#launcherPid === undefined) throw new ServerFailed("its executable does not start");
-    const launcher = new Channel(this.#keeper, this.#launcherPid, this.#requestFd);
+    if (this.#pid === undefined) throw new ServerFailed("its executable does not start");
+    const launcher = new Channel(this.#keeper, this.#pid, this.#requestFd);
     const reply = launcher.exchange("start", "", MAX_START_CPU_MS);
-    return new Channel(this.#keeper, readPid(reply), this.#requestFd);
+    this.#pid = readPid(reply);
+    return new Channel(this.#keeper, this.#pid, this.#requestFd);
   }
 }
 

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { getOrAdd } from "@gossip-glomers/history";
 import { ForkServer, type ServerCommand } from "./fork-server.ts";
 import { Keeper } from "./keeper.ts";
@@ -13,6 +14,14 @@ export class ServerPool {
     this.#keeper ??= new Keeper();
     const keeper = this.#keeper;
     return getOrAdd(this.#servers, name, () => new ForkServer(keeper, describeCommand()));
+  }
+
+  /** Whether nobody has killed a server, or cleaned up their folder, as may happen while a watch waits. */
+  isIntact(): boolean {
+    if (this.#keeper === null) return true;
+    return (
+      existsSync(this.#keeper.folder) && [...this.#servers.values()].every((server) => !server.hasEnded())
+    );
   }
 
   close(): void {

@@ -4,6 +4,14 @@ import type { SourceFile } from "@gossip-glomers/history";
 export type PythonEntry =
   { readonly kind: "script"; readonly path: string } | { readonly kind: "module"; readonly name: string };
 
+/** One text of a file, and the instrumented code that `loader.py` expects for it. */
+export interface CompiledFile {
+  readonly path: string;
+  readonly isRecording: boolean;
+  readonly source: string | Uint8Array;
+  readonly code: Uint8Array;
+}
+
 /** A built program. It survives `structuredClone`. All paths are absolute. */
 export interface PythonProgram {
   readonly language: "python";
@@ -26,4 +34,11 @@ export interface PythonProgram {
   readonly root: string;
   /** The author's files, by their paths. A node runs these texts, even if a file is saved during the command. */
   readonly sources: ReadonlyMap<string, SourceFile>;
+  /**
+   * A digest of all that a fork server reads as it starts. An edit of the author's files leaves it as it is. Without it,
+   * nothing is taken over from an earlier version of the program.
+   */
+  readonly setup?: string;
+  /** The files that the build has compiled already. A worker compiles any other when a node imports it. */
+  readonly compiledFiles?: readonly CompiledFile[];
 }

@@ -10,7 +10,7 @@ import type { CreateGuest } from "../host/guest.ts";
 import type { GuestHost } from "../host/guest-host.ts";
 import { loadJavaScript } from "../javascript/run/javascript-guest.ts";
 import { ThreadedGuest } from "../javascript/run/threaded-guest.ts";
-import { loadPython } from "../python/run/python-guest.ts";
+import { type LoadedPython, loadPython } from "../python/run/python-guest.ts";
 import type { Recorder } from "../record/recorder.ts";
 import { loadRust } from "../rust/run/rust-guest.ts";
 import { describeServerStack, loadServer } from "../server/load-server.ts";
@@ -40,6 +40,8 @@ export interface LoadedProgram {
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
   describeStack(): readonly string[];
+  /** Loads another program in place of this one, and keeps what is not outdated. Returns null if it cannot. */
+  replace?(program: GuestProgram): LoadedProgram | null;
   /** Ends the processes that the program keeps between runs. */
   close?(): void;
 }
@@ -73,16 +75,8 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
         describeStack,
       };
     }
-    case "python": {
-      const { prepareRun, describeStack, close } = loadPython(program);
-      return {
-        prepareRun: ({ preemptMs }) => asProcesses(prepareRun(preemptMs ?? 0)),
-        prepareRecording: async ({ preemptMs }, recorder) =>
-          asProcesses(prepareRun(preemptMs ?? 0, recorder)),
-        describeStack,
-        close,
-      };
-    }
+    case "python":
+      return wrapPython(loadPython(program));
     case "rust": {
       const { prepareRun, close } = loadRust(program);
       return {
@@ -106,6 +100,16 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
       };
     }
   }
+}
+
+function wrapPython({ prepareRun, describeStack, replace, close }: LoadedPython): LoadedProgram {
+  return {
+    prepareRun: ({ preemptMs }) => asProcesses(prepareRun(preemptMs ?? 0)),
+    prepareRecording: async ({ preemptMs }, recorder) => asProcesses(prepareRun(preemptMs ?? 0, recorder)),
+    describeStack,
+    replace: (program) => (program.language === "python" ? wrapPython(replace(program)) : null),
+    close,
+  };
 }
 
 /** Each node is a process, with its own disk. */

@@ -184,8 +184,10 @@ async function whileWatched<Result>(work: () => Promise<Result>): Promise<Result
 
 /** Loading a server runs its module, which may throw, hang or print. */
 async function load(program: GuestProgram): Promise<void> {
-  loaded?.close?.();
-  loaded = null;
+  const earlier = loaded;
+  loaded = earlier?.replace?.(program) ?? null;
+  if (loaded !== null) return;
+  earlier?.close?.();
   if (program.language !== "server") {
     loaded = await loadProgram(program);
     return;

@@ -32,46 +32,46 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
   }
 
   describe("the interpreter", () => {
-    it("is the python3 on the PATH, and none of the program runs", () => {
+    it("is the python3 on the PATH, and none of the program runs", async () => {
       const directory = createProject({ "node.py": 'open("ran", "w")' });
-      expect(build(directory).version).toMatch(`${version}.`);
+      expect((await build(directory)).version).toMatch(`${version}.`);
       expect(readdirSync(directory)).toEqual(["node.py"]);
     });
 
-    it("is that of a virtual environment above the script, before the shebang's", () => {
+    it("is that of a virtual environment above the script, before the shebang's", async () => {
       const directory = createProject({ "src/node.py": "#!/nowhere/python3" });
       execFileSync(executable, ["-m", "venv", "--without-pip", join(directory, ".venv")]);
-      expect(build(directory, "src/node.py").interpreter).toBe(join(directory, ".venv/bin/python"));
+      expect((await build(directory, "src/node.py")).interpreter).toBe(join(directory, ".venv/bin/python"));
     });
 
-    it("is found behind a shim, whose variables it keeps", () => {
+    it("is found behind a shim, whose variables it keeps", async () => {
       const shims = createProject({ python3: `#!/bin/sh\nFROM_SHIM=1 exec ${executable} "$@"` });
       const directory = createProject({ node: "#!/usr/bin/env python3" });
-      const program = build(directory, "node", { PATH: `${shims}:${PATH}` });
+      const program = await build(directory, "node", { PATH: `${shims}:${PATH}` });
       expect(program).toMatchObject({ interpreter: executable, environment: { FROM_SHIM: "1" } });
     });
 
-    it("may be newer than any that we have tested, but not older", () => {
+    it("may be newer than any that we have tested, but not older", async () => {
       // The stand-in changes the version in the interpreter's answer to the probe.
       function buildWith(minor: number) {
         const script = `#!/bin/sh\n${executable} "$@" | sed 's/"version": [^]]*/"version": [3, ${minor}, 0/'`;
         const standIn = createProject({ python3: script });
         return build(createProject({ "node.py": "" }), "node.py", { PATH: `${standIn}:${PATH}` });
       }
-      expect(buildWith(99).version).toBe("3.99.0");
-      expect(() => buildWith(8)).toThrow(expect.toSatisfy(needsRealTime));
+      expect((await buildWith(99)).version).toBe("3.99.0");
+      await expect(buildWith(8)).rejects.toSatisfy(needsRealTime);
     });
 
-    it("is found behind a launcher that is written in Python", () => {
+    it("is found behind a launcher that is written in Python", async () => {
       const launcher = `import os, sys\nos.execve(sys.executable, [sys.executable, sys.argv[1]], {**os.environ, "LAUNCHED": "1"})`;
       const tools = createProject({ "run.py": launcher });
       const directory = createProject({ "node.py": `#!/usr/bin/env -S python3 ${tools}/run.py` });
-      expect(build(directory).environment.LAUNCHED).toBe("1");
+      expect((await build(directory)).environment.LAUNCHED).toBe("1");
     });
 
-    it("keeps the flags of the shebang, and nothing of the probe", () => {
+    it("keeps the flags of the shebang, and nothing of the probe", async () => {
       const directory = createProject({ "node.py": "#!/usr/bin/env -S python3 -u -O" });
-      const { environment } = build(directory, "node.py", { PYTHONPATH: "lib", PYTHONUNBUFFERED: "" });
+      const { environment } = await build(directory, "node.py", { PYTHONPATH: "lib", PYTHONUNBUFFERED: "" });
       expect(environment).toMatchObject({ PYTHONUNBUFFERED: "1", PYTHONOPTIMIZE: "1", PYTHONPATH: "lib" });
       expect(environment.GLOMERS_PROBED_SCRIPT).toBeUndefined();
       expect(environment.PYTHONDONTWRITEBYTECODE).toBe(process.env.PYTHONDONTWRITEBYTECODE);
@@ -79,16 +79,16 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
 
     it.each(["python3 -I", "python3 -uS", "PYTHONPATH=lib python3", "no-such-launcher"])(
       "is unknown behind env -S %s, and the program does not run",
-      (words) => {
+      async (words) => {
         const directory = createProject({ "node.py": `#!/usr/bin/env -S ${words}\nopen("ran", "w")` });
-        expect(() => build(directory)).toThrow(expect.toSatisfy(needsRealTime));
+        await expect(build(directory)).rejects.toSatisfy(needsRealTime);
         expect(existsSync(join(directory, "ran"))).toBe(false);
       },
     );
   });
 
   describe("the author's files", () => {
-    it("are those that the program imports, also from a folder above it", () => {
+    it("are those that the program imports, also from a folder above it", async () => {
       const directory = createProject({
         "echo/node.py": "import json, helper\ndef late():\n    from shared import library",
         "echo/helper.py": "",
@@ -97,7 +97,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
         "shared/library.py": "from . import wire",
         "shared/wire.py": "",
       });
-      const { sources, root } = build(directory, "echo/node.py");
+      const { sources, root } = await build(directory, "echo/node.py");
       expect(Array.from(sources.values(), ({ file }) => file)).toEqual([
         "echo/helper.py",
         "echo/node.py",
@@ -108,17 +108,17 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       expect(root).toBe(directory);
     });
 
-    it("leave out one that is not in UTF-8, whose text would change", () => {
+    it("leave out one that is not in UTF-8, whose text would change", async () => {
       const latin = Buffer.from('# coding: latin-1\nNAME = "\xe9"', "latin1");
       const directory = createProject({ "node.py": "import names", "names.py": latin });
-      expect([...build(directory).sources.keys()]).toEqual([join(directory, "node.py")]);
+      expect([...(await build(directory)).sources.keys()]).toEqual([join(directory, "node.py")]);
     });
 
     it.each([
       ["the script", { "node.py": "\nawait x" }, "node.py:2: SyntaxError"],
       ["an import", { "node.py": "import a", "a.py": "if 1:\nx" }, "a.py:2: IndentationError"],
-    ])("fail the build for a syntax error in %s", (_, files, message) => {
-      expect(() => build(createProject(files))).toThrow(message);
+    ])("fail the build for a syntax error in %s", async (_, files, message) => {
+      await expect(build(createProject(files))).rejects.toThrow(message);
     });
 
     it.each([
@@ -126,8 +126,8 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       "def never():\n    import broken",
       "try:\n    import broken\nexcept SyntaxError:\n    pass",
       ...(hasLazyImports ? ["lazy import broken"] : []),
-    ])("do not fail it for a broken file that the program may do without: %j", (text) => {
-      expect(() => build(createProject({ "node.py": text, "broken.py": "def (" }))).not.toThrow();
+    ])("do not fail it for a broken file that the program may do without: %j", async (text) => {
+      await expect(build(createProject({ "node.py": text, "broken.py": "def (" }))).resolves.toBeDefined();
     });
   });
 
@@ -139,7 +139,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
     }
 
     it("is repeated after a failure, and not after a pass", async () => {
-      const program = build(createProject({ "node.py": "" }));
+      const program = await build(createProject({ "node.py": "" }));
       const cache = new BuildCache(createDirectory().path);
       const crash: RunSelfTest<PythonProgram> = () => Promise.reject(new Error("cannot fork"));
       await expect(assertRunnerWorks(program, crash, cache)).rejects.toSatisfy(needsRealTime);
@@ -154,7 +154,7 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
     });
 
     it("moves a future version to real time if it fails, and says that this is untested", async () => {
-      const program = { ...build(createProject({ "node.py": "" })), version: "3.99.0" };
+      const program = { ...(await build(createProject({ "node.py": "" }))), version: "3.99.0" };
       const result = assertRunnerWorks(program, replyAfter(0), new BuildCache(createDirectory().path));
       await expect(result).rejects.toSatisfy(needsRealTime);
       await expect(result).rejects.toThrow("was tested only up to");

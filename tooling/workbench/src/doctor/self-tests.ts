@@ -11,7 +11,7 @@ import { createSelfTestRunner } from "../program/self-test.ts";
 export function examinePython(directory: string): Promise<Finding> {
   return examineLanguage("Python", "a node that uses python3 cannot run in virtual time", async () => {
     const { assertRunnerWorks, buildSelfTest } = await loadPythonSelfTest();
-    const program = buildSelfTest(directory);
+    const program = await buildSelfTest(directory);
     await assertRunnerWorks(program, createSelfTestRunner(getWorkerOptions(directory)));
     return program.version;
   });

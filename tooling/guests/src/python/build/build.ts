@@ -1,13 +1,14 @@
 /** Finds the interpreter and the author's files of a Python program, and checks their syntax. */
-import { spawnSync } from "node:child_process";
-import { realpathSync } from "node:fs";
+import { existsSync, readdirSync, realpathSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
 import { readSources, toUserPath } from "../../files.ts";
 import { createUnsupportedError } from "../../unsupported.ts";
 import type { PythonProgram } from "../program.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
+import { compileEditedFiles } from "./compile-ahead.ts";
 import { findInterpreter, type Interpreter } from "./interpreter.ts";
+import { runStep, type StepResult } from "./run-step.ts";
 import { planPythonStart } from "./start.ts";
 
 /**
@@ -29,19 +30,21 @@ type SourceList =
   | { readonly paths: readonly string[] }
   | { readonly error: { path: string; line: number; message: string; text: string } };
 
+/** By the script's path. A watch builds a program again and again, and nearly always with the same interpreter. */
+const latestBuilds = new Map<string, { readonly program: PythonProgram; readonly installation: string }>();
+
 /**
  * @param path - absolute
  * @throws {InvalidValue} for a syntax error, and its subclass `NeedsRealTime` if the runner does not support the interpreter
  */
-export function buildPythonProgram(
+export async function buildPythonProgram(
   path: string,
   args: readonly string[],
   options: PythonBuildOptions,
-): PythonProgram {
+): Promise<PythonProgram> {
   const { env = {} } = options;
   const planned = planPythonStart(relative(options.directory, path), options.directory);
   const start = { ...planned, interpreter: options.interpreter ?? planned.interpreter };
-  const interpreter = findInterpreter(path, start, options.directory, env);
 
   // Python resolves the links in `sys.path[0]`, and so in the paths of the files that it imports.
   const directory = realpathSync(options.directory);
@@ -49,10 +52,21 @@ export function buildPythonProgram(
   const { moduleName } = start;
   const firstFolder = moduleName === null ? dirname(realpathSync(path)) : directory;
   const folders = listImportFolders(firstFolder, directory);
-  const paths = listSources(script, folders, interpreter, directory);
+
+  // The probe is slow behind a shim, so the interpreter of the latest build starts on the other steps meanwhile.
+  const probe = findInterpreter(path, start, options.directory, env);
+  const latest = latestBuilds.get(path);
+  const earlyListing = latest && runListing(latest.program.interpreter, script, folders);
+  const earlyFiles = latest && compileEditedFiles({ ...latest.program, env });
+  const interpreter = await probe;
+  const { installation } = interpreter;
+  const isSame = installation === latest?.installation;
+  const listing = (isSame && earlyListing) || runListing(interpreter.executable, script, folders);
+
+  const paths = readListing(await listing, interpreter, directory);
   const importedPaths = paths.filter((file) => file !== script);
   const containsImports = (folder: string): boolean => importedPaths.every((file) => isBelow(file, folder));
-  return {
+  const program: PythonProgram = {
     language: "python",
     interpreter: interpreter.executable,
     version: interpreter.version,
@@ -63,7 +77,17 @@ export function buildPythonProgram(
     workingDirectory: planned.interpreter === null ? NEUTRAL_DIRECTORY : directory,
     root: folders.find(containsImports) ?? firstFolder,
     sources: readSources(paths, directory),
+    setup: JSON.stringify([installation, listModules(firstFolder)]),
   };
+  latestBuilds.set(path, { program, installation });
+  return { ...program, compiledFiles: (isSame && (await earlyFiles)) || [] };
+}
+
+/** A fork server unloads the standard modules that one of these shadows: see `list_shadowed_modules`. */
+function listModules(folder: string): readonly string[] {
+  return readdirSync(folder).filter(
+    (name) => name.endsWith(".py") || existsSync(join(folder, name, "__init__.py")),
+  );
 }
 
 /** A node in a folder for each challenge often adds a folder above it to its path, for a library that all share. */
@@ -78,16 +102,24 @@ function isBelow(path: string, folder: string): boolean {
   return path !== folder && path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-function listSources(
-  script: string,
-  folders: readonly string[],
+function runListing(executable: string, script: string, folders: readonly string[]): Promise<StepResult> {
+  return runStep(executable, [
+    "-I",
+    "-S",
+    "-B",
+    join(BUILD_STEPS_FOLDER, "list_sources.py"),
+    script,
+    ...folders,
+  ]);
+}
+
+function readListing(
+  { hasSucceeded, stdout }: StepResult,
   { executable, version }: Interpreter,
   directory: string,
 ): readonly string[] {
-  const args = ["-I", "-S", "-B", join(BUILD_STEPS_FOLDER, "list_sources.py"), script, ...folders];
-  const { status, stdout } = spawnSync(executable, args, { encoding: "utf8" });
-  if (status !== 0) throw createUnsupportedError(`Virtual time cannot read the program with ${executable}.`);
-  const list: SourceList = JSON.parse(stdout);
+  if (!hasSucceeded) throw createUnsupportedError(`Virtual time cannot read the program with ${executable}.`);
+  const list: SourceList = JSON.parse(stdout.toString());
   if ("paths" in list) return list.paths;
   const { path, line, message, text } = list.error;
   const lines = [

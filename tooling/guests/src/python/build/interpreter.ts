@@ -4,11 +4,12 @@
  * A shebang may lead through `env -S`, a shim of pyenv, uv or Poetry, each with rules of its own. So the program is
  * started as it is in real time, with a `sitecustomize.py` that describes the interpreter and exits.
  */
-import { spawnSync } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
 import { delimiter } from "node:path";
 import { createUnsupportedError } from "../../unsupported.ts";
 import { BUILD_STEPS_FOLDER } from "../runner.ts";
+import { digestInstallation, type Installation } from "./installation.ts";
+import { runStep } from "./run-step.ts";
 import { type PythonStart, readShebang } from "./start.ts";
 import { assertSupported, type PythonKind } from "./versions.ts";
 
@@ -27,28 +28,28 @@ export interface Interpreter {
   readonly version: string;
   /** All variables of the program. Those of `-u` and `-O` stand for these flags. */
   readonly environment: Variables;
+  /** The result of `digestInstallation`. */
+  readonly installation: string;
 }
 
 /** The output of `sitecustomize.py`. */
-interface Description extends PythonKind {
-  readonly executable: string;
+interface Description extends PythonKind, Installation {
   readonly isUnbuffered: boolean;
   readonly optimization: number;
-  readonly environment: Variables;
 }
 
 /**
  * @param env - the variables that the program gets in addition to ours
  * @throws {NeedsRealTime} if the interpreter is unknown or unsupported
  */
-export function findInterpreter(
+export async function findInterpreter(
   path: string,
   start: PythonStart,
   directory: string,
   env: Variables,
-): Interpreter {
+): Promise<Interpreter> {
   const inherited = { ...process.env, ...env };
-  const description = probe(path, start, directory, inherited);
+  const description = await probe(path, start, directory, inherited);
   if (description === null || !existsSync(description.executable)) {
     const launcher = start.interpreter ?? readShebang(path);
     throw createUnsupportedError(`Virtual time cannot find the Python behind "${launcher}".`);
@@ -58,15 +59,16 @@ export function findInterpreter(
     executable: description.executable,
     version: description.version.join("."),
     environment: restoreEnvironment(description, inherited),
+    installation: digestInstallation(description),
   };
 }
 
-function probe(
+async function probe(
   path: string,
   { interpreter }: PythonStart,
   directory: string,
   inherited: NodeJS.ProcessEnv,
-): Description | null {
+): Promise<Description | null> {
   if (interpreter === null && HIDES_PROBE.test(readShebang(path))) return null;
   const env = {
     ...inherited,
@@ -75,14 +77,12 @@ function probe(
     GLOMERS_PROBED_SCRIPT: realpathSync(path),
   };
   if (inherited.PYTHONPATH) env.PYTHONPATH += `${delimiter}${inherited.PYTHONPATH}`;
-  const { stdout } = spawnSync(interpreter ?? path, interpreter === null ? [] : [path], {
+  const { stdout } = await runStep(interpreter ?? path, interpreter === null ? [] : [path], {
     cwd: directory,
     env,
-    encoding: "utf8",
-    stdio: ["ignore", "pipe", "ignore"],
     timeout: PROBE_TIMEOUT_MS,
   });
-  const json = /^glomers-interpreter (\{.*\})$/m.exec(stdout ?? "")?.[1];
+  const json = /^glomers-interpreter (\{.*\})$/m.exec(stdout.toString())?.[1];
   return json === undefined ? null : JSON.parse(json);
 }
 

@@ -13,7 +13,7 @@ import { explainFailedSelfTest } from "./versions.ts";
 const NODE_PATH = join(BUILD_STEPS_FOLDER, "self_test.py");
 
 /** @throws {NeedsRealTime} if the runner does not support the `python3` on the PATH */
-export function buildSelfTest(directory: string): PythonProgram {
+export function buildSelfTest(directory: string): Promise<PythonProgram> {
   return buildPythonProgram(NODE_PATH, [], { directory, interpreter: "python3" });
 }
 

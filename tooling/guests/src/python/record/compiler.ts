@@ -1,7 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { isDeepStrictEqual } from "node:util";
 import { getOrAdd } from "@gossip-glomers/history";
-import type { PythonProgram } from "../program.ts";
+import type { CompiledFile, PythonProgram } from "../program.ts";
 import { RUNNER_ARGS } from "../runner.ts";
 
 const MAX_CODE_BYTES = 256 * 2 ** 20;
@@ -13,23 +14,29 @@ const MAX_CODE_BYTES = 256 * 2 ** 20;
 export class Compiler {
   readonly #program: PythonProgram;
   readonly #codes = new Map<string, Uint8Array>();
+  /** The latest compilation of each file, which may be that of another text. */
+  readonly #latest: Map<string, CompiledFile>;
 
-  constructor(program: PythonProgram) {
+  /** @param earlier - the compiler of an earlier version of the program, with the same installation */
+  constructor(program: PythonProgram, earlier?: Compiler) {
     this.#program = program;
+    this.#latest = new Map(earlier === undefined ? [] : earlier.#latest);
+    for (const file of program.compiledFiles ?? [])
+      this.#latest.set(toKey(file.path, file.isRecording), file);
   }
 
   /** Returns what `loader.py` expects for the file. */
   compile(path: string, isRecording: boolean): Uint8Array {
-    return getOrAdd(this.#codes, `${isRecording} ${path}`, () => {
-      const { interpreter, environment, env } = this.#program;
-      const args = [...RUNNER_ARGS, "compile", path, isRecording ? "1" : "0"];
-      const { status, stdout, stderr } = spawnSync(interpreter, args, {
-        input: this.#read(path),
-        // A constant set is written in the order of its hashes.
-        env: { ...environment, ...env, PYTHONHASHSEED: "0" },
-        maxBuffer: MAX_CODE_BYTES,
-      });
+    const key = toKey(path, isRecording);
+    return getOrAdd(this.#codes, key, () => {
+      const source = this.#read(path);
+      const latest = this.#latest.get(key);
+      if (latest !== undefined && isDeepStrictEqual(latest.source, source)) return latest.code;
+      const { args, env } = planCompilation(this.#program, path, isRecording);
+      const options = { input: source, env, maxBuffer: MAX_CODE_BYTES };
+      const { status, stdout, stderr } = spawnSync(this.#program.interpreter, args, options);
       if (status !== 0) throw new Error(`${path} cannot be compiled:\n${stderr}`);
+      this.#latest.set(key, { path, isRecording, source, code: stdout });
       return stdout;
     });
   }
@@ -39,4 +46,21 @@ export class Compiler {
     const text = this.#program.sources.get(path)?.text;
     return text === undefined || text.includes("\uFFFD") ? readFileSync(path) : text;
   }
+}
+
+/** Returns the arguments and variables with which the interpreter compiles the text on its stdin. */
+export function planCompilation(
+  { environment, env }: PythonProgram,
+  path: string,
+  isRecording: boolean,
+): { readonly args: readonly string[]; readonly env: NodeJS.ProcessEnv } {
+  return {
+    args: [...RUNNER_ARGS, "compile", path, isRecording ? "1" : "0"],
+    // A constant set is written in the order of its hashes.
+    env: { ...environment, ...env, PYTHONHASHSEED: "0" },
+  };
+}
+
+function toKey(path: string, isRecording: boolean): string {
+  return `${isRecording} ${path}`;
 }

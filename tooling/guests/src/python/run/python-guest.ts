@@ -1,4 +1,5 @@
 /** Runs an unchanged Python program as a guest: each node is a process, forked from one that has loaded the runner. */
+import { isDeepStrictEqual } from "node:util";
 import type { CreateGuest } from "../../host/guest.ts";
 import type { ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
@@ -15,15 +16,19 @@ export interface LoadedPython {
   /** Called once per run. With a `maxPauseMs` of 0, no thread is preempted. */
   prepareRun(maxPauseMs: number, recorder?: Recorder): CreateGuest;
   describeStack(): readonly string[];
+  /** Loads another version in place of this one. A fork server has none of the author's code, so it survives an edit. */
+  replace(program: PythonProgram): LoadedPython;
   /** Ends the fork servers. The end of the thread does that too. */
   close(): void;
 }
 
 export function loadPython(program: PythonProgram): LoadedPython {
+  return load(program, new Compiler(program), new ServerPool());
+}
+
+function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): LoadedPython {
   const { directory } = program;
-  const compiler = new Compiler(program);
-  const servers = new ServerPool();
-  const env = { TZ: "UTC", ...program.environment, ...program.env, GLOMERS_DATA_DIR: DATA_DIRECTORY };
+  const env = listVariables(program);
   const ownHashSeed = readHashSeed(env);
 
   function prepareRun(maxPauseMs: number, recorder?: Recorder): CreateGuest {
@@ -41,7 +46,31 @@ export function loadPython(program: PythonProgram): LoadedPython {
     };
   }
 
-  return { prepareRun, describeStack: () => describeProcessStack(directory), close: () => servers.close() };
+  function replace(next: PythonProgram): LoadedPython {
+    if (startsAlike(program, next) && servers.isIntact())
+      return load(next, new Compiler(next, compiler), servers);
+    servers.close();
+    return loadPython(next);
+  }
+
+  return {
+    prepareRun,
+    describeStack: () => describeProcessStack(directory),
+    replace,
+    close: () => servers.close(),
+  };
+}
+
+function startsAlike(first: PythonProgram, second: PythonProgram): boolean {
+  const describe = (program: PythonProgram) => [
+    program.setup,
+    describeServer(program, listVariables(program), false),
+  ];
+  return first.setup !== undefined && isDeepStrictEqual(describe(first), describe(second));
+}
+
+function listVariables({ environment, env }: PythonProgram): NodeJS.ProcessEnv {
+  return { TZ: "UTC", ...environment, ...env, GLOMERS_DATA_DIR: DATA_DIRECTORY };
 }
 
 /** Returns the hash seed that the user has fixed, on which a correct program may rely. */

@@ -11,6 +11,7 @@ import sysconfig
 
 # A launcher such as Poetry is itself written in Python, and must go on. Python 2 has no `argv` yet.
 if not hasattr(sys, "argv") or os.path.realpath(sys.argv[0]) == os.environ["GLOMERS_PROBED_SCRIPT"]:
+    files = [getattr(module, "__file__", None) for module in list(sys.modules.values())]
     description = {
         "executable": sys.executable,
         "implementation": platform.python_implementation(),
@@ -19,6 +20,8 @@ if not hasattr(sys, "argv") or os.path.realpath(sys.argv[0]) == os.environ["GLOM
         "isUnbuffered": getattr(sys.stdout, "write_through", False),
         "optimization": sys.flags.optimize,
         "environment": dict(os.environ),
+        "searchPath": [path for path in sys.path if isinstance(path, str)],
+        "moduleFiles": [path for path in files if isinstance(path, str)],
     }
     sys.stdout.write("\nglomers-interpreter " + json.dumps(description) + "\n")
     sys.stdout.flush()

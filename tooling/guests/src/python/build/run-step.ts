@@ -1,0 +1,32 @@
+import { spawn } from "node:child_process";
+
+interface StepOptions {
+  readonly cwd?: string;
+  readonly env?: NodeJS.ProcessEnv;
+  /** In milliseconds. */
+  readonly timeout?: number;
+  readonly input?: string;
+}
+
+export interface StepResult {
+  readonly hasSucceeded: boolean;
+  readonly stdout: Buffer;
+}
+
+/** Runs a step of the build, beside others. It never rejects, so a step whose result is not needed can be left alone. */
+export async function runStep(
+  executable: string,
+  args: readonly string[],
+  { input, ...options }: StepOptions = {},
+): Promise<StepResult> {
+  const chunks: Buffer[] = [];
+  const status = await new Promise<number | null>((resolve, reject) => {
+    const child = spawn(executable, args, { ...options, stdio: ["pipe", "pipe", "ignore"] });
+    child.on("error", reject).on("close", resolve);
+    // A process that the launcher has started may keep the pipe open after the timeout.
+    child.on("exit", () => child.killed && child.stdout.destroy());
+    child.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
+    child.stdin.on("error", () => {}).end(input);
+  }).catch(() => null);
+  return { hasSucceeded: status === 0, stdout: Buffer.concat(chunks) };
+}
