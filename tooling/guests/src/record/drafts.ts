@@ -70,6 +70,7 @@ export interface Draft {
   /** The latest visit of each thread to each statement that has run too often to be listed in full. */
   readonly latestSurplus: Map<Statement, Map<number, DraftLine>>;
   omittedLineCount: number;
+  isIncomplete?: true;
   crashedAt: Nanoseconds | null;
   /** The goroutines that have run for it, and have neither ended nor gone back to reading. */
   readonly running: Set<number>;

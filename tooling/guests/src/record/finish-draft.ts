@@ -73,6 +73,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
     omittedLineCount,
     crashedAt,
     hasEnded: draft.running.size === 0,
+    ...(draft.isIncomplete && { isIncomplete: true }),
   };
 }
 

@@ -26,6 +26,8 @@ export type Execution = {
   readonly lines: readonly ExecutedLine[];
   /** A line is listed only for its first few visits and its last one. This counts the others. */
   readonly omittedLineCount: number;
+  /** Set if a thread was paused in the middle of it, and the lines that the thread ran next may be another's. */
+  readonly isIncomplete?: boolean;
   /** Whether all of its goroutines had returned when the recording ended. */
   readonly hasEnded: boolean;
   /** When the node exited, if this execution was the last to run. */

@@ -28,6 +28,8 @@ export function usesMessageId(code: RunCode, line: SourceLocation): boolean {
   return /\bmsg_?id\b/i.test(source) && !/reply/i.test(source);
 }
 
+export const INCOMPLETE_NOTE = "Later lines may be missing: a thread was paused while other work came in.";
+
 /** `n0 handles message 14 from c3: read {"key":0}` */
 export function describeExecution(
   { node, message, at }: Pick<Execution, "node" | "message" | "at">,

@@ -2,6 +2,7 @@ import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, runOfEvents } from "@gossip-glomers/history";
 import { expect, it } from "vitest";
 import { citeExecutedLines } from "../code/cite-lines.ts";
+import { INCOMPLETE_NOTE } from "../code/describe-code.ts";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
 import { renderExecutedLines } from "./code.ts";
 import { createStyle } from "./style.ts";
@@ -110,6 +111,11 @@ it("keeps an assignment to the replied value in place of a nearer line that has 
     "    a.go:5  sum += share  // sum = 3",
     "  ⋮ a.go:6  reply(sum)",
   ]);
+});
+
+it("says that a handler whose recording broke off may have run more lines", () => {
+  const steps = [createStep({ message: 11, isGuilty: true })];
+  expect(list(steps, [{ ...summing, isIncomplete: true }], 3).at(-1)).toContain(INCOMPLETE_NOTE);
 });
 
 it("lists only the sender of the guilty message", () => {

@@ -4,6 +4,7 @@ import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
 import {
   describeExecution,
   describeFact,
+  INCOMPLETE_NOTE,
   listMessageNotes,
   listValueNotes,
   quoteSource,
@@ -148,6 +149,7 @@ function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
       rows.push(...renderLine(line, place, notes, layout));
       valuesAbove = ambiguousLines.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
     }
+    if (execution.isIncomplete) rows.push(INDENT + INDENT + palette.dim(INCOMPLETE_NOTE));
   }
   return rows;
 }

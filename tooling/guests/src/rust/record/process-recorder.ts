@@ -105,12 +105,10 @@ export class ProcessRecorder implements ProcessObserver {
     if (line) this.#log.noteSend(line, message);
   }
 
-  /** A listing that breaks off would look like a handler that has returned early. */
+  /** Without a mark, a listing that breaks off would look like a handler that has returned early. */
   endPause(thread: number): void {
     const draft = this.attribution.endPause(thread);
-    if (draft === null) return;
-    const others = draft.lines.filter((line) => line.thread !== FIRST_THREAD + thread);
-    draft.lines.splice(0, Infinity, ...others);
+    if (draft !== null) draft.isIncomplete = true;
   }
 
   /** A message without a line of its own follows the last line that has run before it was written. */

@@ -5,6 +5,7 @@ import type { JSX } from "preact";
 import {
   describeExecution,
   describeFact,
+  INCOMPLETE_NOTE,
   listMessageNotes,
   listSourceLines,
   listValueNotes,
@@ -97,6 +98,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
         </tbody>
       </table>
       {omittedLineCount > 0 && <p>Loops ran {pluralize(omittedLineCount, "more line")}.</p>}
+      {execution.isIncomplete && <p>{INCOMPLETE_NOTE}</p>}
     </section>
   );
 }
