@@ -25,6 +25,9 @@ const WORTH_BY_ACTION: { readonly [action in LineAction]: number } = {
 /** For a store, a message to a node or a service, an early exit, and a loop without a pass. */
 const EFFECT_WORTH = 4;
 
+/** A recording without values, such as Rust's, shows only which way a handler went. Its conditions tell why. */
+const BARE_CONDITION_WORTH = EFFECT_WORTH + 1;
+
 /** In the handler that matters most, a line that looks up the key of the failure outranks any other effect. */
 const KEY_BONUS = 2;
 
@@ -45,6 +48,7 @@ export function rankCuts(
   subject: Subject,
 ): readonly Cut[] {
   const cuts: (Cut & { readonly worth: number; readonly distance: number })[] = [];
+  const hasValues = code.executions.some(({ lines }) => lines.some(({ values }) => values.length > 0));
   for (const excerpt of excerpts) {
     const { lines, anchor, remoteness } = excerpt;
     // The story has the wrong reply already, so its row is better spent on how the value came about.
@@ -54,6 +58,7 @@ export function rankCuts(
     const keyUses = findKeyUses(excerpt, code, subject);
     for (const [index, line] of lines.entries()) {
       let worth = line === key ? EFFECT_WORTH + 1 : measureWorth(line, lines[index - 1], run);
+      if (line.action === "branch" && !hasValues) worth = BARE_CONDITION_WORTH;
       // A loop picks a value from a collection, as an index does.
       if (line.action === "pass" && inputs.has(line)) worth = Math.max(worth, WORTH_BY_ACTION.compute);
       if (excerpt.ambiguousLines.has(line) && !isStore(line)) worth = Math.min(worth, WORTH_BY_ACTION.pass);

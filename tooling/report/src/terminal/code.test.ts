@@ -118,6 +118,20 @@ it("says that a handler whose recording broke off may have run more lines", () =
   expect(list(steps, [{ ...summing, isIncomplete: true }], 3).at(-1)).toContain(INCOMPLETE_NOTE);
 });
 
+it("cuts a condition last, but only if the recording has no values", () => {
+  const steps = [createStep({ message: 20, isGuilty: true })];
+  const listTwoLines = (values: ExecutedLine["values"]): string => {
+    const execution = createExecution("n0", 1, [
+      createLine(3, { action: "branch" }),
+      createLine(5, { action: "compute", values }),
+      createLine(6, { messages: [20] }),
+    ]);
+    return list(steps, [execution], 3).join("\n");
+  };
+  expect(listTwoLines([])).toContain("a.go:3");
+  expect(listTwoLines([{ name: "sum", text: "3" }])).not.toContain("a.go:3");
+});
+
 it("lists only the sender of the guilty message", () => {
   const receiver = createExecution("n1", 11, [createLine(2)]);
   const steps = [createStep({ node: "n1", message: 11 }), createStep({ message: 11, isGuilty: true })];

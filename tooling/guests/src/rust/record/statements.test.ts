@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { isInStatement } from "./statements.ts";
+import { isInStatement, StatementTable } from "./statements.ts";
 import { parseTokenTrees } from "./token-trees.ts";
 
 /** `§` marks the column that the debug information gives. */
@@ -33,4 +33,17 @@ it.each([
   ["a binding in a pattern", "fn f() { match a { A => {} B {\n§value,\n} => {} } }"],
 ])("does not take %s for a statement", (_what, marked) => {
   expect(isStatement(marked)).toBe(false);
+});
+
+it.each([
+  ["if self.seen.insert(value) {", "branch"],
+  ["} else if let Some(peer) = next {", "branch"],
+  ["let reply = match body {", "branch"],
+  ["let Some(log) = logs.get(key) else {", "branch"],
+  ["matches.push(value);", "compute"],
+  ["dest: peer.clone(),", "compute"],
+])("takes %s for a %s", (text, action) => {
+  const file = { file: "main.rs", text: "g();" };
+  const place = { source: { file: file.file, line: 1, text }, file, offset: 0, isInLibrary: false };
+  expect(new StatementTable().list([{ name: "f", place }])).toMatchObject([{ action }]);
 });

@@ -12,6 +12,7 @@ import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
 const ACTIONS: readonly (readonly [RegExp, LineAction])[] = [
   [/^(return|continue|break)\b/, "jump"],
   [/^('\w+: )?(for|while|loop)\b/, "pass"],
+  [/^(\} else |let [^=]+= )?(if|match)\b|^let .* else \{/, "branch"],
 ];
 
 const LOGGING = /^(eprint(ln)?|dbg|(\w+::)?(trace|debug|info|warn))!/;
