@@ -11,7 +11,7 @@ async function readHelp(command: string): Promise<readonly string[]> {
   const words = command.split(" ").filter((word) => word !== "");
   await runProgram(
     [...words, "--help"],
-    { version: "", output, directory: "/", env: {}, readFile: () => "" },
+    { version: "", output, directory: "/", entryPoint: "", env: {}, readFile: () => "" },
     () => 0,
   );
   return output.printed.join("\n").split("\n");
@@ -30,7 +30,7 @@ function listEntries(help: readonly string[], heading: string): readonly (readon
 async function listCommands(group: string): Promise<readonly string[]> {
   const help = await readHelp(group);
   const headings = help.filter(
-    (line) => /^\S.*:$/.test(line) && !/^(Options|Examples|Exit codes)/.test(line),
+    (line) => /^\S.*:$/.test(line) && !/^(Options|Examples|Terms|Exit codes)/.test(line),
   );
   const names = headings
     .flatMap((heading) => listEntries(help, heading))

@@ -67,7 +67,7 @@ test("a TypeScript project has the files of `glomers new --lang ts`, with the le
     },
   });
   expect(project.get("README.md")).toContain(
-    "node CLONE/tooling/glomers/dist/bin.js test -w broadcast --module glomers-3c/server.ts --node-count 5",
+    "CLONE/glomers test -w broadcast --module glomers-3c/server.ts --node-count 5",
   );
 });
 

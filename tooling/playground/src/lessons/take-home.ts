@@ -92,11 +92,11 @@ function createReadme(step: Step, language: Language, hasTest: boolean): string 
 \`server.${language}\` is your node. To test it, you need Node 20 or newer, and a clone of the playground's repository in
 which you have run \`npx -y pnpm@12 start\`. Run this command in the parent of this folder, with the clone's path for CLONE:
 
-    node CLONE/tooling/glomers/dist/bin.js test ${formatOptions("--module", "server")}
+    CLONE/glomers test ${formatOptions("--module", "server")}
 
 \`node.${language}\` runs the node as a program, in real time.${PROGRAM_REQUIREMENTS[language]}
 
-    node CLONE/tooling/glomers/dist/bin.js test ${formatOptions("--bin", "node")}
+    CLONE/glomers test ${formatOptions("--bin", "node")}
 
 Maelstrom takes the same options:
 

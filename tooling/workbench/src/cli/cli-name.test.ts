@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { detectCliName } from "./cli-name.ts";
+import { afterEach, beforeEach, expect, onTestFinished, test } from "vitest";
+import { applyCliName, detectCliName, setCliName } from "./cli-name.ts";
 
 let root: string;
 const at = (path: string): string => join(root, path);
@@ -33,6 +33,27 @@ test("the name is `./glomers` in the root of a clone, although npx would find it
   link("clone/node_modules/.bin/glomers", "clone/dist/bin.js");
   write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
   expect(detectCliName(at("clone/dist/bin.js"), at("clone"), "")).toBe("./glomers");
+});
+
+test("the name is the path of the clone's script in any other folder", () => {
+  link("clone/node_modules/.bin/glomers", "clone/dist/bin.js");
+  write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
+  const detectIn = (folder: string) => detectCliName(at("clone/dist/bin.js"), at(folder), "");
+  expect(detectIn("clone/echo")).toBe("../glomers");
+  expect(detectIn(".")).toBe("./clone/glomers");
+  expect(detectIn("echo")).toBe("../clone/glomers");
+  expect(detectIn("nodes/go/echo")).toBe(at("clone/glomers"));
+});
+
+test("an example in the help still starts this program after its `cd`", () => {
+  write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
+  setCliName("./glomers");
+  onTestFinished(() => setCliName("glomers"));
+  const help = "  glomers new echo\n  cd echo\n  glomers challenges 1\n\n  glomers doctor";
+  const surroundings = { directory: at("clone"), entryPoint: at("clone/dist/bin.js"), env: {} };
+  expect(applyCliName(help, surroundings)).toBe(
+    "  ./glomers new echo\n  cd echo\n  ../glomers challenges 1\n\n  ./glomers doctor",
+  );
 });
 
 test("another glomers on the PATH is ignored", () => {

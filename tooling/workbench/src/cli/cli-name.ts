@@ -3,18 +3,22 @@
  * print begins with it, so that it can be pasted. In order of preference:
  *
  * - `glomers`, if it is on the PATH;
- * - `./glomers`, in the root of a clone, where npx would take seconds to install the clone into its cache;
+ * - `./glomers` or its path, within a clone, where npx would take seconds to install the clone into its cache;
  * - `npx glomers`, if the project has it installed;
  * - `npx SPEC`, if npx fetched it, for example from a git URL;
+ * - the path of the clone's script, from any other folder;
  * - `node …/bin.js`, which always works.
  *
  * A candidate counts only if it resolves to the running script, because another `glomers` may be older.
  */
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
-import { delimiter, dirname, join, relative, resolve } from "node:path";
+import { delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { findRepeatSubcommand, shellQuote, splitShellWords } from "@gossip-glomers/engine/data";
 import { listAncestors } from "../files.ts";
+import type { Context } from "./context.ts";
+
+type Surroundings = Pick<Context, "directory" | "entryPoint" | "env">;
 
 let cliName = "glomers";
 
@@ -27,9 +31,24 @@ export function setCliName(name: string): void {
   cliName = name;
 }
 
-/** Replaces `glomers` in the usage line and the examples of a help text. */
-export function applyCliName(help: string): string {
-  return help.replace(/^(Usage: | {2}|Run )glomers /gm, `$1${cliName} `);
+/** Returns the name after `cd folder`, because `npx glomers` and a relative path work only in some folders. */
+export function getCliNameIn(folder: string, { directory, entryPoint, env }: Surroundings): string {
+  if (cliName === "glomers") return cliName;
+  return detectCliName(entryPoint, resolve(directory, folder), env.PATH ?? "");
+}
+
+/** Replaces `glomers` in the usage line and the examples of a help text. A `cd` lasts until the next blank line. */
+export function applyCliName(help: string, surroundings: Surroundings): string {
+  const lines: string[] = [];
+  let name = cliName;
+  for (const line of help.split("\n")) {
+    const folder = /^ {2}cd (\S+)$/.exec(line)?.[1];
+    if (folder !== undefined) name = getCliNameIn(folder, surroundings);
+    if (line === "") name = cliName;
+    // In a replacement string, a `$` of the path would be special.
+    lines.push(line.replace(/(?<=^(?:Usage: | {2}|Run ))glomers(?= )/, () => name));
+  }
+  return lines.join("\n");
 }
 
 /** Makes a run's stored command start this copy. The one that stored it may be too old for its new options. */
@@ -54,6 +73,12 @@ export function detectCliName(entryPoint: string, directory: string, searchPath:
 
   if (resolvesTo(join(directory, "glomers"), entryPoint)) return "./glomers";
 
+  const clone = listAncestors(dirname(entryPoint)).find((folder) =>
+    resolvesTo(join(folder, "glomers"), entryPoint),
+  );
+  if (clone !== undefined && listAncestors(directory).includes(clone))
+    return formatCloneScript(clone, directory);
+
   // npx takes the nearest bin, in the working directory or above it.
   const projectBin = listAncestors(directory)
     .map((folder) => join(folder, "node_modules", ".bin", "glomers"))
@@ -63,9 +88,20 @@ export function detectCliName(entryPoint: string, directory: string, searchPath:
   const spec = findNpxSpec(entryPoint);
   if (spec !== null) return `npx ${shellQuote(spec)}`;
 
-  const relativePath = relative(directory, entryPoint);
+  if (clone !== undefined) return formatCloneScript(clone, directory);
+  return `node ${shellQuote(shortenPath(entryPoint, directory))}`;
+}
+
+function formatCloneScript(clone: string, directory: string): string {
+  const path = shortenPath(join(clone, "glomers"), directory);
+  // Without `./`, a shell would take `a=b/glomers` for an assignment.
+  return shellQuote(isAbsolute(path) || path.startsWith("../") ? path : `./${path}`);
+}
+
+function shortenPath(file: string, directory: string): string {
+  const relativePath = relative(directory, file);
   const isFarAway = relativePath.startsWith(join("..", ".."));
-  return `node ${shellQuote(isFarAway ? entryPoint : relativePath)}`;
+  return isFarAway ? file : relativePath;
 }
 
 /** Whether `bin` is a link to the script, or one of the shell shims that pnpm and Yarn write instead. */

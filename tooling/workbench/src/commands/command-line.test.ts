@@ -55,7 +55,7 @@ async function run(line: string | readonly string[], columns?: number) {
   };
   const code = await runProgram(
     argv,
-    { version: "1.2.3", output, directory: "/no-such-folder", env: {}, readFile },
+    { version: "1.2.3", output, directory: "/no-such-folder", entryPoint: "", env: {}, readFile },
     ({ options }, name) => {
       Reflect.set(found, name.replace("maelstrom install", "install"), options);
       return codes[name] ?? exitCode.valid;

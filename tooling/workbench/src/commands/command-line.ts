@@ -9,7 +9,7 @@ import { Command as Commander, CommanderError, Option } from "commander";
 import { normalizeArguments, splitAtTerminator } from "../cli/argv.ts";
 import { applyCliName } from "../cli/cli-name.ts";
 import type { Command, CommandLine, Invocation } from "../cli/command.ts";
-import type { Context, Output } from "../cli/context.ts";
+import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import {
   helpHint,
@@ -22,6 +22,11 @@ import { type CommandEntry, commands, LAST_HEADING, programDescription, programH
 
 /** Every command accepts this option, before or after its name. It affects the output, never a run. */
 const NO_COLOR = { flags: "--no-color", description: "disable colours, like NO_COLOR=1 in the environment" };
+
+type ProgramContext = Pick<
+  Context,
+  "version" | "output" | "directory" | "entryPoint" | "env" | "readFile" | "select"
+>;
 
 type SplitArguments = Pick<CommandLine, "argv" | "programArgs">;
 
@@ -42,20 +47,14 @@ type Dispatch = (
  */
 export async function runProgram(
   args: readonly string[],
-  {
-    output,
-    version,
-    directory,
-    env,
-    readFile,
-    select,
-  }: Pick<Context, "version" | "output" | "directory" | "env" | "readFile" | "select">,
+  context: ProgramContext,
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,
   onRejected: (message: string) => void = () => {},
 ): Promise<ExitCode> {
+  const { output, directory, env, readFile, select } = context;
   const [argv, programArgs] = splitAtTerminator(args);
   let code: ExitCode = exitCode.valid;
-  const program = createRootCommand(output, version);
+  const program = createRootCommand(context);
   await addCommands(program, commands, { argv, programArgs }, async (command, name, parsed) => {
     const invocation = await command.read({ ...parsed, argv, programArgs, directory, env, readFile, select });
     code = await invoke(invocation, name);
@@ -79,7 +78,8 @@ export async function runProgram(
   }
 }
 
-function createRootCommand(output: Output, version: string): Commander {
+function createRootCommand(context: ProgramContext): Commander {
+  const { output, version } = context;
   const program = new Commander("glomers")
     .description(programDescription)
     .version(version, "-V, --version", "print the version")
@@ -91,8 +91,9 @@ function createRootCommand(output: Output, version: string): Commander {
     .addHelpText("after", programHelp)
     .exitOverride()
     .configureOutput({
-      writeOut: (text) => output.print(applyCliName(text.trimEnd())),
-      writeErr: (text) => output.printError(text.trimEnd()),
+      writeOut: (text) => output.print(applyCliName(text.trimEnd(), context)),
+      // Without a command, the help goes to stderr.
+      writeErr: (text) => output.printError(applyCliName(text.trimEnd(), context)),
       outputError: (text, write) => write(text.replace(/^error: /, "glomers: ")),
       getOutHelpWidth: () => output.columns,
       getErrHelpWidth: () => output.columns,

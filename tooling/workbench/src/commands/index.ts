@@ -87,9 +87,13 @@ Run glomers maelstrom COMMAND --help for details.`,
   ]),
 ];
 
-export const programDescription = `Tests Maelstrom nodes and shows which message caused a failure.
+/** Begins as the README does. Commander does not wrap a text with indented lines, so these fit 80 columns. */
+export const programDescription = `Learn distributed systems by solving the Gossip Glomers, six challenges by
+Fly.io, in any language. You write a node, a program that exchanges JSON
+messages. glomers runs a cluster of your nodes, cuts its network, and shows
+the message and the line of code that caused a failure.
 
-To solve the Gossip Glomers, start here. Each pass names the next command.
+Start here. Each pass names the next command.
   glomers new echo --lang go --empty
   cd echo
   glomers challenges 1 --watch`;
@@ -109,6 +113,7 @@ Examples:
   glomers maelstrom install                               get the real Maelstrom
 
 Terms:
+  part           a challenge, or one step of it; for example 1 or 3c
   workload       what clients request, and the rules for the replies; for example echo or broadcast
   run            one test of your nodes; it is valid if they kept the workload's rules
   seed           the number from which a run draws its random choices

@@ -1,10 +1,9 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
-import { resolve } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
-import { buildLoopCommand, findFirstRow, getCliNameIn } from "../challenges/print/next-step.ts";
+import { buildLoopCommand, findFirstRow } from "../challenges/print/next-step.ts";
 import { nameChallenge, offerTask, renderGoal } from "../challenges/print/render-task.ts";
-import { getCliName } from "../cli/cli-name.ts";
+import { getCliName, getCliNameIn } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
@@ -56,7 +55,7 @@ Exit codes:
     const row = findFirstRow(workload);
     const cliNames = {
       here: getCliName(),
-      inFolder: getCliNameIn(resolve(context.directory, folder), context),
+      inFolder: getCliNameIn(folder, context),
     };
     const project = planProject(template, language, workload, folder, cliNames, empty);
     writeProject(project, folder, context);

@@ -1,5 +1,5 @@
 /** The path through the challenges: which row follows which, and the command that leads there. */
-import { dirname, join, relative, resolve } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import {
   CHALLENGES,
@@ -9,7 +9,7 @@ import {
   shellQuote,
   toSubjectArguments,
 } from "@gossip-glomers/engine";
-import { detectCliName, getCliName } from "../../cli/cli-name.ts";
+import { getCliName, getCliNameIn } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
@@ -35,15 +35,10 @@ export function findFirstRow(workload: string): Challenge | undefined {
  * @param folder - as the user would type it
  */
 export function buildLoopCommand(row: Challenge, folder: string, context: Surroundings): string {
-  const cliName = getCliNameIn(resolve(context.directory, folder), context);
+  const cliName = getCliNameIn(folder, context);
   // cd would take a leading hyphen for an option.
   const target = folder.startsWith("-") ? `./${folder}` : folder;
   return `cd ${shellQuote(target)} && ${cliName} challenges ${row.id}${formatWatchFlag(context)}`;
-}
-
-/** `npx glomers` and a relative path work only in some folders. */
-export function getCliNameIn(folder: string, { entryPoint, env }: Surroundings): string {
-  return getCliName() === "glomers" ? "glomers" : detectCliName(entryPoint, folder, env.PATH ?? "");
 }
 
 function formatWatchFlag({ output }: Surroundings): string {
