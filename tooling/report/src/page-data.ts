@@ -12,8 +12,8 @@ export type PageData = {
   /** Null for a run of Maelstrom's, which has no seed. */
   readonly seed: number | null;
   readonly valid: Validity;
-  /** Set if the first finding fails a challenge, whatever the verdict on the run. It replaces that verdict. */
-  readonly failureLabel?: string;
+  /** Set if a part of a challenge did not pass because of this run. */
+  readonly part?: PartVerdict;
   /** The headline to show if the run is valid. */
   readonly success: Headline;
   /** Set if the history has no times, so that the page shows none. */
@@ -33,6 +33,13 @@ export type PageData = {
   readonly code?: RunCode;
   /** A smaller run with the failure of the first finding. */
   readonly shrunk?: ShrunkPage;
+};
+
+export type PartVerdict = {
+  /** For example "Challenge 3c failed". It replaces the verdict on the run, which may be valid. */
+  readonly label: string;
+  /** Whether the first finding is the reason. Otherwise the findings are mere warnings, and `success` has it. */
+  readonly leadsWithFinding: boolean;
 };
 
 export type ShrunkPage = {

@@ -9,6 +9,7 @@ import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser
 import { phrase } from "@gossip-glomers/diagnostics";
 import {
   inVirtualTime,
+  type JudgedRun,
   parseTestArguments,
   runAndJudge,
   type Server,
@@ -25,6 +26,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it } from "vitest";
 import { unreplicatedNodes } from "../../engine/test/unreplicated-nodes.ts";
 import { retryingBroadcast, sendOnceBroadcast } from "../src/commands/demo-servers.ts";
 import { writeCodeFile } from "../src/store/code-file.ts";
+import { writeRowFile } from "../src/store/row-file.ts";
 import { renderRunPage, writePage } from "../src/store/write-page.ts";
 import { ANY_PHRASE, ANY_WORD, toPattern } from "./wording.ts";
 
@@ -72,6 +74,16 @@ async function runAndWritePage(server: Server, args: string, seed = 3): Promise<
   const path = join(folder, `${pageCount++}.html`);
   writeFileSync(path, renderRunPage(folder, ending.judged));
   return pathToFileURL(path).href;
+}
+
+/** The run is valid only on a single node. */
+async function runUniqueIds(nodeCount: number): Promise<JudgedRun> {
+  const args = `-w unique-ids --node-count ${nodeCount} --time-limit 1 --rate 10 --module any`;
+  const options = parseTestArguments(args.split(" "));
+  const environment = inVirtualTime(unreplicatedNodes["unique-ids"]);
+  const ending = await runAndJudge({ options, seed: 3, environment });
+  if (ending.kind === "crashed") throw new Error(ending.reason);
+  return ending.judged;
 }
 
 async function open(url: string, viewport = DESKTOP): Promise<void> {
@@ -302,6 +314,54 @@ describe.runIf(hasBrowser)("the page", () => {
     const codeCell = await page.locator(".execution td").nth(1).boundingBox();
     expect(codeCell?.width).toBeGreaterThan(PHONE.width * 0.8);
     expect(await findViolations()).toEqual([]);
+  });
+
+  it.each([
+    { nodeCount: 3, outcome: "failed", label: "Challenge 2 failed", isValid: false },
+    { nodeCount: 1, outcome: "failed", label: "Challenge 2 failed", isValid: true },
+    { nodeCount: 1, outcome: "not judged", label: "Challenge 2 was not judged", isValid: true },
+  ] as const)("says $label in its title and heading (valid run: $isValid)", async (example) => {
+    const { nodeCount, outcome, label, isValid } = example;
+    const judged = await runUniqueIds(nodeCount);
+    const run = mkdtempSync(join(folder, "part-"));
+    writeRowFile(run, { challenge: "2", run: "official", outcome, shortfalls: ["Too slow"], finding: null });
+    await open(writePage(run, judged) ?? "");
+
+    const headline = isValid ? "Too slow." : judged.findings[0]?.story.headline;
+    expect(await page.title()).toBe(`${label}: ${headline}`);
+    expect(await page.locator(".verdict").textContent()).toBe(label);
+    expect(await readHeadline()).toBe(headline);
+  });
+
+  it("wraps a line of source beneath its own indentation", async () => {
+    const judged = await runUniqueIds(3);
+    const source = { file: "node.py", line: 3 };
+    const findings = judged.findings.map((finding) => {
+      const steps = finding.story.steps.map((step) => ({ ...step, source }));
+      return { ...finding, story: { ...finding.story, steps } };
+    });
+    const longLine = `${"long_name_".repeat(20)}(${"argument, ".repeat(20)})`;
+    const text = `    def generate():\n        if ready:\n            ${longLine}`;
+    const run = mkdtempSync(join(folder, "wrap-"));
+    writeCodeFile(run, { sources: [{ file: source.file, text }], executions: [] });
+    const url = writePage(run, { ...judged, findings }) ?? "";
+
+    for (const viewport of [DESKTOP, PHONE]) {
+      await open(url, viewport);
+      const line = page.locator(".source .sender .indented");
+      expect(await line.textContent()).toBe(`        ${longLine}`);
+      const [indent, start, ...rest] = await line.locator("span").evaluateAll((spans) =>
+        spans
+          .flatMap((span) => [...span.getClientRects()])
+          .filter(({ width }) => width > 0)
+          .map(({ left, top }) => ({ left, top })),
+      );
+      expect(start?.top).toBe(indent?.top);
+      const wrapped = rest.filter(({ top }) => top !== start?.top);
+      expect(wrapped).not.toEqual([]);
+      expect(Math.min(...wrapped.map(({ left }) => left))).toBeGreaterThan(start?.left ?? 0);
+      expect(await overflowsHorizontally()).toBe(false);
+    }
   });
 
   it("moves through the steps with the arrow keys", async () => {

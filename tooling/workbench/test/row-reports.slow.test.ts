@@ -1,6 +1,7 @@
 /** The stored run of a row says which row it has failed, and why. */
-import { rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { readTitle } from "@gossip-glomers/report/html";
 import { expect, it } from "vitest";
 import { glomers } from "./glomers.ts";
 import { runRow } from "./row-reports.ts";
@@ -30,4 +31,6 @@ it("an invalid run keeps its own headline, and names its row", async () => {
   expect(out).toMatch(/^INVALID .*^Part [^\n]*\b3a\b[^\n]*\bsmoke\b/ms);
   expect(out).toMatch(/\(operation \d+, .*^Numbers .*history\.edn/ms);
   expect(code).toBe(1);
+  const page = readFileSync(join(directory, "store/latest/page.html"), "utf8");
+  expect(readTitle(page)).toMatch(/^Challenge 3a failed: \w/);
 });

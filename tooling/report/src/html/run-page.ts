@@ -15,17 +15,20 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   // A finding may have a hundred further cases. The first screen needs none, so they load with the trace.
   const furtherCases = data.findings.map(({ story }) => story.others);
   const firstScreen = { ...data, findings: data.findings.map(omitFurtherCases) };
-  const { headline, because } = data.findings[0]?.story ?? data.success;
+  const { part } = data;
+  const lead = part?.leadsWithFinding === false ? undefined : data.findings[0];
+  const { headline, because } = lead?.story ?? data.success;
+  const title = part === undefined ? headline : `${part.label}: ${headline}`;
   const elements = [
     // The script replaces this. Until then, it serves text search and readers without JavaScript.
-    `<main id="page"><h1>${escapeHtml(headline)}</h1><p>${escapeHtml(because)}</p></main>`,
+    `<main id="page"><h1>${escapeHtml(title)}</h1><p>${escapeHtml(because)}</p></main>`,
     `<script type="application/json" id="data">${JSON.stringify(firstScreen).replaceAll("<", "\\u003c")}</script>`,
     renderCompressedElement("program", gzipSync(assets.pageScript)),
     renderCompressedElement("cases", gzipSync(JSON.stringify(furtherCases))),
   ];
   if (gzippedTrace !== null) elements.push(renderCompressedElement("trace", gzippedTrace));
   return renderDocument({
-    title: headline,
+    title,
     body: elements.join("\n"),
     script: assets.bootstrapScript,
     insertedScripts: [assets.pageScript],

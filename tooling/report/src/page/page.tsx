@@ -95,7 +95,7 @@ export function Page(props: Props): JSX.Element {
         {data.seed !== null && <span>seed {data.seed}</span>}
       </header>
       <section>
-        <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? data.failureLabel ?? null} />
+        <Verdict valid={data.valid} failureLabel={missedLimit?.label ?? data.part?.label ?? null} />
         <h1>{headline}</h1>
         {because !== "" && <p class="because">{because}</p>}
         {data.shrunk !== undefined && shownCase?.finding === 0 && shownCase.index === 0 && (
@@ -185,7 +185,8 @@ interface View {
 
 function deriveView(data: PageData, run: Run | null, analysis: Analysis, selection: Selection): View {
   // A valid run shows its success, unless the reader has opened one of its warnings.
-  const showsSuccess = data.valid === true && data.failureLabel === undefined && selection.finding === null;
+  const showsSuccess =
+    data.valid === true && data.part?.leadsWithFinding !== true && selection.finding === null;
   const selectedCase = selectCase(analysis.cases, selection);
   const shownCase = showsSuccess ? null : (selectedCase ?? null);
   // The spread of one value shows best why a limit was missed.

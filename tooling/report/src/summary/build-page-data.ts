@@ -73,12 +73,18 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
   };
 }
 
-/** Opens the page with the finding that has failed a row, if the run's own findings do not. */
+/** Opens the page with the part that did not pass, and with the reason if the run's own findings lack it. */
 export function leadWithRow(page: PageData, row: StoredRow | null): PageData {
-  if (row === null || row.finding === null) return page;
-  const { challenge, finding } = row;
-  const others = page.findings.filter(({ kind }) => kind !== finding.kind);
-  return { ...page, failureLabel: `Challenge ${challenge} failed`, findings: [finding, ...others] };
+  if (row === null) return page;
+  const { challenge, outcome, finding, shortfalls, screenShortfalls = shortfalls } = row;
+  const label = `Challenge ${challenge} ${outcome === "failed" ? "failed" : "was not judged"}`;
+  if (finding !== null) {
+    const others = page.findings.filter(({ kind }) => kind !== finding.kind);
+    return { ...page, part: { label, leadsWithFinding: true }, findings: [finding, ...others] };
+  }
+  if (page.valid !== true) return { ...page, part: { label, leadsWithFinding: true } };
+  const success = { headline: `${screenShortfalls.join("; ")}.`, because: page.success.headline };
+  return { ...page, part: { label, leadsWithFinding: false }, success };
 }
 
 /** The page shows only the first case of a shrunk run. */

@@ -12,6 +12,7 @@ import type { Span } from "../timeline/span.ts";
 import { useWidth } from "../use-width.ts";
 import type { Case } from "./cases.ts";
 import { SourceView, StepExecutions } from "./code-view.tsx";
+import { IndentedLine, measureIndent } from "./indented-line.tsx";
 import { SequenceDiagram } from "./sequence-diagram.tsx";
 import { useArrowKeys } from "./use-arrow-keys.ts";
 import { type Stepper, useStepper } from "./use-stepper.ts";
@@ -101,11 +102,25 @@ export function CaseView(props: Props): JSX.Element {
         <CaseLinks shownCase={shownCase} findings={data.findings} onShowCase={onShowCase} />
         <FindingLinks shownCase={shownCase} findings={data.findings} onShowCase={onShowCase} />
       </div>
-      {quotes.length > 0 && <pre class="quotes">{quotes.join("\n")}</pre>}
+      {quotes.length > 0 && <Quotes quotes={quotes} />}
       {data.code !== undefined && selectedStep !== undefined && (
         <StepExecutions step={selectedStep} code={data.code} run={run} />
       )}
     </div>
+  );
+}
+
+/** A quote may be a stack trace, with indented lines of source. */
+function Quotes({ quotes }: { readonly quotes: readonly string[] }) {
+  const lines = quotes.flatMap((quote) => quote.split("\n"));
+  return (
+    <pre class="quotes">
+      {lines.map((line, index) => (
+        <IndentedLine key={index} indent={measureIndent(line)}>
+          {`${line.trimStart()}\n`}
+        </IndentedLine>
+      ))}
+    </pre>
   );
 }
 

@@ -13,6 +13,7 @@ import {
 import { findSources } from "../../code/follow-value.ts";
 import { findExecutions, isAboutValue } from "../../code/select-lines.ts";
 import { formatSource, pluralize } from "../../format.ts";
+import { measureIndent } from "./indented-line.tsx";
 import { SourceLine } from "./source-line.tsx";
 
 /** The number of lines that are shown on each side of the one that sent a message. */
@@ -33,19 +34,21 @@ export function SourceView({
   const first = Math.max(source.line - CONTEXT_LINES, 1);
   const lines = listSourceLines(code, source.file).slice(first - 1, source.line + CONTEXT_LINES);
   if (lines.length === 0) return null;
+  // The column is narrow, so it has no room for indentation that all lines share.
+  const commonIndent = Math.min(...lines.filter((text) => text.trim() !== "").map(measureIndent));
   return (
     <section class="code source" aria-label={`The source at ${formatSource(source)}`}>
       <p class="title">{formatSource(source)}</p>
       <table>
         <tbody>
-          {lines.map((_, index) => (
+          {lines.map((text, index) => (
             <tr key={index} class={first + index === source.line ? "sender" : ""}>
               <td class="place">{first + index}</td>
               <td>
                 <SourceLine
                   code={code}
                   location={{ file: source.file, line: first + index }}
-                  keepsIndent={true}
+                  indent={Math.max(measureIndent(text) - commonIndent, 0)}
                 />
               </td>
             </tr>
@@ -83,7 +86,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
             <tr key={index} class={line.role === "plumbing" ? "plumbing" : ""}>
               <td class="place">{formatSource(line)}</td>
               <td>
-                <SourceLine code={code} location={line} keepsIndent={false} />
+                <SourceLine code={code} location={line} indent={0} />
               </td>
               <td class="notes">
                 {[...listMessageNotes(line, node, run), ...listValueNotes(line, code)].join("\n")}

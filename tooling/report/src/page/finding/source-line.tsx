@@ -4,6 +4,7 @@ import { type Context, createContext, type JSX } from "preact";
 import { useContext } from "preact/hooks";
 import { listSourceLines } from "../../code/describe-code.ts";
 import type { Token } from "./highlight.ts";
+import { IndentedLine } from "./indented-line.tsx";
 
 type TokenLines = readonly (readonly Token[])[];
 type Highlight = (source: SourceFile) => TokenLines;
@@ -16,10 +17,11 @@ const tokensBySource = new WeakMap<SourceFile, TokenLines>();
 interface Props {
   readonly code: RunCode;
   readonly location: SourceLocation;
-  readonly keepsIndent: boolean;
+  /** The columns that replace the line's own indentation. */
+  readonly indent: number;
 }
 
-export function SourceLine({ code, location: { file, line }, keepsIndent }: Props): JSX.Element {
+export function SourceLine({ code, location: { file, line }, indent }: Props): JSX.Element {
   const highlight = useContext(Highlighter);
   const source = code.sources.find((candidate) => candidate.file === file);
   let tokens: readonly Token[] = [{ text: listSourceLines(code, file)[line - 1] ?? "", className: "" }];
@@ -29,12 +31,12 @@ export function SourceLine({ code, location: { file, line }, keepsIndent }: Prop
     tokens = lines[line - 1] ?? [];
   }
   return (
-    <>
+    <IndentedLine indent={indent}>
       {tokens.map(({ text, className }, index) => (
         <span key={index} class={className}>
-          {index === 0 && !keepsIndent ? text.trimStart() : text}
+          {index === 0 ? text.trimStart() : text}
         </span>
       ))}
-    </>
+    </IndentedLine>
   );
 }
