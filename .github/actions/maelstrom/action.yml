@@ -16,7 +16,7 @@ inputs:
     description: Other arguments of `maelstrom test`, separated by spaces. Arguments after `--` are passed to your node.
     default: ""
   rows:
-    description: Instead of bin and workload, rows of the official table, such as "3d 5c", for the packages in working-directory.
+    description: Instead of bin and workload, parts of the challenges, such as "3d 5c", for the packages in working-directory.
     default: ""
   version:
     description: Version of Maelstrom. If empty, the workbench's default.

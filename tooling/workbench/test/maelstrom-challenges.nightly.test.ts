@@ -47,7 +47,7 @@ it("reports verdicts, metrics and our findings, in the terminal and in files", a
   });
   const markdown = readFileSync(join(path, "out/summary.md"), "utf8");
   expect(markdown).toMatch(
-    /^### Gossip Glomers on Maelstrom\n\n\| row \| what \|.*\n\| --- \|.*\n\| 1 \| echo \| valid \| valid \| msgs\/op 0<br>warning: n0 sent .* \| passed \|/,
+    /^### Gossip Glomers on Maelstrom\n\n\| part \| what \|.*\n\| --- \|.*\n\| 1 \| echo \| valid \| valid \| msgs\/op 0<br>warning: n0 sent .* \| passed \|/,
   );
   expect(markdown).toContain("valid, available, server messages ≤ 0");
   expect(markdown).toMatch(/^\| 1 \| echo \|.*\| packages\/echo\/\S+ \|$/m);

@@ -15,7 +15,7 @@ describe.skipIf(process.platform !== "linux")("no process is left", { concurrent
     const { run, nodes, parentPid } = await startRun(context, () => ["challenges", "1", "2"]);
     process.kill(parentPid, "SIGKILL");
     const { code, out } = await run.finished;
-    expect(out).toContain("The process of row 1 was killed (SIGKILL)");
+    expect(out).toContain("The process of part 1 was killed (SIGKILL)");
     expect(code).toBe(1);
     await expectAllKilled(nodes);
   });

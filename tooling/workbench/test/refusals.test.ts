@@ -140,7 +140,7 @@ describe("a workspace of solutions", () => {
 
   it("must not have settings for an unknown row", () => {
     const message =
-      /echo.package\.json: "glomers\.rows" must contain only rows of the table \(.*\), not "3z"/;
+      /echo.package\.json: "glomers\.rows" must contain only parts of the challenges \(.*\), not "3z"/;
     return expectRefusal(createWorkspace({ "3z": { args: [] } }), ["challenges", "1", "--virtual"], message);
   });
 

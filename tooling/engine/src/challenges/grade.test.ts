@@ -108,7 +108,7 @@ describe("a requirement is undecided, and not a shortfall", () => {
         isSameProgram,
       }));
     const alone = gradeRun(findChallenge("5c"), true, measures);
-    expect(alone.unjudged).toEqual(["more efficient than 5b: row 5b was not run"]);
+    expect(alone.unjudged).toEqual(["more efficient than 5b: part 5b was not run"]);
     expect(compare(0.9)).toMatchObject({
       passed: true,
       unjudged: [],

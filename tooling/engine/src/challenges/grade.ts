@@ -30,7 +30,7 @@ export interface Baseline {
 export type LookUpMetrics = (challengeId: string) => Baseline | string;
 
 /** The lookup for a challenge that is graded alone, or while the others still run. */
-export const noOtherMetrics: LookUpMetrics = (id) => `row ${id} was not run`;
+export const noOtherMetrics: LookUpMetrics = (id) => `part ${id} was not run`;
 
 type Evaluation =
   | { readonly status: "met" }

@@ -175,7 +175,7 @@ export function renderResultsMarkdown(
   results: readonly RowResult[],
   programs: Readonly<Record<string, string>>,
 ): string {
-  const header = ["row", "what", "official limit", "our target", "result", "", "time", "program"];
+  const header = ["part", "what", "official limit", "our target", "result", "", "time", "program"];
   const rows = results.map((result) => {
     const { row, outcome } = result;
     const challenge = [row.id, row.what, describeLimit(row), describeRequirements(row, row.targets)];
@@ -189,7 +189,7 @@ export function renderResultsMarkdown(
       programs[row.id] ?? "",
     ];
   });
-  return `### ${title}\n\n${renderMarkdownTable(header, rows)}\n\n${renderResultsSummary(results, "row")}\n`;
+  return `### ${title}\n\n${renderMarkdownTable(header, rows)}\n\n${renderResultsSummary(results)}\n`;
 }
 
 /** Returns what `--json` prints. Users depend on these fields. */

@@ -37,7 +37,7 @@ const OTHER_OUTCOMES: readonly (readonly [outcome: RowOutcome, label: string])[]
 /**
  * `2 parts passed, 1 failed, 14 not solved yet.`
  *
- * @param noun - "row" in `--json` and Markdown, which scripts read
+ * @param noun - "row" in `--json`, which scripts read
  */
 export function renderResultsSummary(results: readonly RowResult[], noun: "part" | "row" = "part"): string {
   const count = (outcome: RowOutcome): number =>

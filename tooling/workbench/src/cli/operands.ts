@@ -84,7 +84,7 @@ export function rejectProgramArgs(
 export function createProgramArgsError(command: string, programArgs: readonly string[]): OptionError {
   let message = `glomers: '${command}' does not accept arguments after --: ${programArgs.join(" ")}. Remove the --`;
   if (command === "challenges") {
-    message += ` if these are rows. To pass arguments to a row's program, set them in its package.json (see ${getCliName()} challenges --help)`;
+    message += ` if these are parts. To pass arguments to a part's program, set them in its package.json (see ${getCliName()} challenges --help)`;
   }
   return new OptionError(message);
 }

@@ -169,7 +169,7 @@ Exit codes:
     if (values.solutions) throw new OptionError(`Expected --${subject.kind} or --solutions, not both`);
     if (!options.hasRows && !values.list && values.hint === null) {
       throw new OptionError(
-        `Which challenge does your program solve? Name its rows: ${getCliName()} challenges 3d ${formatSubject(subject)}`,
+        `Which challenge does your program solve? Name its parts: ${getCliName()} challenges 3d ${formatSubject(subject)}`,
       );
     }
     if (values.virtual && subject.kind === "bin") {

@@ -299,7 +299,7 @@ describe("a bad command line", () => {
     ["test 3a --module server.ts", "Did you mean glomers challenges 3a --module server.ts?"],
     ["test -w broadcast 3", "Did you mean glomers challenges 3 --bin ./my-node?"],
     ["3b", "Did you mean glomers challenges 3b --bin ./my-node?"],
-    ["challenges 9z", 'Failed to validate row "9z": Must be one of 1, 2, 3a'],
+    ["challenges 9z", 'Failed to validate part "9z": Must be one of 1, 2, 3a'],
   ])("%s is rejected with 254", async (line, message) => {
     const { code, err, out, test, challenges } = await run(line);
     expect(err).toContain(message);
@@ -418,7 +418,7 @@ describe("challenges", () => {
     });
     expect((await run("challenges 5c+f --bin ./node")).challenges?.ownIds).toEqual(["5c+f"]);
     expect((await run("challenges --bin ./node")).err).toMatch(
-      /Name its rows: glomers challenges 3d --bin \.\/node/,
+      /Name its parts: glomers challenges 3d --bin \.\/node/,
     );
     expect((await run("challenges 3d --bin ./node --virtual")).code).toBe(exitCode.badArguments);
   });

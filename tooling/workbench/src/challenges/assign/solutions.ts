@@ -38,7 +38,7 @@ export function selectChallenges(names: readonly string[]): ChallengeSelection {
   const unknown = names.find((name) => !CHALLENGES.some((row) => matchesName(row, name)));
   if (unknown !== undefined) {
     throw new OptionError(
-      `Failed to validate row "${unknown}": Must be one of ${CHALLENGE_IDS.join(", ")}, or of the packages ${packages.join(", ")}`,
+      `Failed to validate part "${unknown}": Must be one of ${CHALLENGE_IDS.join(", ")}, or of the packages ${packages.join(", ")}`,
     );
   }
   const selected = CHALLENGES.filter(

@@ -58,7 +58,7 @@ export async function runChallengeInChild(
     signal === "SIGKILL"
       ? "was killed (SIGKILL), perhaps because the machine ran out of memory"
       : `ended without a report, with ${signal ?? `exit code ${code}`}`;
-  return createErrorResult(`The process of row ${task.row.id} ${cause}. ${stderrTail.text}`.trimEnd());
+  return createErrorResult(`The process of part ${task.row.id} ${cause}. ${stderrTail.text}`.trimEnd());
 }
 
 /** The child's side. */

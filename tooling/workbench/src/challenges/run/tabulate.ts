@@ -78,10 +78,10 @@ function createMetricsLookup(
     if (typeof stored !== "string" && !stored.isSameProgram) return stored;
     const result = results.get(id);
     if (result?.kind !== "decided") return stored;
-    if (result.verdict.outcome !== "passed") return `row ${id} has not passed`;
+    if (result.verdict.outcome !== "passed") return `part ${id} has not passed`;
     const isSameProgram = rows.some((row) => row.id === id);
     // A solution in the workspace is written for both rows at once, and has no earlier version to beat.
-    if (isSameProgram && lookUpStored === null) return `same arguments as in row ${id}`;
+    if (isSameProgram && lookUpStored === null) return `same arguments as in part ${id}`;
     return { metrics: new Map(result.verdict.metrics), name: id, isSameProgram };
   };
 }

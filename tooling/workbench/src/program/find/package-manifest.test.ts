@@ -31,7 +31,10 @@ test("a package can mark a challenge as open, with a reason", () => {
 
 test.each([
   [{ rows: 3 }, '"glomers.rows" must be an object'],
-  [{ rows: { "3x": { args: [] } } }, '"glomers.rows" must contain only rows of the table (3d, 3e), not "3x"'],
+  [
+    { rows: { "3x": { args: [] } } },
+    '"glomers.rows" must contain only parts of the challenges (3d, 3e), not "3x"',
+  ],
   [3, '"glomers" must be an object'],
   [{ row: {} }, '"glomers" must contain only settings (rows), not "row"'],
   [{ rows: { "3d": ["--frugal"] } }, '"glomers.rows.3d" must be an object'],

@@ -82,7 +82,7 @@ export function readChallengeSettings(
   const config = getField(manifest, "glomers") ?? {};
   assertKnownKeys(config, "glomers", ["rows"], "settings");
   const rows = getField(config, "rows") ?? {};
-  assertKnownKeys(rows, "glomers.rows", knownIds, "rows of the table");
+  assertKnownKeys(rows, "glomers.rows", knownIds, "parts of the challenges");
   const settings = getField(rows, id) ?? {};
   assertKnownKeys(settings, `glomers.rows.${id}`, ["args", "open"], "settings");
   const args = getField(settings, "args") ?? [];
