@@ -12,7 +12,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { BuildCache, findCacheFolder } from "../build-cache.ts";
 import type { Instrumenter } from "./build/build.ts";
-import { type Overlay, writeOverlay } from "./build/overlay.ts";
+import { type ExportData, findExportData } from "./build/export-data.ts";
+import type { Overlay } from "./build/overlay.ts";
 import { type GoPackage, type GoProject, isOwnPackage, mapOwnFiles } from "./build/project.ts";
 import { GoCommandError, runGo } from "./build/toolchain.ts";
 
@@ -42,7 +43,7 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
       // One step may fail while the other still needs the scratch folder.
       const steps = [
         buildTool(project, tool),
-        listExportData(project, new Map([...base, ...runtimeFiles])),
+        findExportData(project, packages, new Map([...base, ...runtimeFiles])),
       ] as const;
       await Promise.allSettled(steps);
       const [executable, exports] = await Promise.all(steps);
@@ -106,23 +107,10 @@ async function buildTool(
   return executable;
 }
 
-/** Compiles all packages, and returns the file with each one's types. The build reuses the dependencies. */
-async function listExportData(project: GoProject, overlay: Overlay): Promise<Record<string, string>> {
-  const { flags, patterns, invocation, scratchFolder, toolchain } = project;
-  const noProfile = toolchain.minorVersion >= 21 ? ["-pgo=off"] : [];
-  const args = ["list", "-export", "-deps", "-f={{.ImportPath}} {{.Export}}", ...noProfile, ...flags];
-  const output = await runGo([...args, writeOverlay(overlay, scratchFolder), ...patterns], invocation);
-  const lines = output.trimEnd().split(/\r?\n/);
-  // An import path has no spaces, but a file's path may.
-  return Object.fromEntries(
-    lines.map((line) => [line.slice(0, line.indexOf(" ")), line.slice(line.indexOf(" ") + 1)]),
-  );
-}
-
 /** The type `request` in instrument/main.go. */
 interface Request {
   readonly tablesPath: string;
-  readonly exports: Readonly<Record<string, string>>;
+  readonly exports: ExportData;
   readonly packages: readonly OwnPackage[];
 }
 

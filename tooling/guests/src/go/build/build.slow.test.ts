@@ -5,6 +5,7 @@ import { parseTestArguments, runAndJudge } from "@gossip-glomers/engine";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { useTempDirectories } from "../../../test/temp-directories.ts";
 import { asGuests } from "../../host/environment.ts";
+import { createInstrumenter } from "../instrumenter.ts";
 import { type GoProgram, loadGoProgram } from "../run/go-guest.ts";
 import { buildGoProgram, type Instrumenter } from "./build.ts";
 import { listGoWatchPaths } from "./watch.ts";
@@ -136,6 +137,32 @@ describe.skipIf(!hasGo)("buildGoProgram", { timeout: GO_BUILD_TIMEOUT_MS }, () =
 
     writeFiles({ "words/words.go": WORDS.replace("hello", "hallo") }, root);
     expect(await build()).toBe("hallo");
+  });
+
+  test("instruments each version with the present types of its imports", async () => {
+    const notify = vi.fn();
+    const root = writeFiles(WITH_REPLACE);
+    async function save(files: Files): Promise<string | undefined> {
+      writeFiles(files, root);
+      return readFirstLog(await buildGoProgram(join(root, "node"), [], createInstrumenter(notify)));
+    }
+    const print = (expression: string) => ({ "node/main.go": mainFile(expression, "example.com/words") });
+
+    expect(await save({})).toBe("hello");
+    await expect(save(print("words.Farewell"))).rejects.toThrow(/main\.go:3.*Farewell/);
+    expect(await save({ "words/words.go": `${WORDS}const Farewell = "bye"\n` })).toBe("bye");
+    expect(
+      await save({
+        ...print("words.Other"),
+        "node/go.mod": goMod("node", REQUIRE_WORDS, "replace example.com/words => ../other"),
+        "other/go.mod": goMod("words"),
+        "other/words.go": 'package words\nconst Other = "other"\n',
+      }),
+    ).toBe("other");
+    expect(await save({ "node/main.go": mainFile("1") })).toBe("1");
+    expect(await save({ "node/main.go": mainFile("strconv.Itoa(2)", "strconv") })).toBe("2");
+    // With outdated types, the instrumenter would fail, and the program would be built without it.
+    expect(notify).not.toHaveBeenCalled();
   });
 
   test.each<[problem: string, files: Files, message: RegExp]>([

@@ -2,7 +2,6 @@
  * Builds a Go program for virtual time: with the user's `go`, for WebAssembly, and without writing to their
  * folder. Our changes to the source reach the compiler through an overlay.
  */
-import { createHash } from "node:crypto";
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,6 +17,7 @@ import {
   requireMainPackage,
 } from "./build-failure.ts";
 import { listBuildNotices, listReleaseNotices } from "./build-notices.ts";
+import { hashPackages } from "./hash-packages.ts";
 import { optimizeGoBinary } from "./optimize/optimize.ts";
 import { type Overlay, writeOverlay } from "./overlay.ts";
 import {
@@ -26,7 +26,6 @@ import {
   type GoPackage,
   type GoProject,
   isOwnPackage,
-  listInputFiles,
   listPackages,
   mapOwnFiles,
   openProject,
@@ -34,9 +33,6 @@ import {
 import { patchStandardLibrary } from "./standard-library.ts";
 import { resolveTarget } from "./target.ts";
 import { GoCommandError, type GoToolchain, runGo } from "./toolchain.ts";
-
-/** The settings of `go env` that can change a binary. */
-const BUILD_SETTINGS = ["GOVERSION", "GOROOT", "GOFLAGS", "GOEXPERIMENT", "GOFIPS140", "GOWASM"];
 
 /** Increase this with any change to the build that `hashInputs` does not see, such as one to the optimizer. */
 const CACHE_VERSION = 1;
@@ -130,42 +126,19 @@ async function loadOrCompile(build: Build): Promise<{ module: WasmModule; binary
     // The entry is damaged, and is replaced below.
   }
   const { binary: compiled, isFallback } = await compile(build);
-  const binary = optimizeGoBinary(compiled);
   // If a file was saved meanwhile, nobody knows which version of it the compiler read.
-  const packages = await listPackages(build.project);
+  const listing = listPackages(build.project);
+  const binary = optimizeGoBinary(compiled);
+  const packages = await listing;
   // A fallback is not cached, so that every command gives the notice.
   if (!isFallback && hashInputs({ ...build, packages }) === key) cache.write(key, binary);
   return { module: compileWasm(binary), binary };
 }
 
 function hashInputs({ project, packages, patches, instrumenter }: Build): string {
-  const hash = createHash("sha256");
-  const settings = BUILD_SETTINGS.map((name) => project.toolchain.settings[name]);
-  const compilerFlags = listCompilerFlags(project, packages);
-  hash.update(
-    JSON.stringify([
-      CACHE_VERSION,
-      settings,
-      compilerFlags,
-      packages,
-      [...patches.values()],
-      instrumenter?.version,
-    ]),
-  );
-  for (const file of packages.flatMap(listInputFiles)) {
-    const content = readIfPresent(file);
-    hash.update(`${content.length}\n`).update(content);
-  }
-  return `${hash.digest("hex")}.wasm`;
-}
-
-/** Some editors delete a file for a moment while they save it. */
-function readIfPresent(path: string): Uint8Array {
-  try {
-    return readFileSync(path);
-  } catch {
-    return new Uint8Array(0);
-  }
+  const flags = listCompilerFlags(project, packages);
+  const otherInputs = [CACHE_VERSION, flags, [...patches.values()], instrumenter?.version];
+  return `${hashPackages(project, packages, otherInputs)}.wasm`;
 }
 
 function listCompilerFlags({ toolchain }: GoProject, packages: readonly GoPackage[]): string[] {

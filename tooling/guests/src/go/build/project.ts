@@ -31,6 +31,7 @@ export interface GoPackage {
   readonly Dir?: string;
   readonly Standard?: boolean;
   readonly DepOnly?: boolean;
+  readonly Imports?: readonly string[];
   readonly GoFiles?: readonly string[];
   readonly IgnoredGoFiles?: readonly string[];
   readonly SFiles?: readonly string[];
@@ -54,6 +55,7 @@ const PACKAGE_FIELDS: readonly (keyof GoPackage)[] = [
   "Dir",
   "Standard",
   "DepOnly",
+  "Imports",
   "GoFiles",
   "IgnoredGoFiles",
   "SFiles",

@@ -9,6 +9,19 @@ export const GO_DOWNLOAD_URL = "https://go.dev/dl/";
 
 const MAX_OUTPUT_BYTES = 256 * 2 ** 20;
 
+/** The settings of `go env` that can change a binary. */
+export const BUILD_SETTINGS = [
+  "GOVERSION",
+  "GOROOT",
+  "GOFLAGS",
+  "GOEXPERIMENT",
+  "GOFIPS140",
+  "GOWASM",
+] as const;
+
+/** Asked for all settings, `go env` takes several times as long, because it tries out the C compiler. */
+const SETTINGS = [...BUILD_SETTINGS, "GOMOD", "GOWORK", "GOMODCACHE", "GOHOSTOS", "GOHOSTARCH"] as const;
+
 export interface GoInvocation {
   readonly directory: string;
   readonly env: NodeJS.ProcessEnv;
@@ -53,14 +66,16 @@ export interface GoToolchain {
   readonly version: string;
   readonly minorVersion: number;
   /** The result of `go env`. */
-  readonly settings: Readonly<Record<string, string | undefined>>;
+  readonly settings: Readonly<Partial<Record<(typeof SETTINGS)[number], string>>>;
 }
 
 /** @throws {InvalidValue} if Go is missing or too old */
 export async function findToolchain(invocation: GoInvocation): Promise<GoToolchain> {
-  const settings: Record<string, string> = JSON.parse(await runGo(["env", "-json"], invocation));
+  const settings: GoToolchain["settings"] = JSON.parse(
+    await runGo(["env", "-json", ...SETTINGS], invocation),
+  );
   // Releases before 1.16 have no GOVERSION.
-  const version = settings.GOVERSION ?? "older than go1.16";
+  const version = settings.GOVERSION || "older than go1.16";
   const minorVersion = Number(/go1\.(\d+)/.exec(version)?.[1] ?? 0);
   if (minorVersion < MIN_GO_MINOR_VERSION) {
     const reason = `Virtual time needs Go 1.${MIN_GO_MINOR_VERSION} or newer, but yours is ${version}.`;

@@ -1,0 +1,33 @@
+import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
+import { type GoPackage, type GoProject, listInputFiles } from "./project.ts";
+import { BUILD_SETTINGS } from "./toolchain.ts";
+
+/**
+ * Hashes all that the compiler makes of these packages.
+ *
+ * @param otherInputs - must survive JSON
+ */
+export function hashPackages(
+  { toolchain }: GoProject,
+  packages: readonly GoPackage[],
+  otherInputs: readonly unknown[],
+): string {
+  const hash = createHash("sha256");
+  const settings = BUILD_SETTINGS.map((name) => toolchain.settings[name]);
+  hash.update(JSON.stringify([settings, packages, otherInputs]));
+  for (const file of packages.flatMap(listInputFiles)) {
+    const content = readIfPresent(file);
+    hash.update(`${content.length}\n`).update(content);
+  }
+  return hash.digest("hex");
+}
+
+/** Some editors delete a file for a moment while they save it. */
+function readIfPresent(path: string): Uint8Array {
+  try {
+    return readFileSync(path);
+  } catch {
+    return new Uint8Array(0);
+  }
+}
