@@ -1,18 +1,19 @@
 /** A Python program in virtual time. The runner's own tests are in `guests`. */
 
-import { readdirSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";
-import { describeWait } from "../src/watch/watch.ts";
+import { describeRounds, describeWait } from "../src/watch/watch.ts";
 import { verifyPrintedReports } from "./claims/verify-printed-reports.ts";
 import { challenge, ONE_ECHO } from "./echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers } from "./glomers.ts";
 import { ECHO, WRONG_ECHO } from "./python-programs.ts";
 import { writeFiles } from "./released/user.ts";
+import { ANY_WORD, toPattern } from "./wording.ts";
 
 verifyPrintedReports();
 
@@ -89,6 +90,30 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     await watch.waitForOutput("Everything looks good!");
     watch.kill("SIGINT");
     expect((await watch.finished).err).toContain("names.py:1: SyntaxError");
+  });
+
+  it("has the report of a fresh command after a save, and leaves nothing running after Ctrl-C", async () => {
+    const folder = createProject({ "echo.py": ECHO });
+    const temporary = createProject({});
+    const args = ["challenges", "1", "--module", "echo.py", "--seed", "1", "--virtual"];
+    const readRun = () =>
+      ["trace.jsonl.gz", "code.json"].map((name) => readFileSync(join(folder, "store/latest", name)));
+    const listKeeperFolders = () =>
+      readdirSync(temporary).filter((name) => name.startsWith("glomers-processes"));
+    const watch = spawnGlomers(folder, [...args, "--watch"], undefined, { TMPDIR: temporary });
+    onTestFinished(() => watch.kill("SIGKILL"));
+    await watch.waitForOutput(describeWait(["."]));
+    writeFiles(folder, { "echo.py": WRONG_ECHO });
+    await watch.waitForOutput(toPattern(describeRounds(1, [{ code: 0, time: ANY_WORD }])));
+    const watched = readRun();
+    expect(listKeeperFolders()).toHaveLength(1);
+    watch.kill("SIGINT");
+    await watch.finished;
+    // The keeper removes its folder once it has killed the fork servers.
+    await expect.poll(listKeeperFolders, { timeout: 30_000 }).toEqual([]);
+
+    expect((await glomers(folder, ...args)).code).toBe(exitCode.invalid);
+    expect(readRun()).toEqual(watched);
   });
 
   it("keeps the pass that an earlier release has stored for its process, until it is edited", async () => {
