@@ -48,7 +48,7 @@ export function createInstrumenter(notify: (text: string) => void): Instrumenter
       await Promise.allSettled(steps);
       const [executable, exports] = await Promise.all(steps);
       const rewritten = runTool(executable, {
-        tablesPath: join(hooksFolder, "glomers_tables.go"),
+        tablesPath: join(runtimeFolder, "asan", "glomers_tables.go"),
         exports,
         packages: packages.filter(isOwnPackage).map((ownPackage) => describePackage(project, ownPackage)),
       });

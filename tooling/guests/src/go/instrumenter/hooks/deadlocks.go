@@ -24,7 +24,7 @@ var reportedDeadlocks = map[*Site]bool{}
 // the guard.
 func checkForDeadlock(request *lockRequest) {
 	for _, blocker := range findBlockers(request) {
-		if !blocker.site.mayBeHandedOver && blocker.goroutine.HasEnded() {
+		if !blocker.site.MayBeHandedOver && blocker.goroutine.HasEnded() {
 			reportDeadlock("leak", []edge{{request, blocker}})
 			return
 		}
@@ -38,7 +38,7 @@ func checkForDeadlock(request *lockRequest) {
 func findPath(request *lockRequest, target *goroutine, visited map[*goroutine]bool) []edge {
 	for _, blocker := range findBlockers(request) {
 		holder := blocker.goroutine
-		if blocker.site.mayBeHandedOver || visited[holder] {
+		if blocker.site.MayBeHandedOver || visited[holder] {
 			continue
 		}
 		if holder == target {
@@ -137,5 +137,5 @@ func reportDeadlock(cause string, edges []edge) {
 
 func (r *lockRequest) toJSON() lockCallJSON {
 	g := r.goroutine
-	return lockCallJSON{g.ID, g.handledMessage(), r.site.mutex, r.isRead, Host.now - r.since, r.site.source()}
+	return lockCallJSON{g.ID, g.handledMessage(), r.site.Mutex, r.isRead, Host.now - r.since, r.site.source()}
 }

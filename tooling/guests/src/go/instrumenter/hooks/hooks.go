@@ -54,14 +54,14 @@ var Host struct {
 // goroutines at any allocation or call.
 var guard sync.Mutex
 
-// Site is a place in the author's code that calls a hook. The instrumenter generates the table `sites`.
+// Site is a place in the author's code that calls a hook. The instrumenter fills in the exported fields.
 type Site struct {
-	file int
-	line int
+	File int
+	Line int
 	// For a Lock or an Unlock: the mutex as the source names it.
-	mutex string
+	Mutex string
 	// For a Lock: whether some function unlocks this mutex without having locked it.
-	mayBeHandedOver bool
+	MayBeHandedOver bool
 
 	visits visitCounter
 	// The visits that were points of preemption, in all rounds.
@@ -71,13 +71,13 @@ type Site struct {
 	loop    loopState
 }
 
-// sourceFile is an entry of the generated table `files`.
-type sourceFile struct {
+// SourceFile is one of the author's files.
+type SourceFile struct {
 	// The path that reports show.
-	path string
+	Path string
 	// The path that the compiler records.
-	compiledPath string
-	text         string
+	CompiledPath string
+	Text         string
 }
 
 // sourceLine is the JSON of a line of the author's code.
@@ -89,7 +89,16 @@ type sourceLine struct {
 
 const maxQuotedRunes = 120
 
-func init() {
+// The generated tables, to which the inserted calls refer by index.
+var (
+	files []SourceFile
+	sites []Site
+)
+
+// Attach starts the hooks. The package of the tables calls it, before any of the author's code runs.
+func Attach(allFiles []SourceFile, allSites []Site) {
+	files = allFiles
+	sites = allSites
 	callback := js.FuncOf(func(js.Value, []js.Value) any {
 		inspect()
 		return nil
@@ -116,13 +125,13 @@ func report(call int, value any) {
 }
 
 func (s *Site) source() sourceLine {
-	return quoteLine(s.file, s.line)
+	return quoteLine(s.File, s.Line)
 }
 
 // findFile returns the index of the author's file that the compiler has recorded under a path.
 func findFile(compiledPath string) (index int, isOwn bool) {
 	for index, file := range files {
-		if file.compiledPath == strings.TrimPrefix(compiledPath, "./") {
+		if file.CompiledPath == strings.TrimPrefix(compiledPath, "./") {
 			return index, true
 		}
 	}
@@ -130,9 +139,9 @@ func findFile(compiledPath string) (index int, isOwn bool) {
 }
 
 func quoteLine(file, line int) sourceLine {
-	quote := sourceLine{File: files[file].path, Line: line}
+	quote := sourceLine{File: files[file].Path, Line: line}
 	// A //line directive can make the compiler record a line that the file does not have.
-	if lines := strings.SplitN(files[file].text, "\n", line+1); line >= 1 && line <= len(lines) {
+	if lines := strings.SplitN(files[file].Text, "\n", line+1); line >= 1 && line <= len(lines) {
 		quote.Text = strings.TrimSpace(lines[line-1])
 	}
 	if runes := []rune(quote.Text); len(runes) > maxQuotedRunes {

@@ -203,7 +203,7 @@ func release(site *Site, mutex unsafe.Pointer) (released lockRequest, wasHeld bo
 		released = holds[found]
 		// The instrumenter's analysis is by syntax, so let the run correct it.
 		if released.goroutine != g {
-			released.site.mayBeHandedOver = true
+			released.site.MayBeHandedOver = true
 		}
 		removeHold(found)
 	}

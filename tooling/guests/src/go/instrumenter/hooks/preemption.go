@@ -142,7 +142,7 @@ func noteLock(lock *lockRequest) {
 		p.contestedUnlock = &unlock
 	}
 	if p := unreported; p != nil && p.goroutine == lock.goroutine && p.contestedUnlock.mutex == lock.mutex {
-		gap := gapJSON{Mutex: lock.site.mutex, Unlock: p.contestedUnlock.site.source(), Lock: lock.site.source()}
+		gap := gapJSON{Mutex: lock.site.Mutex, Unlock: p.contestedUnlock.site.source(), Lock: lock.site.source()}
 		gap.UnlockCaller, gap.LockCaller = findCallers(p.contestedUnlock.stack, captureStack())
 		reportPreemption(&gap)
 	}

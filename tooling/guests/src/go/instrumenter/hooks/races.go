@@ -108,7 +108,7 @@ func (s *Site) note(a access) {
 
 // record keeps an access of the goroutine that is being preempted, and compares any other one with those.
 func (s *Site) record(a access) {
-	a.file = s.file
+	a.file = s.File
 	a.goroutine = s.visitor
 	if a.isWrite {
 		rememberWrite(a)

@@ -51,7 +51,7 @@ func beginRecord(kind string) {
 
 func beginLineRecord(kind string, file, line int) {
 	beginRecord(kind)
-	addField(files[file].path)
+	addField(files[file].Path)
 	addNumber(line)
 }
 

@@ -58,7 +58,7 @@ func interleaveAtCaller(interleave func(*Site, func(*Site)), reader string, read
 	}
 	interleave(caller, func(*Site) {
 		for _, read := range reads {
-			read.line = caller.line
+			read.line = caller.Line
 			read.reader = reader
 			caller.record(read)
 		}
@@ -121,8 +121,8 @@ func findCallerSite() *Site {
 	path := make([]byte, maxPathBytes)
 	line := js.CallHost(callFindCaller, path)
 	for index, file := range files {
-		if line > 0 && hasCString(path, file.path) {
-			return &Site{file: index, line: line}
+		if line > 0 && hasCString(path, file.Path) {
+			return &Site{File: index, Line: line}
 		}
 	}
 	return nil

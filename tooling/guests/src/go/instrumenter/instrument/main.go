@@ -19,7 +19,7 @@ import (
 )
 
 type request struct {
-	// The file, among those of the hooks, that is to hold the tables.
+	// The file, in the package at tablesImportPath, that is to hold the tables.
 	TablesPath string
 	// The file with the export data of each package, by import path.
 	Exports  map[string]string

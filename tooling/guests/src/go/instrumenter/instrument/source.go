@@ -9,7 +9,12 @@ import (
 	"strings"
 )
 
-const hooksImportPath = "runtime/race"
+// Both standard packages are empty on WebAssembly. The tables change with every edit, so they have their own, and Go
+// can take the hooks from its cache.
+const (
+	hooksImportPath  = "runtime/race"
+	tablesImportPath = "runtime/asan"
+)
 
 // The names that inserted code uses. They must not shadow the author's, or be shadowed by them.
 const (
@@ -52,7 +57,8 @@ func (f *sourceFile) insertAfter(end token.Pos, text string) {
 }
 
 func (f *sourceFile) render() string {
-	f.insertAfter(f.tree.Name.End(), fmt.Sprintf("; import %s %q", hooksName, hooksImportPath))
+	imports := fmt.Sprintf("; import %s %q; import _ %q", hooksName, hooksImportPath, tablesImportPath)
+	f.insertAfter(f.tree.Name.End(), imports)
 	sort.SliceStable(f.insertions, func(i, j int) bool {
 		a, b := f.insertions[i], f.insertions[j]
 		if a.offset != b.offset {

@@ -53,15 +53,17 @@ func (t *tables) mayBeAliased(class mutexClass) bool {
 
 func (t *tables) render() string {
 	var text strings.Builder
-	text.WriteString("package race\n\nvar files = []sourceFile{\n")
+	fmt.Fprintf(&text, "package asan\n\nimport %q\n\n", hooksImportPath)
+	text.WriteString("func init() { race.Attach(files, sites) }\n\n")
+	text.WriteString("var files = []race.SourceFile{\n")
 	for _, file := range t.files {
-		fmt.Fprintf(&text, "\t{%q, %q, %q},\n", file.Path, file.CompiledPath, file.text)
+		fmt.Fprintf(&text, "\t{Path: %q, CompiledPath: %q, Text: %q},\n", file.Path, file.CompiledPath, file.text)
 	}
-	text.WriteString("}\n\nvar sites = []Site{\n")
+	text.WriteString("}\n\nvar sites = []race.Site{\n")
 	for _, s := range t.sites {
-		fmt.Fprintf(&text, "\t{file: %d, line: %d", s.file, s.line)
+		fmt.Fprintf(&text, "\t{File: %d, Line: %d", s.file, s.line)
 		if s.mutex != "" {
-			fmt.Fprintf(&text, ", mutex: %q, mayBeHandedOver: %t", s.mutex, t.mayBeHandedOver(s.class))
+			fmt.Fprintf(&text, ", Mutex: %q, MayBeHandedOver: %t", s.mutex, t.mayBeHandedOver(s.class))
 		}
 		text.WriteString("},\n")
 	}
