@@ -7,9 +7,10 @@ import { locateTargetFolder } from "./target-folder.ts";
 
 /**
  * Virtual time needs lines for its reports, and the names of std's functions to tell what a thread waits for.
+ * With `incremental`, a small edit does not optimize the generic code of the dependencies again.
  * None of these changes what a program computes.
  */
-const GUEST_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false"];
+const GUEST_SETTINGS = ["debug=1", 'split-debuginfo="off"', "strip=false", "lto=false", "incremental=true"];
 
 /** Plans the build for real time. It shares the owner's target folder, and the dependencies compiled there. */
 export function planProcessLaunch(
