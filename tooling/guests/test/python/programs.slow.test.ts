@@ -179,6 +179,34 @@ describeOnPythons("a program", (createProgram) => {
     expect(Object.values(reports)).toEqual(Array(8).fill("0.5"));
   });
 
+  test("gets from a selector only the registered files that are ready", async () => {
+    const text = `
+      import selectors, socket, threading
+      from serving import report, serve
+      left, right = socket.socketpair()
+      selector = selectors.DefaultSelector()
+      def select(name, timeout):
+          report(name, sorted((key.data, events) for key, events in selector.select(timeout)))
+      selector.register(left, selectors.EVENT_READ, "left")
+      select("overdue", -1)
+      threading.Timer(0.1, right.send, [b"x"]).start()
+      select("readable", None)
+      selector.modify(left, selectors.EVENT_READ | selectors.EVENT_WRITE, "left")
+      selector.register(right, selectors.EVENT_READ | selectors.EVENT_WRITE, "right")
+      select("writable", None)
+      selector.unregister(left)
+      selector.modify(right, selectors.EVENT_READ, "right")
+      threading.Timer(0.1, lambda: (selector.unregister(right), left.send(b"x"))).start()
+      select("unregistered", 0.2)
+      serve()`;
+    expect(readReports(await load(createProgram(text))())).toEqual({
+      overdue: "[]",
+      readable: "[('left', 1)]",
+      writable: "[('left', 3), ('right', 2)]",
+      unregistered: "[]",
+    });
+  });
+
   test("lets other threads run while it reads the clock in a loop", async () => {
     const text = `
       import threading, time

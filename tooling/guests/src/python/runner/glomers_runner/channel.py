@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+from _json import encode_basestring_ascii, make_encoder
 from typing import NoReturn
 
 REQUESTS_FD = 3
@@ -19,7 +20,10 @@ _write = os.write
 _dup2 = os.dup2
 exit_process = os._exit
 
-_encode = json.JSONEncoder(check_circular=False, separators=(",", ":")).encode
+# `JSONEncoder.encode` would build this anew for each reply, which takes longer than the encoding.
+_encode = make_encoder(
+    None, json.JSONEncoder().default, encode_basestring_ascii, None, ":", ",", False, False, True
+)
 
 #: What the node has done since its last reply.
 effects: list[tuple[object, ...]] = []
@@ -61,7 +65,7 @@ def reply(clock: int = 0, wake_at: int = ONLY_FOR_INPUT) -> None:
     batch = effects[:]
     del effects[: len(batch)]
     _unsent_bytes = 0
-    data = f"[{clock},{wake_at},{_encode(batch) if batch else '[]'}]\n".encode()
+    data = "".join(_encode((clock, wake_at, batch), 0)).encode() + b"\n"
     while data:
         data = data[_write(REPLIES_FD, data) :]
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import errno
 import os
+import sys
 from types import ModuleType
 from typing import Any, Callable
 
@@ -15,6 +16,7 @@ from .unsupported import give_up
 STDIN_FD = 0
 STDOUT_FD = 1
 STDERR_FD = 2
+WOULD_BLOCK = os.strerror(errno.EAGAIN)
 
 real_read = os.read
 real_dup2 = os.dup2
@@ -31,24 +33,14 @@ class Pipe:
         self.data += data
         scheduler.wake_all(self.waiters)
 
-    def take(self, count: int, fd: int) -> bytes:
-        """The real descriptor carries nothing, but knows whether a read may block."""
-        while not self.data:
-            if not os.get_blocking(fd):
-                raise BlockingIOError(errno.EAGAIN, os.strerror(errno.EAGAIN))
-            strands.note_reading()
-            scheduler.wait_in(self.waiters, None, self)
-        data = self.data[:count]
-        self.data = self.data[count:]
-        return data
-
 
 def _write_stdout(data: bytes) -> None:
     me = scheduler.current
     me.polls = 0
     if me.has_spun:
         me.rounds = 0
-    channel.emit_write("out", data, *find_sender(data))
+    # The caller is `write`, so the author's frames begin beneath that.
+    channel.emit_write("out", data, *find_sender(data, sys._getframe(2)))
 
 
 def _write_stderr(data: bytes) -> None:
@@ -64,7 +56,14 @@ def read(fd: int, count: int) -> bytes:
     pipe = readers.get(fd)
     if pipe is None:
         return real_read(fd, count)
-    data = pipe.take(count, fd)
+    while not pipe.data:
+        # The real descriptor carries nothing, but knows whether a read may block.
+        if not os.get_blocking(fd):
+            raise BlockingIOError(errno.EAGAIN, WOULD_BLOCK)
+        strands.note_reading()
+        scheduler.wait_in(pipe.waiters)
+    data = pipe.data[:count]
+    pipe.data = pipe.data[count:]
     scheduler.current.polls = 0
     return data
 

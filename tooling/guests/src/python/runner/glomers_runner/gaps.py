@@ -9,13 +9,13 @@ from __future__ import annotations
 import sys
 from types import FrameType
 
-from . import channel, holds, sources, strands
+from . import channel, holds, scheduler, sources
 
 
 class Gap:
     def __init__(self, lock: object, hold: holds.Hold) -> None:
         self._lock = lock
-        self._strand = strands.get_current()
+        self._strand = scheduler.current.strand
         self._message_id = self._strand.message_id
         # Versions differ in the line that a frame shows at the end of a `with`.
         self._unlock_stack = [hold.position, *sources.list_own_positions(sys._getframe())[1:]]
@@ -28,7 +28,7 @@ class Gap:
         holds.on_hold = self._report if self._is_contested else None
 
     def _report(self, lock: object, frame: FrameType) -> None:
-        strand = strands.get_current()
+        strand = scheduler.current.strand
         if lock is not self._lock or strand is not self._strand or strand.message_id != self._message_id:
             return
         holds.on_hold = None

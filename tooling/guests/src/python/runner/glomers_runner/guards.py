@@ -71,6 +71,7 @@ def watch_events() -> None:
     for action, events in EVENTS.items():
         checks.update(dict.fromkeys(events.split(), refuse(action)))
 
+    # Each `id`, `sys._getframe` and `frame.f_code` calls this too, so the runner uses them sparingly.
     def audit(event: str, args: tuple[Any, ...]) -> None:
         if event in checks:
             checks[event](*args)

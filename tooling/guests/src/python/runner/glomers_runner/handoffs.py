@@ -4,20 +4,22 @@ from __future__ import annotations
 
 import sys
 
-from . import sources, strands
+from . import scheduler, sources, strands
+from .values import identify
 
 #: By the ids of a queue and of an item in it. Many queues do not keep their items in order.
 _origins: dict[tuple[int, int], tuple[strands.Strand, strands.OptionalMessage, list[sources.Position]]] = {}
 
 
 def note_put(queue: object, item: object) -> None:
-    strand = strands.get_current()
-    _origins[id(queue), id(item)] = (strand, strand.message, sources.list_own_positions(sys._getframe(2)))
+    strand = scheduler.current.strand
+    stack = sources.list_own_positions(sys._getframe(2))
+    _origins[identify(queue), identify(item)] = (strand, strand.message, stack)
 
 
 def note_get(queue: object, item: object) -> None:
-    client, message, stack = _origins.pop((id(queue), id(item)), (None, None, []))
-    strand = strands.get_current()
+    client, message, stack = _origins.pop((identify(queue), identify(item)), (None, None, []))
+    strand = scheduler.current.strand
     is_reply = message is not None and message[1]
     # A handler may get the reply to its own request through a queue. That makes it no worker.
     if is_reply and strand.message is not None and strand.source is None:

@@ -10,6 +10,7 @@ from types import ModuleType
 from typing import Any, TypeVar
 
 from .patches import after_import, replace
+from .values import identify
 
 T = TypeVar("T")
 
@@ -19,7 +20,7 @@ _age_count = itertools.count(1)
 
 
 def _hash(self: object) -> int:
-    key = id(self)
+    key = identify(self)
     entry = _ages.get(key)
     if entry is not None:
         return entry[0]

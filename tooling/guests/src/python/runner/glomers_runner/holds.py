@@ -6,7 +6,7 @@ import sys
 from types import FrameType
 from typing import Callable
 
-from . import scheduler, sources, strands, values
+from . import scheduler, sources, values
 
 #: The methods of locks and conditions, between the author's line and our own locks.
 LOCKING_METHODS = frozenset(("acquire", "release", "__enter__", "__exit__", "__aenter__", "__aexit__"))
@@ -20,10 +20,10 @@ on_hold: Callable[[object, FrameType], None] | None = None
 class Hold:
     __slots__ = ("strand", "message_id", "position", "since")
 
-    def __init__(self, frame: FrameType) -> None:
-        self.strand = strands.get_current()
+    def __init__(self, position: sources.Position) -> None:
+        self.strand = scheduler.current.strand
         self.message_id = self.strand.message_id
-        self.position = (frame.f_code, frame.f_lineno)
+        self.position = position
         self.since = scheduler.now
 
     @property
@@ -31,27 +31,23 @@ class Hold:
         return _get_lock_line(self.position)
 
 
-def find_locking_frame() -> FrameType | None:
-    """Returns the author's frame that has called a method of a lock, or None if the lock is a library's own affair."""
-    frame: FrameType | None = sys._getframe(2)
-    while frame is not None and frame.f_code.co_filename not in sources.files:
-        if frame.f_code.co_name not in LOCKING_METHODS:
-            return None
-        frame = frame.f_back
-    return frame
-
-
 def note_acquire(lock: object) -> Hold | None:
-    frame = find_locking_frame()
-    if frame is None:
-        return None
-    if on_hold is not None:
-        on_hold(lock, frame)
-    return Hold(frame)
+    """A lock's `acquire` calls this. Returns None if the lock is a library's own affair."""
+    frame: FrameType | None = sys._getframe(2)
+    while frame is not None:
+        code = frame.f_code
+        if code.co_filename in sources.files:
+            if on_hold is not None:
+                on_hold(lock, frame)
+            return Hold((code, frame.f_lineno))
+        if code.co_name not in LOCKING_METHODS:
+            break
+        frame = frame.f_back
+    return None
 
 
 def note_release(hold: Hold) -> None:
-    if hold.strand is not strands.get_current():
+    if hold.strand is not scheduler.current.strand:
         handed_over.add(hold.position)
 
 

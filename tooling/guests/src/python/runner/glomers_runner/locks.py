@@ -38,7 +38,7 @@ class Lock:
             deadline = _to_deadline(None if timeout < 0 else timeout)
             # As with a real lock, a running thread may take it before the one that was woken.
             while self._is_locked:
-                if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
+                if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline)):
                     return False
         self._is_locked = True
         self._hold = holds.note_acquire(self)
@@ -141,7 +141,7 @@ class SimpleQueue(Generic[T]):
         while not self._items:
             if not block or timeout == 0:
                 raise Empty
-            if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline), self):
+            if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline)):
                 raise Empty
         item = self._items.popleft()
         handoffs.note_get(self, item)

@@ -13,9 +13,6 @@ from .patches import after_import
 STRAND = "_glomers_strand"
 HOLD = "_glomers_hold"
 
-#: The event loop whose callback each thread is running.
-busy_loops: dict[scheduler.Thread, object] = {}
-
 
 def _wrap(cls: type, name: str, wrapper: Callable[..., object]) -> None:
     setattr(cls, name, functools.wraps(getattr(cls, name))(wrapper))
@@ -33,18 +30,18 @@ def _observe_tasks(base_events: ModuleType) -> None:
 
     def run_handle(self: Any) -> None:
         thread = scheduler.current
-        outer = strands.running[thread]
+        outer = thread.strand
         # Each step of a task is a callback that is bound to the task.
         task: Any = getattr(self._callback, "__self__", None)
         strand = getattr(task, STRAND, outer) if issubclass(type(task), future_class) else outer
         strand.ran_at = scheduler.now
-        strands.running[thread] = strand
-        busy_loops[thread] = self._loop
+        thread.strand = strand
+        thread.busy_loop = self._loop
         try:
             real_run(self)
         finally:
-            strands.running[thread] = outer
-            busy_loops.pop(thread, None)
+            thread.strand = outer
+            thread.busy_loop = None
         if strand is not outer and task.done():
             strand.has_ended = True
 

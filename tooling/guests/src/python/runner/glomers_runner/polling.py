@@ -15,8 +15,9 @@ POLLS_PER_STEP = 20
 
 def count_poll() -> float:
     """Returns how long a call that would not wait must wait all the same."""
-    surplus = scheduler.current.polls - FREE_POLLS
-    scheduler.current.polls += 1
+    me = scheduler.current
+    surplus = me.polls - FREE_POLLS
+    me.polls += 1
     if surplus < 0:
         return 0
     if surplus == 0:

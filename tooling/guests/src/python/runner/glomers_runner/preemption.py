@@ -10,7 +10,7 @@ import gc
 import sys
 from types import BuiltinFunctionType, FunctionType, MethodDescriptorType, MethodType, MethodWrapperType
 
-from . import channel, gaps, holds, observers, polling, scheduler, sources, strands, values
+from . import channel, gaps, holds, polling, scheduler, sources, values
 
 MAX_OVERTAKERS = 16
 #: The interpreter calls these without looking for a waiting thread, once it has specialized the call.
@@ -47,7 +47,7 @@ def _is_due() -> bool:
     if _is_collecting:
         return False
     if _overtakers is not None:
-        message = strands.get_current().message_id
+        message = scheduler.current.strand.message_id
         if message is not None and message not in _overtakers and len(_overtakers) < MAX_OVERTAKERS:
             _overtakers.append(message)
         return False
@@ -56,6 +56,11 @@ def _is_due() -> bool:
 
 
 def pass_site(callee: values.Path | None = None) -> None:
+    global _steps_left
+    # Most sites come before the planned step, and this is the runner's most frequent call.
+    if _steps_left > 0 and not _is_collecting:
+        _steps_left -= 1
+        return
     if not _is_due():
         return
     frame = sys._getframe(1)
@@ -93,11 +98,11 @@ def pass_unlock(lock: object, hold: holds.Hold) -> None:
 def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
     global _overtakers
     # An event loop may well be the only thread that runs handlers, and the pause would then be a mere delay.
-    if len(scheduler.threads) == 1 or scheduler.current in observers.busy_loops:
+    if len(scheduler.threads) == 1 or scheduler.current.busy_loop is not None:
         _hooks["__armed__"] = False
         return False
     holds.on_hold = None if gap is None else gap.note_contest
-    message = strands.get_current().message_id
+    message = scheduler.current.strand.message_id
     overtakers = _overtakers = []
     channel.emit("pause", _pause_ms)
     scheduler.wait(_pause_ms / 1e3)
@@ -113,11 +118,12 @@ def count_round() -> None:
     me.rounds += 1
     if _is_collecting:
         return
-    if me.has_spun and me.rounds < FREE_ROUNDS:
-        # The thread has gone on after a spin, so spinning is its way to wait. Polls are far cheaper than rounds.
-        _poll(me)
+    if me.rounds < FREE_ROUNDS:
+        if me.has_spun:
+            # The thread has gone on after a spin, so spinning is its way to wait. Polls are far cheaper than rounds.
+            _poll(me)
     elif me.rounds == FREE_ROUNDS:
-        strands.get_current().spins_since = scheduler.now
+        scheduler.current.strand.spins_since = scheduler.now
     elif me.rounds > FREE_ROUNDS + ROUNDS_PER_MS:
         scheduler.wait(0.001)
         me.rounds = FREE_ROUNDS
@@ -126,7 +132,7 @@ def count_round() -> None:
 
 def _poll(me: scheduler.Thread) -> None:
     if me.polls == 0:
-        strands.get_current().spins_since = scheduler.now
+        scheduler.current.strand.spins_since = scheduler.now
     pause = polling.count_poll()
     if pause > 0:
         polling.wait(pause)

@@ -8,7 +8,7 @@ import sys
 from types import FrameType
 from typing import Any, TypeVar
 
-from . import channel, observers, scheduler, sources, strands, values
+from . import channel, scheduler, sources, values
 
 #: The expressions whose values a line shows, each with its text.
 Shown = tuple[tuple[str, values.Path], ...]
@@ -37,7 +37,7 @@ def _emit_value(kind: str, index: int, name: str, value: object) -> None:
         return
     text = values.show(value)
     if text is not None:
-        channel.emit(kind, strands.get_current().number, index, name, text)
+        channel.emit(kind, scheduler.current.strand.number, index, name, text)
 
 
 def _emit_values(kind: str, index: int, shown: Shown, frame: FrameType) -> None:
@@ -48,7 +48,7 @@ def _emit_values(kind: str, index: int, shown: Shown, frame: FrameType) -> None:
 def _emit_line(description: str) -> int:
     index = _get_index(description)
     _visits_in_turn[index] = _visits_in_turn.get(index, 0) + 1
-    strand = strands.get_current()
+    strand = scheduler.current.strand
     channel.emit("line", strand.number, index, strand.message_id)
     return index
 
@@ -64,7 +64,7 @@ def record_values(description: str, shown: Shown) -> None:
 
 
 def record_false(description: str) -> None:
-    channel.emit("false", strands.get_current().number, _get_index(description))
+    channel.emit("false", scheduler.current.strand.number, _get_index(description))
 
 
 def record_result(description: str, name: str, result: Result) -> Result:
@@ -75,7 +75,7 @@ def record_result(description: str, name: str, result: Result) -> Result:
     keys = list(itertools.islice(fields, MAX_REPLY_KEYS))
     if keys or type(result) is dict:
         names = [key if type(key) is str else "" for key in keys]
-        channel.emit("result", strands.get_current().number, index, str(id(result)), *names)
+        channel.emit("result", scheduler.current.strand.number, index, str(id(result)), *names)
     return result
 
 
@@ -85,11 +85,9 @@ def record_exception(description: str, name: str) -> None:
 
 def _takes_messages(thread: scheduler.Thread) -> bool:
     """Whether the thread is inside a callback of an event loop, or is a reader that has not gone back to reading."""
-    strand = strands.running.get(thread)
-    if strand is None:
-        return False
+    strand = thread.strand
     is_reader = strand.decoded_count > 1 and strand.source is None
-    return thread in observers.busy_loops or (is_reader and strand.message is not None)
+    return thread.busy_loop is not None or (is_reader and strand.message is not None)
 
 
 def _report_stalls() -> None:
@@ -99,7 +97,7 @@ def _report_stalls() -> None:
         while frame is not None:
             file = frame.f_code.co_filename
             if file in sources.files and not sources.is_library(file):
-                channel.emit("stall", strands.running[thread].number, file, frame.f_lineno)
+                channel.emit("stall", thread.strand.number, file, frame.f_lineno)
                 break
             frame = frame.f_back
 

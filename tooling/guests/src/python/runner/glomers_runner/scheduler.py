@@ -9,9 +9,12 @@ from __future__ import annotations
 import _thread
 import heapq
 import random
-from typing import Callable
+from typing import TYPE_CHECKING, Callable
 
 from . import channel
+
+if TYPE_CHECKING:
+    from .strands import Strand
 
 # The originals, before `threads.py` replaces them.
 allocate_real_lock = _thread.allocate_lock
@@ -28,6 +31,9 @@ MAX_LEAD_NS = 1_000_000
 
 
 class Thread:
+    #: The strand that it is running: its own, or a task. `strands.py` sets it before the thread runs.
+    strand: Strand
+
     def __init__(self, ident: int) -> None:
         self.ident = ident
         #: The thread's key in `sys._current_frames()`.
@@ -36,8 +42,7 @@ class Thread:
         self.baton.acquire()
         #: Names the current wait. It is 0 while the thread is running or ready.
         self.wait_id = 0
-        #: These three describe the latest wait. Its subject is a lock, a queue, a thread's handle or a pipe.
-        self.waits_for: object = None
+        #: These three describe the latest wait.
         self.waits_since = 0
         self.has_deadline = False
         self.has_timed_out = False
@@ -45,6 +50,8 @@ class Thread:
         self.polls = 0
         self.rounds = 0
         self.has_spun = False
+        #: The event loop whose callback it is running.
+        self.busy_loop: object = None
         self.on_end: list[Callable[[], None]] = []
 
 
@@ -89,17 +96,17 @@ def read_clock() -> int:
     return now
 
 
-def wait(seconds: float | None = None, subject: object = None) -> bool:
+def wait(seconds: float | None = None) -> bool:
     """Suspends the current thread until `wake`. Returns False if the time ran out first."""
     global _wait_count
     me = current
     _wait_count += 1
+    me.has_deadline = False
     if seconds is not None and seconds < FOR_EVER_SECONDS:
+        me.has_deadline = True
         heapq.heappush(_timers, (now + int(seconds * 1e9) + 1, _wait_count, me))
     me.wait_id = _wait_count
-    me.waits_for = subject
     me.waits_since = now
-    me.has_deadline = seconds is not None and seconds < FOR_EVER_SECONDS
     me.has_timed_out = False
     me.polls = me.rounds = 0
     if _pass_baton() is not me:
@@ -107,11 +114,11 @@ def wait(seconds: float | None = None, subject: object = None) -> bool:
     return not me.has_timed_out
 
 
-def wait_in(waiters: list[Thread], seconds: float | None = None, subject: object = None) -> bool:
+def wait_in(waiters: list[Thread], seconds: float | None = None) -> bool:
     """Like `wait`, in a queue for `wake_one` and `wake_all`."""
     me = current
     waiters.append(me)
-    if wait(seconds, subject):
+    if wait(seconds):
         return True
     if me in waiters:
         waiters.remove(me)
@@ -157,9 +164,9 @@ def spawn(function: Callable[[], None]) -> Thread:
             _pass_baton()
 
     thread.real_ident = start_real_thread(run, ())
-    threads[thread.ident] = thread
     for callback in on_spawn:
         callback(thread)
+    threads[thread.ident] = thread
     _ready.append(thread)
     return thread
 

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
+import functools
 import select
 import selectors
-from collections.abc import Iterable
-from typing import Any
+from collections.abc import Collection, Iterable
+from typing import Any, Callable
 
 from . import polling, scheduler, strands
-from .descriptors import STDERR_FD, STDOUT_FD, Pipe, readers, writers
+from .descriptors import STDERR_FD, STDOUT_FD, readers, writers
 from .patches import replace, replace_builtins
 from .unsupported import give_up, refuse
 
@@ -17,44 +18,73 @@ def _to_fd(file: Any) -> int:
     return file if isinstance(file, int) else int(file.fileno())
 
 
+def _await_input(read_fds: Collection[int], write_fds: Collection[int], timeout: float | None) -> list[int]:
+    """Returns the descriptors that have input. All of `write_fds` are ready, because a write never blocks."""
+    readable = []
+    for fd in read_fds:
+        if fd in readers:
+            if readers[fd].data:
+                readable.append(fd)
+        # asyncio reads from a pipe that it writes, to learn when that is closed.
+        elif fd not in (STDOUT_FD, STDERR_FD):
+            give_up("waits for a socket or a pipe")
+    if write_fds and not writers.keys() >= set(write_fds):
+        give_up("waits for a socket or a pipe")
+    if readable or write_fds:
+        return readable
+    if timeout is None or timeout > 0:
+        return _wait_for_any(read_fds, scheduler.wait, timeout)
+    pause = polling.count_poll()
+    return _wait_for_any(read_fds, polling.wait, pause) if pause else []
+
+
+def _wait_for_any(read_fds: Iterable[int], wait: Callable[[Any], object], seconds: float | None) -> list[int]:
+    me = scheduler.current
+    strands.note_reading()
+    # Another thread may close a descriptor during the wait.
+    pipes = {fd: readers[fd] for fd in read_fds if fd in readers}
+    for pipe in pipes.values():
+        pipe.waiters.append(me)
+    wait(seconds)
+    readable = []
+    for fd, pipe in pipes.items():
+        if me in pipe.waiters:
+            pipe.waiters.remove(me)
+        if pipe.data:
+            readable.append(fd)
+    return readable
+
+
 def _select(
     to_read: Iterable[Any], to_write: Iterable[Any], _errors: object, timeout: float | None = None
 ) -> tuple[list[Any], list[Any], list[Any]]:
     if timeout is not None and timeout < 0:
         raise ValueError("timeout must be non-negative")
-    pipes = []
-    for file in to_read:
-        fd = _to_fd(file)
-        if fd in readers:
-            pipes.append((file, readers[fd]))
-        # asyncio reads from a pipe that it writes, to learn when that is closed.
-        elif fd not in (STDOUT_FD, STDERR_FD):
-            give_up("waits for a socket or a pipe")
+    files = list(to_read)
+    read_fds = list(map(_to_fd, files))
     writable = list(to_write)
-    if writable and any(_to_fd(file) not in writers for file in writable):
-        give_up("waits for a socket or a pipe")
-    readable = [file for file, pipe in pipes if pipe.data]
-    if readable or writable:
-        return readable, writable, []
-    pause = polling.count_poll() if timeout == 0 else None
-    if pause == 0:
-        return [], [], []
-    _wait_for_any([pipe for _, pipe in pipes], timeout, pause)
-    return [file for file, pipe in pipes if pipe.data], [], []
+    readable = _await_input(read_fds, list(map(_to_fd, writable)), timeout)
+    return [file for file, fd in zip(files, read_fds) if fd in readable], writable, []
 
 
-def _wait_for_any(pipes: list[Pipe], timeout: float | None, pause_of_poll: float | None) -> None:
-    me = scheduler.current
-    strands.note_reading()
-    for pipe in pipes:
-        pipe.waiters.append(me)
-    if pause_of_poll is None:
-        scheduler.wait(timeout)
-    else:
-        polling.wait(pause_of_poll)
-    for pipe in pipes:
-        if me in pipe.waiters:
-            pipe.waiters.remove(me)
+# It keeps the module of the original, by which `preemption.py` decides whether a thread may be paused after a call.
+@functools.wraps(selectors.SelectSelector.select)
+def _select_keys(self: Any, timeout: float | None = None) -> list[tuple[selectors.SelectorKey, int]]:
+    """An event loop calls this several times for each message, and mostly finds nothing."""
+    writable = list(self._writers)
+    readable = _await_input(self._readers, writable, timeout)
+    if not readable and not writable:
+        return []
+    ready = []
+    for fd in set(readable) | set(writable):
+        # Another thread may have unregistered it during the wait.
+        key = self._fd_to_key.get(fd)
+        if key is not None:
+            events = selectors.EVENT_READ if fd in readable else 0
+            if fd in writable:
+                events |= selectors.EVENT_WRITE
+            ready.append((key, events & key.events))
+    return ready
 
 
 class Poll:
@@ -73,9 +103,8 @@ class Poll:
         to_read = [fd for fd, mask in self._masks.items() if mask & select.POLLIN]
         to_write = [fd for fd, mask in self._masks.items() if mask & select.POLLOUT and fd in writers]
         seconds = None if timeout is None or timeout < 0 else timeout / 1e3
-        readable, writable, _ = _select(to_read, to_write, (), seconds)
-        events = dict.fromkeys(readable, select.POLLIN)
-        for fd in writable:
+        events = dict.fromkeys(_await_input(to_read, to_write, seconds), select.POLLIN)
+        for fd in to_write:
             events[fd] = events.get(fd, 0) | select.POLLOUT
         return list(events.items())
 
@@ -84,6 +113,6 @@ def install() -> None:
     replace_builtins(
         select, select=_select, poll=Poll, epoll=refuse("uses epoll"), kqueue=refuse("uses kqueue")
     )
-    replace(selectors.SelectSelector, _select=staticmethod(_select))
+    replace(selectors.SelectSelector, select=_select_keys)
     names = ("DefaultSelector", "PollSelector", "EpollSelector", "KqueueSelector")
     replace_builtins(selectors, **dict.fromkeys(names, selectors.SelectSelector))

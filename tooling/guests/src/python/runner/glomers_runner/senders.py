@@ -8,9 +8,9 @@ through a library. A helper may have any name. It gives itself away by serving s
 from __future__ import annotations
 
 import re
-import sys
+from types import FrameType
 
-from . import channel, settings, sources, strands
+from . import channel, scheduler, settings, sources
 from .sources import Position
 
 MESSAGE_TYPE = re.compile(rb'"type": ?"([^"\\]+)"')
@@ -25,15 +25,15 @@ FORWARDER_NAME = re.compile(
 _served_types: dict[tuple[str, int], str | None] = {}
 
 
-def find_sender(data: bytes) -> tuple[str, int] | tuple[()]:
+def find_sender(data: bytes, frame: FrameType | None) -> tuple[str, int] | tuple[()]:
     """Returns the file and the line that are writing `data` to stdout, or nothing if that would be a guess."""
-    strand = strands.get_current()
     match = MESSAGE_TYPE.search(data)
     # Of several messages in one write, the stack explains at most the last.
     if match is None or data.find(b"\n", 0, -1) >= 0:
         return ()
     message_type = match[1].decode(errors="replace")
-    stack = sources.list_own_positions(sys._getframe(1))
+    strand = scheduler.current.strand
+    stack = sources.list_own_positions(frame)
     index = _choose(stack, message_type)
     if index is None and strand.client is not None and (message_type == "init_ok" or _is_only_writer(stack)):
         stack += strand.source_stack
@@ -53,7 +53,7 @@ def find_sender(data: bytes) -> tuple[str, int] | tuple[()]:
 
 def _is_only_writer(stack: list[Position]) -> bool:
     """Whether a worker has only written what it was given, as a thread that empties an outbox does."""
-    return strands.get_current().decoded_count == 0 and all(
+    return scheduler.current.strand.decoded_count == 0 and all(
         sources.is_library(code.co_filename) or _served_types[code.co_filename, line] is None
         for code, line in stack
     )

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import functools
 import os
 from types import CodeType, FrameType
 from typing import NamedTuple, Optional
@@ -39,6 +40,7 @@ def is_own(path: str) -> bool:
     return path.startswith(ROOT) and "site-packages" not in path and not path.startswith(RUNNER_FOLDER)
 
 
+@functools.cache
 def is_library(path: str) -> bool:
     return path.endswith(LIBRARY_SUFFIX) and path != settings.SCRIPT
 

@@ -52,8 +52,6 @@ class Strand:
         return None if self.message is None else self.message[0]
 
 
-#: The strand that each thread is running: its own, or a task.
-running = {scheduler.current: Strand("thread", None)}
 #: Whether input has arrived since a message was last decoded.
 has_undecoded_input = False
 
@@ -64,17 +62,13 @@ _uses_json = False
 _turn_starts: list[int] = []
 
 
-def get_current() -> Strand:
-    return running[scheduler.current]
-
-
 def create_child(unit: str) -> Strand:
-    return Strand(unit, get_current().message or _turn_message)
+    return Strand(unit, scheduler.current.strand.message or _turn_message)
 
 
 def note_reading() -> None:
     """A thread that waits for input has finished its message."""
-    get_current().message = None
+    scheduler.current.strand.message = None
 
 
 def to_turn(at: int) -> int:
@@ -83,11 +77,10 @@ def to_turn(at: int) -> int:
 
 
 def _note_spawn(thread: scheduler.Thread) -> None:
-    strand = running[thread] = create_child("thread")
+    strand = thread.strand = create_child("thread")
 
     def end() -> None:
         strand.has_ended = True
-        del running[thread]
 
     thread.on_end.append(end)
 
@@ -121,7 +114,7 @@ def _note_decoded(message: Message) -> None:
     global has_undecoded_input, _uses_json
     _uses_json = True
     has_undecoded_input = False
-    strand = get_current()
+    strand = scheduler.current.strand
     strand.message = message
     strand.decoded_count += 1
     _decoded_in_turn.add(message[0])
@@ -141,5 +134,6 @@ def install() -> None:
         return result
 
     replace(json.JSONDecoder, raw_decode=decode_message)
+    scheduler.current.strand = Strand("thread", None)
     scheduler.on_spawn.append(_note_spawn)
     scheduler.on_turn.append(_begin_turn)

@@ -8,9 +8,8 @@ import os
 import sys
 from typing import Any, Callable
 
-from . import descriptors
+from . import descriptors, scheduler
 from .descriptors import STDERR_FD, STDIN_FD, STDOUT_FD
-from .locks import RLock
 from .patches import replace, replace_builtins
 
 #: Python's choice for a pipe on Linux.
@@ -23,7 +22,9 @@ FDS_BY_PATH = {
 }
 
 _real_open: Callable[..., Any] = io.open
-_stdin_lock = RLock()
+#: The thread that is within a read of stdin.
+_reader: scheduler.Thread | None = None
+_waiting_readers: list[scheduler.Thread] = []
 
 
 class Raw(io.RawIOBase):
@@ -54,12 +55,23 @@ class Raw(io.RawIOBase):
 
 
 def _serialize_reads(base: type) -> Any:
-    """A buffer holds a real lock while it waits. A second reader must wait for a simulated one instead."""
+    """A buffer holds a real lock while it waits. A second reader must wait in the scheduler instead."""
 
     def guard(method: Callable[..., object]) -> Callable[..., object]:
         def read(self: object, *args: object) -> object:
-            with _stdin_lock:
+            global _reader
+            # The layers of a stream call each other.
+            if _reader is scheduler.current:
                 return method(self, *args)
+            while _reader is not None:
+                scheduler.wait_in(_waiting_readers)
+            _reader = scheduler.current
+            try:
+                return method(self, *args)
+            finally:
+                _reader = None
+                if _waiting_readers:
+                    scheduler.wake_one(_waiting_readers)
 
         return read
 

@@ -75,7 +75,7 @@ class ThreadHandle:
 
     def join(self, timeout: float | None = None) -> None:
         if not self._is_done:
-            scheduler.wait_in(self._waiters, None if timeout is None or timeout < 0 else timeout, self)
+            scheduler.wait_in(self._waiters, None if timeout is None or timeout < 0 else timeout)
 
     def _set_done(self) -> None:
         self._is_done = True

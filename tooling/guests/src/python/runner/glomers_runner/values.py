@@ -18,6 +18,9 @@ Element = TypeVar("Element")
 #: Stands for a value that does not exist, or that only the program's code knows.
 UNKNOWN = object()
 
+#: Like `id`, it tells all living objects apart, but it raises no audit event.
+identify: Callable[[object], int] = object.__hash__
+
 MAX_DEPTH = 3
 MAX_TEXT_LENGTH = 100
 MAX_INTEGER_BITS = 320

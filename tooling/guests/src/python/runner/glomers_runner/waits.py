@@ -46,7 +46,7 @@ def _list_threads() -> Iterator[Waiter]:
         while frame is not None and frame.f_code.co_name != "run_handle":
             frames.append(frame)
             frame = frame.f_back
-        yield Waiter(strands.running[thread], frames, thread.waits_since, thread.has_deadline)
+        yield Waiter(thread.strand, frames, thread.waits_since, thread.has_deadline)
 
 
 def _list_tasks() -> Iterator[Waiter]:
@@ -54,13 +54,15 @@ def _list_tasks() -> Iterator[Waiter]:
     if futures is None:
         return
     tasks = [each for each in gc.get_objects() if issubclass(type(each), futures.Future)]
+    running = [thread.strand for thread in scheduler.threads.values()]
+    busy_loops = [thread.busy_loop for thread in scheduler.threads.values()]
     for task in tasks:
         strand = getattr(task, observers.STRAND, None)
-        if strand is None or task.done() or strand in strands.running.values():
+        if strand is None or task.done() or strand in running:
             continue
         loop = task.get_loop()
         # While a callback blocks the loop, all other tasks wait for that one.
-        if not loop.is_running() or loop in observers.busy_loops.values():
+        if not loop.is_running() or loop in busy_loops:
             continue
         frames = []
         coroutine = task.get_coro()
