@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import _thread
+import contextlib
 import os
 import sys
 from types import ModuleType
@@ -103,6 +104,17 @@ def join_all() -> None:
         next(iter(_awaited_at_exit)).join()
 
 
+def _avoid_wakeup_preemption() -> None:
+    """Linux runs a woken thread at once. One that gets the baton would only block again, on the interpreter's lock.
+
+    Under `SCHED_BATCH`, which nodes and their threads inherit, it waits until its waker has blocked. See sched(7).
+    """
+    # This only saves time, and a sandbox may forbid it.
+    with contextlib.suppress(OSError):
+        if sys.platform == "linux":
+            os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
+
+
 def install() -> None:
     if "threading" in sys.modules:
         raise RuntimeError("threading was imported before the runner")
@@ -127,4 +139,5 @@ def install() -> None:
     queue = sys.modules["_queue"] = ModuleType("_queue")
     replace(queue, Empty=Empty, SimpleQueue=SimpleQueue)
     sys.setswitchinterval(SWITCH_INTERVAL_SECONDS)
+    _avoid_wakeup_preemption()
     replace_builtins(sys, setswitchinterval=lambda _seconds: None)
