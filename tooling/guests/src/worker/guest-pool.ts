@@ -24,9 +24,12 @@ class IdleWorkers {
     this.#timers.set(worker, setTimeout(retire, IDLE_TIMEOUT_MS).unref());
   }
 
-  take(): GuestWorker | null {
-    for (const [worker, timer] of this.#timers) {
-      clearTimeout(timer);
+  /** @param program - a worker that has loaded it goes first, because its code is already optimized there */
+  take(program?: GuestProgram): GuestWorker | null {
+    const workers = [...this.#timers.keys()];
+    const loaded = workers.filter((worker) => worker.program === program);
+    for (const worker of [...loaded, ...workers]) {
+      clearTimeout(this.#timers.get(worker));
       this.#timers.delete(worker);
       if (!worker.hasEnded) return worker;
     }
@@ -87,7 +90,7 @@ export class GuestPool {
     listener: JobListener<Note>,
     signal?: AbortSignal,
   ): Promise<JobResult<Summary>> {
-    const worker = this.#idle.take() ?? new GuestWorker(this.#options);
+    const worker = this.#idle.take(this.program) ?? new GuestWorker(this.#options);
     await worker.load(this.program);
     const result = await worker.perform<Note, Summary>(job, listener, signal);
     if (!worker.hasEnded) this.#idle.add(worker);

@@ -126,6 +126,10 @@ export class GuestWorker {
     }
   }
 
+  get program(): GuestProgram | null {
+    return this.#program;
+  }
+
   get hasEnded(): boolean {
     return this.#hasEnded;
   }
