@@ -110,7 +110,7 @@ export const challenges = defineCommand({
       flags: "--jobs <n>",
       parse: integerFrom(1),
       description:
-        "maximum number of parts in parallel; by default 1.5 per core, or 1 in virtual time. With 1, only one cluster of processes runs at a time",
+        "maximum number of parts in parallel; by default 1.5 per core. In virtual time it is 1, or up to 4 for the solutions. With 1, only one cluster of processes runs at a time",
     }),
     seed: option({
       flags: "--seed <n>",

@@ -18,6 +18,9 @@ import type { ChallengeTask, RowContext } from "./task.ts";
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
 
+/** The main thread judges every simulated run, which is a third of the work, so further workers would wait for it. */
+const MAX_WORKERS = 4;
+
 interface RowJob {
   readonly row: Challenge;
   readonly program: BuiltProgram;
@@ -41,10 +44,10 @@ export async function runBatch(
   const isRealTime = rows.some(({ program }) => program.subject.kind === "bin");
   // Solutions in virtual time are run often, and writing their passes would be a third of the work.
   const storesPassingRuns = isOwn || isRealTime;
-  // In virtual time, a single process does the least work, because the JIT compiler warms up only once.
-  const defaultJobs = isRealTime ? Math.ceil(JOBS_PER_CORE * availableParallelism()) : 1;
-  const jobs = options.jobs ?? defaultJobs;
-  const isParallel = jobs > 1 && rows.length > 1;
+  // A child would warm up the JIT compiler for each row, whereas a worker thread stays warm from one solution to the next.
+  const sharesWorkers = !isOwn && !isRealTime && options.jobs === null;
+  const jobs = options.jobs ?? chooseJobs(isRealTime, sharesWorkers);
+  const usesChildren = jobs > 1 && rows.length > 1 && !sharesWorkers;
   const defersFailures = isOwn && !options.verbose;
   const failureOrder = new FailureOrder(options.failedIds);
 
@@ -63,6 +66,7 @@ export async function runBatch(
     defersFailures,
     hasOtherRows: options.hasOtherRows,
     isOverview: !isOwn && !options.verbose,
+    keepsOrder: sharesWorkers,
   };
   const postponed = new Map<string, Explain>();
 
@@ -82,7 +86,7 @@ export async function runBatch(
       onProgress(progress);
     };
     try {
-      if (isParallel) return await runChallengeInChild(task, rowContext, listener);
+      if (usesChildren) return await runChallengeInChild(task, rowContext, listener);
       // Shrinking takes seconds, for which the later rows' verdicts must not wait.
       const mayPostpone = defersFailures && (await isWorthShrinking(id));
       const postpone = mayPostpone ? (explain: Explain) => postponed.set(id, explain) : undefined;
@@ -94,6 +98,11 @@ export async function runBatch(
 
   const results = await scheduleRows(rows, scheduling, context, runRow);
   return addReports(results, postponed, context);
+}
+
+function chooseJobs(isRealTime: boolean, sharesWorkers: boolean): number {
+  if (isRealTime) return Math.ceil(JOBS_PER_CORE * availableParallelism());
+  return sharesWorkers ? Math.min(availableParallelism(), MAX_WORKERS) : 1;
 }
 
 async function addReports(

@@ -67,6 +67,28 @@ it("a challenge that asks to be alone lets all others go first, and then has the
   expect(concurrentIds).toEqual(["3d", "1", "1 2", "2 3a", "3d", "1", "2"]);
 });
 
+it("with `keepsOrder`, a row's lines wait for the earlier rows, and for no later one", async () => {
+  const tasks = CHALLENGES.filter(({ id }) => ["1", "2", "3a"].includes(id)).map((row) => ({ row }));
+  const output = createRecordedOutput();
+  const context = { output, interruption: new Interruption(() => {}) };
+  const endById = new Map<string, () => void>();
+  const options = { jobs: 3, isRealTime: false, keepsOrder: true };
+  const scheduled = scheduleRows(tasks, options, context, async ({ row }) => {
+    await new Promise<void>((resolve) => endById.set(row.id, resolve));
+    return createErrorResult("it was killed");
+  });
+  async function endAndListPrinted(id: string): Promise<readonly (string | undefined)[]> {
+    endById.get(id)?.();
+    await new Promise(setImmediate);
+    return output.printed.map((line) => line.split(" ")[1]);
+  }
+  await new Promise(setImmediate);
+  expect(await endAndListPrinted("2")).toEqual([]);
+  expect(await endAndListPrinted("1")).toEqual(["1", "2"]);
+  expect(await endAndListPrinted("3a")).toEqual(["1", "2", "3a"]);
+  await scheduled;
+});
+
 it("the error is printed for a challenge without a report", async () => {
   expect((await run(["1"], new Error("it was killed"))).out).toMatch(/✗ 1 +0\.0 s {3}it was killed\n/);
 });

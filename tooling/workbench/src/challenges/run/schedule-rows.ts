@@ -20,6 +20,7 @@ import type {
   Decision,
   TimedResult,
 } from "../challenge-result.ts";
+import { OrderedPrinter } from "./ordered-printer.ts";
 import { type ProgressListener, type RowProgress, renderForPipe, renderForTerminal } from "./row-progress.ts";
 import type { Overlap, RowContext } from "./task.ts";
 
@@ -55,6 +56,8 @@ interface SchedulingOptions {
   readonly hasOtherRows?: boolean;
   /** Prints the verdicts as the lines of one table. */
   readonly isOverview?: boolean;
+  /** Makes a row's lines wait for those of the rows before it. */
+  readonly keepsOrder?: boolean;
 }
 
 export async function scheduleRows<Task extends { readonly row: Challenge }>(
@@ -67,6 +70,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     defersFailures = false,
     hasOtherRows = false,
     isOverview = false,
+    keepsOrder = false,
   }: SchedulingOptions,
   { output, interruption }: Pick<Context, "output" | "interruption">,
   run: (task: Task, slot: RowSlot) => Promise<ChallengeResult>,
@@ -83,7 +87,12 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     output.status(lines.join("\n"));
   }
 
-  async function runRow(task: Task, overlapsWith: Overlap, takeAllJobs: () => Promise<void>): Promise<void> {
+  async function runRow(
+    task: Task,
+    overlapsWith: Overlap,
+    takeAllJobs: () => Promise<void>,
+    print: (text: string) => void,
+  ): Promise<void> {
     const { row } = task;
     const label = row.id.padEnd(ID_COLUMN_WIDTH);
     let start = performance.now();
@@ -93,9 +102,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
 
     function printLine(mark: string, text: string): void {
       const time = `${((performance.now() - start) / 1000).toFixed(1)} s`;
-      output.print(
-        isOverview ? renderOverviewLine(mark, row, time, text) : `${mark} ${label}${time}   ${text}`,
-      );
+      print(isOverview ? renderOverviewLine(mark, row, time, text) : `${mark} ${label}${time}   ${text}`);
     }
 
     function printShortfalls({ verdict, falseStart }: Decision): void {
@@ -105,11 +112,11 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
       const text = describeShortfalls(verdict);
       // The report of a single row says it all, so its verdict is only progress, which a terminal has in its status.
       if (!isOnlyReport) printLine(mark, text);
-      else if (!output.interactive) output.print(renderForPipe(label, { text: `${mark} ${text}` }));
+      else if (!output.interactive) print(renderForPipe(label, { text: `${mark} ${text}` }));
     }
 
     function onProgress(progress: RowProgress): void {
-      if (progress.notice !== undefined) output.print(`↻ ${label}${progress.notice}`);
+      if (progress.notice !== undefined) print(`↻ ${label}${progress.notice}`);
       if (progress.decision !== undefined) {
         lastPrintedAt = performance.now();
         printShortfalls(progress.decision);
@@ -119,9 +126,9 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
       if (output.interactive || !isSlow || performance.now() - lastPrintedAt < PIPE_INTERVAL_MS) return;
       lastPrintedAt = performance.now();
       const { known = null } = progress;
-      if (known !== null && known !== printedKnown) output.print(renderForPipe(label, { text: known }));
+      if (known !== null && known !== printedKnown) print(renderForPipe(label, { text: known }));
       printedKnown = known;
-      output.print(renderForPipe(label, progress));
+      print(renderForPipe(label, progress));
     }
 
     async function waitUntilAlone(): Promise<void> {
@@ -135,7 +142,7 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     onProgress({ text: "starting nodes" });
     // A pipe shows no status, and half a minute without output would look like a hang.
     if (!output.interactive && isSlow && !isOverview)
-      output.print(renderForPipe(label, { text: `testing ${row.what}` }));
+      print(renderForPipe(label, { text: `testing ${row.what}` }));
     const slot = { overlapsWith, onProgress, waitUntilAlone };
     const result = { ...(await run(task, slot)), tookMs: performance.now() - start };
     progressById.delete(row.id);
@@ -151,15 +158,18 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
           : describePass(row, result);
         printLine(green("✓"), text);
       }
-      if (!defersFailures && report.text !== "") output.print(`\n${report.text}\n`);
+      if (!defersFailures && report.text !== "") print(`\n${report.text}\n`);
     }
     showStatus();
   }
 
   const freeJobs = new Semaphore(jobs);
+  const printNow = (text: string): void => output.print(text);
+  const orderedPrinter = keepsOrder ? new OrderedPrinter(printNow) : null;
 
   /** A row that must be alone gives its job back, and queues for all of them behind the rows that have not started. */
   async function schedule(task: Task, jobCount: number, overlapsWith: Overlap): Promise<void> {
+    const printer = orderedPrinter?.addRow();
     let lease = freeJobs.acquire(jobCount);
     let hasAskedForAll = false;
     async function takeAllJobs(): Promise<void> {
@@ -172,8 +182,10 @@ export async function scheduleRows<Task extends { readonly row: Challenge }>(
     }
     await lease;
     try {
-      if (interruption.cause === null) await runRow(task, overlapsWith, takeAllJobs);
+      if (interruption.cause === null)
+        await runRow(task, overlapsWith, takeAllJobs, printer?.print ?? printNow);
     } finally {
+      printer?.end();
       // An interrupted row may end while it is still in the queue.
       void lease.then((release) => release());
     }
