@@ -833,9 +833,6 @@ importers:
       ignore:
         specifier: ^7.0.18
         version: 7.0.18
-      inter-ui:
-        specifier: ^4.1.1
-        version: 4.1.1
       jsonc-parser:
         specifier: ^3.3.1
         version: 3.3.1

@@ -1,7 +1,6 @@
-import { copyFileSync } from "node:fs";
+import { copyFileSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
-import { fontFace } from "@gossip-glomers/config/fonts";
 import { licenceNotices } from "@gossip-glomers/config/licence-notices";
 import { bin } from "@gossip-glomers/config/tsup";
 import { defineConfig, type Options } from "tsup";
@@ -61,15 +60,13 @@ export const commandLine: Options = {
 };
 
 /** The fonts of the HTML reports. The task `judge` omits them, so a change of font does not repeat the runs on Maelstrom. */
-async function buildFontFaces(): Promise<string> {
-  const regular = await fontFace("Inter", 400, "inter-ui/web/Inter-Regular.woff2", import.meta.url);
-  const semiBold = await fontFace("Inter", 600, "inter-ui/web/Inter-SemiBold.woff2", import.meta.url);
-  return `${regular}${semiBold}`;
+function readFontFaces(): string {
+  return readFileSync(new URL(import.meta.resolve("@gossip-glomers/playground/inter.css")), "utf8");
 }
 
-export default defineConfig(async () => ({
+export default defineConfig(() => ({
   ...commandLine,
-  define: { BUILT_FONT_FACES: JSON.stringify(await buildFontFaces()) },
+  define: { BUILT_FONT_FACES: JSON.stringify(readFontFaces()) },
   onSuccess: async () =>
     copyFileSync(
       fileURLToPath(import.meta.resolve("@gossip-glomers/playground/page")),

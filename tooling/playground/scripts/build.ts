@@ -1,5 +1,8 @@
 /**
- * Builds the playground as one self-contained HTML file. `--parts` prints what each bundle consists of.
+ * Builds the playground as one self-contained HTML file. `--parts` prints the sizes, and what each bundle consists of.
+ *
+ * The script `build` turns off V8's optimizing compiler for WebAssembly. Cutting down the fonts takes less time than
+ * optimizing the code that does it.
  *
  * The order within the page is chosen for a quick first result: styles, fonts, the precomputed runs and the app
  * come first. The worker, the editor and the take-home files follow as inert text (see `src/embedded.ts`).
@@ -19,6 +22,10 @@ const DIST_DIRECTORY = join(PACKAGE_DIRECTORY, "dist");
 
 /** Quality 11 would save another tenth, but take longer than the rest of the build. */
 const BROTLI_PARAMS = { [constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24 };
+
+const showsParts = process.argv.includes("--parts");
+
+const MONOSPACE_FILE = "@fontsource/jetbrains-mono/files/jetbrains-mono-latin-400-normal.woff2";
 
 interface Bundle {
   readonly js: string;
@@ -45,18 +52,16 @@ async function bundleForBrowser(entryPoint: string, globalName = ""): Promise<Bu
     define: LESSON_DEFINES,
     plugins: [licenceNotices],
   });
-  if (process.argv.includes("--parts")) console.log(await analyzeMetafile(metafile));
+  if (showsParts) console.log(await analyzeMetafile(metafile));
   const getOutput = (extension: string): string =>
     outputFiles.find(({ path }) => path.endsWith(extension))?.text.trim() ?? "";
   return { js: getOutput(".js"), css: getOutput(".css") };
 }
 
-async function createFontFaces(): Promise<string> {
-  const monospaceFile = "@fontsource/jetbrains-mono/files/jetbrains-mono-latin-400-normal.woff2";
+async function createInterFaces(): Promise<string> {
   const faces = await Promise.all([
     fontFace("Inter", 400, "inter-ui/web/Inter-Regular.woff2", import.meta.url),
     fontFace("Inter", 600, "inter-ui/web/Inter-SemiBold.woff2", import.meta.url),
-    fontFace("Code", 400, monospaceFile, import.meta.url),
   ]);
   return faces.join("");
 }
@@ -103,19 +108,23 @@ function formatKilobytes(bytes: Uint8Array): string {
   return `${Math.round(bytes.length / 1000)} KB`;
 }
 
-const [fontLoader, app, editor, worker, projectFiles, fontFaces] = await Promise.all([
-  bundleForBrowser("src/fonts.ts"),
-  bundleForBrowser("src/main.tsx"),
-  bundleForBrowser("src/editor/bundle.ts", "editorBundle"),
-  bundleForBrowser("src/worker/main.ts"),
-  collectProjectFiles(),
-  createFontFaces(),
-]);
-const projectJson = toEmbeddableJson(projectFiles);
-
 // The page's modules run here without the bundler, so they need its globals before they are imported.
 Object.assign(globalThis, LESSON_GLOBALS);
-const { precomputeRuns } = await import("./precompute-runs.ts");
+
+// The bundler is a process of its own, so this thread does its share meanwhile.
+const [fontLoader, app, editor, worker, projectFiles, interFaces, codeFace, { precomputeRuns }] =
+  await Promise.all([
+    bundleForBrowser("src/fonts.ts"),
+    bundleForBrowser("src/main.tsx"),
+    bundleForBrowser("src/editor/bundle.ts", "editorBundle"),
+    bundleForBrowser("src/worker/main.ts"),
+    collectProjectFiles(),
+    createInterFaces(),
+    fontFace("Code", 400, MONOSPACE_FILE, import.meta.url),
+    import("./precompute-runs.ts"),
+  ]);
+const fontFaces = `${interFaces}${codeFace}`;
+const projectJson = toEmbeddableJson(projectFiles);
 const precomputedJson = toEmbeddableJson(await precomputeRuns());
 
 const policy = createContentSecurityPolicy([fontLoader.js, app.js, editor.js]);
@@ -140,15 +149,19 @@ const compressedPage = brotliCompressSync(page, { params: BROTLI_PARAMS });
 mkdirSync(DIST_DIRECTORY, { recursive: true });
 writeFileSync(join(DIST_DIRECTORY, "index.html"), page);
 writeFileSync(join(DIST_DIRECTORY, "index.html.br"), compressedPage);
+// The workbench embeds the same fonts in its reports.
+writeFileSync(join(DIST_DIRECTORY, "inter.css"), interFaces);
 
-const parts = {
-  app: app.js,
-  editor: editor.js,
-  worker: worker.js,
-  fonts: fontFaces,
-  "precomputed runs": precomputedJson,
-  "take-home files": projectJson,
-};
-const partSizes = Object.entries(parts).map(([name, text]) => `${name} ${formatKilobytes(gzipSync(text))}`);
-console.log(`page ${formatKilobytes(gzipSync(page))} gzip, ${formatKilobytes(compressedPage)} brotli`);
-console.log(partSizes.join(", "));
+if (showsParts) {
+  const parts = {
+    app: app.js,
+    editor: editor.js,
+    worker: worker.js,
+    fonts: fontFaces,
+    "precomputed runs": precomputedJson,
+    "take-home files": projectJson,
+  };
+  const partSizes = Object.entries(parts).map(([name, text]) => `${name} ${formatKilobytes(gzipSync(text))}`);
+  console.log(`page ${formatKilobytes(gzipSync(page))} gzip, ${formatKilobytes(compressedPage)} brotli`);
+  console.log(partSizes.join(", "));
+}
