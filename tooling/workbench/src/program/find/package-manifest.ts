@@ -20,14 +20,17 @@ export function hasJavaScriptNode(folder: string): boolean {
 /** Starts a file with Node, and gives Node no flag. */
 const PLAIN_SCRIPT = /^node [^-\s]\S*$/;
 
+/** The script named `test` that `npm init` writes. */
+const PLACEHOLDER_SCRIPT = /^(echo "[^"]*" && )?exit 1$/;
+
 /** Whether the text of a package.json has a package or a script that may build or load the program. */
 export function mayNameTool(text: string): boolean {
   const manifest = parseOrNull(text);
   const listEntries = (field: string) => Object.entries(getField(manifest, field) ?? {});
   const packages = [...listEntries("dependencies"), ...listEntries("devDependencies")];
   if (packages.some(([name]) => name !== "glomers")) return true;
-  // `npm init` writes a script named `test`.
-  return listEntries("scripts").some(([name, script]) => name !== "test" && !PLAIN_SCRIPT.test(`${script}`));
+  const scripts = listEntries("scripts").map(([, script]) => `${script}`);
+  return scripts.some((script) => !PLAIN_SCRIPT.test(script) && !PLACEHOLDER_SCRIPT.test(script));
 }
 
 function parseOrNull(text: string): unknown {

@@ -4,12 +4,15 @@
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { readSource } from "../files/source-tree.ts";
+import { createSourceTree, readSource } from "../files/source-tree.ts";
 import { listParentFolders } from "../find/discovery/candidate.ts";
 import { mayNameTool } from "../find/package-manifest.ts";
 
 const BUILD_FILES =
   /^((GNU)?makefile|justfile|Dockerfile|Taskfile\..*|[jt]sconfig\.json|.*\.(sh|bash|mk|nix))$/i;
+
+/** A tool's settings, a script that calls a tool, or a folder of scripts. */
+const TOOL_FILES = /^(.*\.config\.[cm]?[jt]s|(.*build|bundle)\.[cm]?[jt]s|scripts|bin)$/;
 
 /** @param directory - the working directory. Files of the folders above it belong to other projects */
 export function mayHaveBuildTool(entry: string, directory: string): boolean {
@@ -20,7 +23,12 @@ export function mayHaveBuildTool(entry: string, directory: string): boolean {
     (folder, index) =>
       index === 0 || manifests[index] !== "" || join(folder, "/").startsWith(join(directory, "/")),
   );
-  return [directory, ...ownFolders].some((folder) =>
-    readdirSync(folder).some((name) => BUILD_FILES.test(name)),
-  );
+  return [directory, ...ownFolders].some((folder) => hasToolFile(folder, entry));
+}
+
+function hasToolFile(folder: string, entry: string): boolean {
+  const names = readdirSync(folder).filter((name) => !join(entry, "/").startsWith(join(folder, name, "/")));
+  if (names.some((name) => BUILD_FILES.test(name) || TOOL_FILES.test(name))) return true;
+  // Maelstrom takes only an executable, so a script often starts the program with a loader.
+  return createSourceTree(folder, names).executables.length > 0;
 }
