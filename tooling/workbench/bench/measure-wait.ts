@@ -67,10 +67,9 @@ function getMainFile(node: string): string {
   return node.endsWith(".rs") ? "src/main.rs" : node;
 }
 
-/** Returns a line that no cache has seen. */
-function createEdit(node: string): string {
-  if (node.endsWith(".go")) return `var editedAt${Date.now()} = true`;
-  return node.endsWith(".rs") ? `const _: u64 = ${Date.now()};` : `edited_at = ${Date.now()}`;
+/** Renames a type of message, so that the handlers' code is one that no cache has seen. */
+function editSource(source: string): string {
+  return source.replaceAll(/"gossip\d*"/g, `"gossip${Date.now()}"`);
 }
 
 function measureChallenge(bin: string, row: Row, cwd: string, exitCode: number): number {
@@ -110,9 +109,8 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
     const path = join(project, getMainFile(row.node));
     const source = readFileSync(path, "utf8");
     await waitForFailure();
-    const edit = createEdit(row.node);
     const start = performance.now();
-    writeFileSync(path, `${source}\n${edit}\n`);
+    writeFileSync(path, editSource(source));
     await waitForFailure();
     return (performance.now() - start) / 1_000;
   } finally {
