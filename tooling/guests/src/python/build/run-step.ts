@@ -17,16 +17,22 @@ export interface StepResult {
 export async function runStep(
   executable: string,
   args: readonly string[],
-  { input, ...options }: StepOptions = {},
+  { input, timeout, ...options }: StepOptions = {},
 ): Promise<StepResult> {
   const chunks: Buffer[] = [];
+  let timer: NodeJS.Timeout | undefined;
   const status = await new Promise<number | null>((resolve, reject) => {
     const child = spawn(executable, args, { ...options, stdio: ["pipe", "pipe", "ignore"] });
     child.on("error", reject).on("close", resolve);
-    // A process that the launcher has started may keep the pipe open after the timeout.
-    child.on("exit", () => child.killed && child.stdout.destroy());
+    // A process that the launcher has started may keep the pipe open, and the timeout of `spawn` ends with the launcher.
+    function abandon(): void {
+      child.kill();
+      child.stdout.destroy();
+    }
+    if (timeout !== undefined) timer = setTimeout(abandon, timeout);
     child.stdout.on("data", (chunk: Buffer) => chunks.push(chunk));
     child.stdin.on("error", () => {}).end(input);
   }).catch(() => null);
+  clearTimeout(timer);
   return { hasSucceeded: status === 0, stdout: Buffer.concat(chunks) };
 }
