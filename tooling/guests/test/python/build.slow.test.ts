@@ -77,6 +77,15 @@ describe.each(listPythons())("with Python $version", ({ version, executable }) =
       expect(environment.PYTHONDONTWRITEBYTECODE).toBe(process.env.PYTHONDONTWRITEBYTECODE);
     });
 
+    it("has compiled nothing ahead after an edit of the shebang's -O, which drops assertions", async () => {
+      const directory = createProject({ "node.py": `#!${executable}` });
+      await build(directory);
+      writeFileSync(join(directory, "node.py"), `#!${executable} -O`);
+      expect((await build(directory)).compiledFiles).toEqual([]);
+      writeFileSync(join(directory, "node.py"), `#!${executable} -O\npass`);
+      expect((await build(directory)).compiledFiles).not.toEqual([]);
+    });
+
     it.each(["python3 -I", "python3 -uS", "PYTHONPATH=lib python3", "no-such-launcher"])(
       "is unknown behind env -S %s, and the program does not run",
       async (words) => {

@@ -55,11 +55,12 @@ export async function findInterpreter(
     throw createUnsupportedError(`Virtual time cannot find the Python behind "${launcher}".`);
   }
   assertSupported(description);
+  const environment = restoreEnvironment(description, inherited);
   return {
     executable: description.executable,
     version: description.version.join("."),
-    environment: restoreEnvironment(description, inherited),
-    installation: digestInstallation(description),
+    environment,
+    installation: digestInstallation({ ...description, environment }),
   };
 }
 
