@@ -73,3 +73,12 @@ test("digits in a string are no number", () => {
 test("without the sender's text, a large integer is refused and a float is not", () => {
   expect(findRoundedNumber([1.5e300, 2 ** 53])?.path).toBe("/1");
 });
+
+test("no escapes in a string hide the number after it", () => {
+  const text = fc.string({ unit: fc.constantFrom("\\", '"', "1", "\n") });
+  fc.assert(
+    fc.property(text, (value) => {
+      expect(locateRounded(`[${JSON.stringify(value)}, 9007199254740993]`)).toBe("/1");
+    }),
+  );
+});

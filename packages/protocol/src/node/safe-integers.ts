@@ -9,10 +9,10 @@ import { escapePointerToken } from "../json-pointer.ts";
 export type NumberCheck = (body: unknown, readJson?: () => string) => Violation | null;
 
 /**
- * An escape, a quotation mark or a number. A pattern for a whole string would repeat a group, and the engine's
+ * The start of a string, or a number. A pattern for a whole string would repeat a group, and the engine's
  * stack would grow with each escape.
  */
-const TOKEN = /\\.|"|-?\d[\d.eE+-]*/g;
+const TOKEN = /"|-?\d[\d.eE+-]*/g;
 
 /** Finds a number that is too large for exact arithmetic. */
 export function findUnsafeInteger(body: unknown): Violation | null {
@@ -41,15 +41,28 @@ function mayBeRoundedInteger(value: number): boolean {
 /** Scans the text, because `JSON.parse` shows a reviver the source of a number only from Node 21 on. */
 function collectRoundedNumbers(json: string): ReadonlySet<number> {
   const rounded = new Set<number>();
-  let isInString = false;
-  for (const [literal] of json.matchAll(TOKEN)) {
-    if (literal === '"') isInString = !isInString;
-    if (isInString) continue;
+  const tokens = new RegExp(TOKEN);
+  for (let token = tokens.exec(json); token !== null; token = tokens.exec(json)) {
+    const [literal] = token;
+    if (literal === '"') {
+      tokens.lastIndex = findEndOfString(json, tokens.lastIndex);
+      continue;
+    }
     const value = Number(literal);
     if (!isUnsafe(value)) continue;
     if (readSignificantDigits(literal) !== readSignificantDigits(String(value))) rounded.add(value);
   }
   return rounded;
+}
+
+/** Returns the index after the first quotation mark from `start` on that is not escaped. */
+function findEndOfString(json: string, start: number): number {
+  for (let quote = json.indexOf('"', start); quote !== -1; quote = json.indexOf('"', quote + 1)) {
+    let backslashes = 0;
+    while (json[quote - backslashes - 1] === "\\") backslashes++;
+    if (backslashes % 2 === 0) return quote + 1;
+  }
+  return json.length;
 }
 
 function readSignificantDigits(literal: string): string | undefined {
