@@ -109,8 +109,8 @@ def _avoid_wakeup_preemption() -> None:
 
     Under `SCHED_BATCH`, which nodes and their threads inherit, it waits until its waker has blocked. See sched(7).
     """
-    # This only saves time, and a sandbox may forbid it.
-    with contextlib.suppress(OSError):
+    # This only saves time, and a sandbox may forbid it, or a build of Python may lack it.
+    with contextlib.suppress(OSError, AttributeError):
         if sys.platform == "linux":
             os.sched_setscheduler(0, os.SCHED_BATCH, os.sched_param(0))
 
