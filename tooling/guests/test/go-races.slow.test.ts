@@ -16,6 +16,7 @@ import { listStalledLines } from "./stalled-lines.ts";
 import { useTempDirectories } from "./temp-directories.ts";
 
 const PROGRAM = join(import.meta.dirname, "fixtures/go-races");
+const STALLS = join(PROGRAM, "stalls");
 
 /** A few hundred requests, so close together that most pauses are overtaken, and one seed is enough. */
 const BUSY = "--node-count 1 --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
@@ -34,14 +35,16 @@ function locate(name: string): string {
 
 describe.skipIf(!hasGo)("a Go program in virtual time", () => {
   let program: GuestProgram;
+  let stalls: GuestProgram;
 
   beforeAll(async () => {
     program = await buildGoGuest(PROGRAM, [], { directory: PROGRAM, notify: expect.unreachable });
+    stalls = await buildGoGuest(STALLS, [], { directory: PROGRAM, notify: expect.unreachable });
   }, GO_BUILD_TIMEOUT_MS);
 
-  async function run(variant: string, flags: string, recorder?: Recorder) {
+  async function run(variant: string, flags: string, recorder?: Recorder, guest: GuestProgram = program) {
     const options = parseTestArguments(["-w", "unique-ids", "--module", PROGRAM, ...flags.split(" ")]);
-    const loaded = await loadProgram({ ...program, args: [variant] });
+    const loaded = await loadProgram({ ...guest, args: [variant] });
     const recorded = recorder && (await loaded.prepareRecording?.(options, recorder));
     const createNodes = recorded ?? loaded.prepareRun(options);
     const { environment } = createNodes(() => {});
@@ -169,7 +172,8 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     ["waits-after-reply", []],
   ])("names the line of a reader only if that holds up the messages (%s)", async (variant, expected) => {
     const recorder = new Recorder();
-    await run(variant, "--node-count 1 --rate 10 --time-limit 4", recorder);
+    const guest = variant.startsWith("reader-") ? stalls : program;
+    await run(variant, "--node-count 1 --rate 10 --time-limit 4", recorder, guest);
     expect(listStalledLines(recorder, PROGRAM)).toEqual(expected);
   });
 
