@@ -118,6 +118,7 @@ it("a race hides neither the figures nor a wrong result", () => {
   expect(play("3d", { smoke: race, official: { ...race, ...measure(1, 700) } })).toMatchObject({
     run: "smoke",
     shortfalls: ["invalid in the smoke run", "max latency < 600 ms, not 700 ms"],
+    screenShortfalls: ["data race in the smoke run", "max latency 700 ms (must be below 600 ms)"],
     ...measure(1, 700),
   });
   expect(play("3d", { smoke: race, official: invalid }).run).toBe("official");
@@ -125,7 +126,10 @@ it("a race hides neither the figures nor a wrong result", () => {
 
 it("a run that was stopped for its messages misses only that limit", () => {
   const official: Facts = { status: "unknown", isOverBudget: true, metrics: [["msgs/op", 50]] };
-  expect(play("3d", { official }).shortfalls).toEqual(["msgs/op < 30, not 50 or more"]);
+  expect(play("3d", { official })).toMatchObject({
+    shortfalls: ["msgs/op < 30, not 50 or more"],
+    screenShortfalls: ["at least 50 messages per operation (must be below 30)"],
+  });
 });
 
 it("a node that was silent during partitions is asked again without them, and is not accused", () => {

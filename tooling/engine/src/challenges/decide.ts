@@ -50,10 +50,12 @@ export function decide(challenge: Challenge, evidence: readonly Evidence[]): Ver
 
   const limits = official === undefined ? null : gradeFigures(challenge, official);
   const misses = limits?.shortfalls ?? [];
+  const screenMisses = limits?.screenShortfalls ?? [];
   const facts = {
     run: shown.run,
     shortfalls: failed === undefined ? misses : [appendRun(failed.problem, failed), ...misses],
-    screenShortfalls: failed === undefined ? misses : [appendRun(explainProblem(failed), failed), ...misses],
+    screenShortfalls:
+      failed === undefined ? screenMisses : [appendRun(explainProblem(failed), failed), ...screenMisses],
     missed: limits?.missed ?? [],
     breach: shown.breach ?? null,
     metrics: official?.metrics ?? shown.metrics.filter(([name]) => name === "availability"),
@@ -98,5 +100,9 @@ export function gradeFigures(challenge: Challenge, official: Evidence): Grade | 
   if (!isOverBudget) return gradeRun(challenge, true, new Map(metrics));
   const limit = listRequirements(challenge).filter(({ measure }) => measure === "msgs/op");
   const grade = gradeRun({ ...challenge, limit, targets: [] }, true, new Map(metrics));
-  return { ...grade, shortfalls: grade.shortfalls.map((text) => `${text} or more`) };
+  return {
+    ...grade,
+    shortfalls: grade.shortfalls.map((text) => `${text} or more`),
+    screenShortfalls: grade.screenShortfalls.map((text) => `at least ${text}`),
+  };
 }

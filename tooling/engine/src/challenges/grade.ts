@@ -7,6 +7,8 @@ export interface Grade {
   readonly passed: boolean;
   /** One line for each reason why the run did not pass. */
   readonly shortfalls: readonly string[];
+  /** The same lines in a newcomer's words. Scripts read `shortfalls`, so their wording is fixed. */
+  readonly screenShortfalls: readonly string[];
   /** The requirements that were not met. */
   readonly missed: readonly Requirement[];
   /** One line for each requirement that this run cannot decide, with the reason. */
@@ -34,7 +36,7 @@ export const noOtherMetrics: LookUpMetrics = (id) => `part ${id} was not run`;
 
 type Evaluation =
   | { readonly status: "met" }
-  | { readonly status: "missed" | "undecided"; readonly text: string }
+  | { readonly status: "missed" | "undecided"; readonly text: string; readonly screenText?: string }
   | { readonly status: "compared"; readonly text: string; readonly screenText: string };
 
 /**
@@ -47,22 +49,24 @@ export function gradeRun(
   metrics: Metrics,
   lookUpMetrics: LookUpMetrics = noOtherMetrics,
 ): Grade {
-  const shortfalls = new Set<string>();
+  const screenTextsByShortfall = new Map<string, string>();
   const missed: Requirement[] = [];
   const unjudged = new Set<string>();
   const comparisons: { readonly text: string; readonly screenText: string }[] = [];
-  if (valid !== true) shortfalls.add(valid === false ? "invalid" : "validity unknown");
+  const addShortfall = (text: string, screenText = text) => screenTextsByShortfall.set(text, screenText);
+  if (valid !== true) addShortfall(valid === false ? "invalid" : "validity unknown");
   for (const requirement of listRequirements(challenge)) {
     const evaluation = evaluate(requirement, metrics, lookUpMetrics);
     if (evaluation.status === "undecided") unjudged.add(evaluation.text);
     if (evaluation.status === "compared") comparisons.push(evaluation);
     if (evaluation.status !== "missed") continue;
-    shortfalls.add(evaluation.text);
+    addShortfall(evaluation.text, evaluation.screenText);
     missed.push(requirement);
   }
   return {
-    passed: shortfalls.size === 0,
-    shortfalls: [...shortfalls],
+    passed: screenTextsByShortfall.size === 0,
+    shortfalls: [...screenTextsByShortfall.keys()],
+    screenShortfalls: [...screenTextsByShortfall.values()],
     missed,
     unjudged: [...unjudged],
     comparisons: comparisons.map(({ text }) => text),
@@ -92,7 +96,10 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
     const bound = requirement.than;
     const isMet = requirement.relation === "<" ? value < bound : value <= bound;
     if (isMet) return { status: "met" };
-    return { status: "missed", text: `${label}, not ${measured}` };
+    const text = `${label}, not ${measured}`;
+    if (requirement.means !== undefined) return { status: "missed", text };
+    const demand = `${requirement.relation === "<" ? "below" : "at most"} ${formatMetric(measure, bound)}`;
+    return { status: "missed", text, screenText: `${describeMeasure(measure, value)} (must be ${demand})` };
   }
 
   const baseline = lookUpMetrics(requirement.lessThanRow);

@@ -88,7 +88,7 @@ export async function gradeStep(
 function explainFailure(graded: GradedRun, verdict?: Verdict): StepGrade["failure"] {
   const breach = verdict?.breach;
   if (breach) return { ...graded, headline: breach.headline, because: breach.because };
-  const headline = describeProblem(graded.response) ?? `${verdict?.shortfalls.join("; ")}.`;
+  const headline = describeProblem(graded.response) ?? `${verdict?.screenShortfalls.join("; ")}.`;
   return { ...graded, headline, because: explainViolatedLimit(graded.response)?.because ?? "" };
 }
 

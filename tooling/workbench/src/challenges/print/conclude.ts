@@ -150,15 +150,15 @@ export async function concludeFailure(
   const offers = [await offerVirtualTime(program.subject, context)];
   if (first?.kind === "missed-limit" && report?.status === "valid") {
     const lastMissed = findLastMissedRow(row, new Map(decided?.verdict.metrics));
-    const command = planNextStep(lastMissed, program, sharedWords, context)?.command;
-    if (command !== undefined)
+    const next = planNextStep(lastMissed, program, sharedWords, context);
+    if (next !== null)
       offers.push(
-        `The results are correct, and only a limit is missed. To skip this part for now: ${command}`,
+        `The results are correct, and only a limit is missed. To skip to challenge ${next.row.id}: ${next.command}`,
       );
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
-  // Whoever began with `glomers new` is learning. Others need a hint only if the report stops short of a remedy.
+  // A user who began with `glomers new` is learning. Others need a hint only if the report stops short of a remedy.
   if ((program.guess?.isTemplate || report?.withholdsRemedy) && verdict === "failed")
     lines.push(labelCommand("Hint", buildHintCommand(row), output));
   if (isExplained && report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));

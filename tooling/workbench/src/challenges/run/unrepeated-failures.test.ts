@@ -54,5 +54,5 @@ it("a missed limit is a failure too", () => {
     problem: null,
     metrics,
   });
-  expect(headline).toContain("max latency < 600 ms, not 700 ms");
+  expect(headline).toContain("max latency 700 ms (must be below 600 ms)");
 });

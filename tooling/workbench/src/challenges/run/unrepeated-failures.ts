@@ -51,7 +51,7 @@ export function keepReplacedRuns(
 /** Describes a failure that has no finding, such as a missed limit, or any failure on Maelstrom. */
 export function describeShortfall(challenge: Challenge, evidence: Evidence): Failure {
   const { run, problem, breach } = evidence;
-  const shortfalls = run === "official" ? decide(challenge, [evidence]).shortfalls : [];
+  const shortfalls = run === "official" ? decide(challenge, [evidence]).screenShortfalls : [];
   const text = shortfalls.join("; ") || (problem ?? "a late reply");
   return { kind: "disqualified", headline: breach?.headline ?? `${text}.` };
 }
