@@ -42,16 +42,16 @@ export function interruptSlowProcess(): readonly Effect[] {
 }
 
 export class Channel {
+  readonly pid: number;
   readonly #keeper: Keeper;
   readonly #requestFd: number;
-  readonly #pid: number;
   #placeholderFd: number | null;
   #isClosed = false;
 
   /** @param placeholderFd - a reader of the requests that stands in until the process has opened them itself */
   constructor(keeper: Keeper, pid: number, requestFd: number, placeholderFd: number | null = null) {
     this.#keeper = keeper;
-    this.#pid = pid;
+    this.pid = pid;
     this.#requestFd = requestFd;
     this.#placeholderFd = placeholderFd;
   }
@@ -82,7 +82,7 @@ export class Channel {
   /** Asks a process that is within a turn for its effects and its stack. It exits then. */
   interrupt(): readonly Effect[] {
     try {
-      process.kill(this.#pid, "SIGURG");
+      process.kill(this.pid, "SIGURG");
       let line = "";
       for (let ticks = 0; ticks < LAST_WORDS_TICKS; ) {
         const piece = this.#keeper.read();
@@ -100,7 +100,7 @@ export class Channel {
   close(): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    untrackMemory(this.#pid);
+    untrackMemory(this.pid);
     closeSync(this.#requestFd);
     this.#closePlaceholder();
   }
@@ -129,16 +129,16 @@ export class Channel {
       // The first tick may have been written long before the request.
       if (ticks.all === 1) continue;
       this.#markAsSlow(true);
-      ticks[readProcessState(this.#pid)] += 1;
+      ticks[readProcessState(this.pid)] += 1;
       if (ticks.ended >= MAX_ENDED_TICKS) throw new ProcessLost("ended");
       if (ticks.asleep >= MAX_ASLEEP_TICKS) throw new ProcessLost("asleep", this.interrupt());
-      if (readCpuMs(this.#pid) > maxCpuMs) throw new ProcessLost("asleep");
+      if (readCpuMs(this.pid) > maxCpuMs) throw new ProcessLost("asleep");
     }
   }
 
   #markAsSlow(isSlow: boolean): void {
     slowChannel = isSlow ? this : null;
-    Atomics.store(slowPidSlot, 0, isSlow ? this.#pid : 0);
+    Atomics.store(slowPidSlot, 0, isSlow ? this.pid : 0);
   }
 
   #closePlaceholder(): void {

@@ -13,6 +13,7 @@ import { type Channel, interruptSlowProcess, ProcessLost } from "./channel.ts";
 import { ServerFailed } from "./fork-server.ts";
 import type { ProcessInstrumentation } from "./instrumentation.ts";
 import { type Effect, ProtocolError, type Reply, readNumber, readString } from "./protocol.ts";
+import type { SharedCore } from "./shared-core.ts";
 
 /** No such folder exists. A node that uses it needs real time, and one that only logs its name repeats its trace. */
 export const DATA_DIRECTORY = "/glomers-data";
@@ -29,6 +30,8 @@ export interface ProcessOptions {
   readonly instrumentation: ProcessInstrumentation;
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
+  /** All nodes of a run have the same. */
+  readonly core: SharedCore;
 }
 
 export class ProcessGuest implements Guest {
@@ -50,6 +53,7 @@ export class ProcessGuest implements Guest {
 
   input(chunk: Chunk): void {
     const system = this.#system;
+    this.#options.core.noteTurn();
     const pause = this.#options.instrumentation.beginTurn(chunk);
     const now = system.readClock();
     const [wallMs, wallNs] = system.toWallTime(now);
@@ -65,6 +69,7 @@ export class ProcessGuest implements Guest {
 
   dispose(): void {
     this.#timer?.scheduled.cancel();
+    this.#options.core.unpin();
     this.#channel?.close();
   }
 
@@ -82,7 +87,7 @@ export class ProcessGuest implements Guest {
   /** Applies all effects of a request, and returns its last reply. */
   #request(head: string, text: string): Reply {
     try {
-      this.#channel ??= this.#options.fork();
+      this.#channel ??= this.#fork();
       let reply = this.#channel.exchange(head, text);
       for (;;) {
         const answer = this.#applyAll(reply.effects);
@@ -92,6 +97,12 @@ export class ProcessGuest implements Guest {
     } catch (error) {
       return this.#abortFor(error);
     }
+  }
+
+  #fork(): Channel {
+    const channel = this.#options.fork();
+    this.#options.core.addNode(channel);
+    return channel;
   }
 
   /** Returns the answer for which the process waits, if it does. */

@@ -11,6 +11,11 @@
  *     start 0                   go on in a child, and exit, so that the simulator has nothing to reap
  *     fork SEED PID LENGTH      create the FIFO that the payload names, and fork a node, which opens and unlinks it
  *
+ * It answers these two, which come from `shared-core.ts`, with no effect:
+ *
+ *     pin PID THREAD NODE_PID... 0      confine the simulator's thread and these nodes to the core that the thread is on
+ *     unpin PID THREAD NODE_PID... 0    give them all the cores of the simulator's process again
+ *
  * A node gets these:
  *
  *     turn NOW WALL_MS WALL_NS STEPS PAUSE_MS LENGTH    run until all threads wait; the payload is for stdin.

@@ -7,6 +7,7 @@ import { traceLine } from "@gossip-glomers/history";
 import { beforeAll, describe, expect, test } from "vitest";
 import { Recorder } from "../../src/record/recorder.ts";
 import type { RustProgram } from "../../src/rust/program.ts";
+import { canPin, expectSharedCore, LONG_RUN } from "../expect-shared-core.ts";
 import { describeEnd, readReports } from "../python/run-python.ts";
 import { listStalledLines } from "../stalled-lines.ts";
 import { useTempDirectories } from "../temp-directories.ts";
@@ -94,6 +95,10 @@ describe.runIf(canTestRust)("a Rust program", () => {
         text: "é\t🦀",
         raw: "written",
       });
+    });
+
+    test.runIf(canPin)("shares one core with the simulator during a long run", async () => {
+      await expectSharedCore(() => load(threads, "probe", "")(LONG_RUN));
     });
 
     test("has the same trace for a seed, after other runs and under another fork server", async () => {

@@ -5,6 +5,7 @@ import type { ServerCommand } from "../../process/fork-server.ts";
 import { createIdentities } from "../../process/identities.ts";
 import { DATA_DIRECTORY, describeProcessStack, ProcessGuest } from "../../process/process-guest.ts";
 import { ServerPool } from "../../process/server-pool.ts";
+import { SharedCore } from "../../process/shared-core.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import type { PythonProgram } from "../program.ts";
 import { Compiler } from "../record/compiler.ts";
@@ -35,6 +36,7 @@ function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): 
     const isRecording = recorder !== undefined;
     const chooseHashSeed = createHashSeeds();
     const chooseIdentity = createIdentities();
+    let core: SharedCore | undefined;
     return (system) => {
       const hashSeed = ownHashSeed ?? chooseHashSeed(system);
       const server = servers.get(`${hashSeed} ${isRecording}`, () =>
@@ -42,7 +44,9 @@ function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): 
       );
       const identity = chooseIdentity(system);
       const instrumentation = new PythonInstrumentation(system, { program, compiler, maxPauseMs, recorder });
-      return new ProcessGuest(system, { fork: () => server.fork(identity), instrumentation, directory });
+      core ??= new SharedCore(() => server);
+      const fork = () => server.fork(identity);
+      return new ProcessGuest(system, { fork, instrumentation, directory, core });
     };
   }
 

@@ -5,6 +5,7 @@ import { createIdentities } from "../../process/identities.ts";
 import { DATA_DIRECTORY, ProcessGuest } from "../../process/process-guest.ts";
 import { ProtocolError, readString } from "../../process/protocol.ts";
 import { ServerPool } from "../../process/server-pool.ts";
+import { SharedCore } from "../../process/shared-core.ts";
 import type { Recorder } from "../../record/recorder.ts";
 import type { RustProgram } from "../program.ts";
 import { FrameTable } from "../record/frames.ts";
@@ -25,7 +26,7 @@ type Detail = "none" | "senders" | "blocks";
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
-  // This server forks no node. So the debug information that it loads is in no node's memory.
+  // This server forks no node. So what it allocates, such as the debug information, is in no node's memory.
   const getDescriber = (): ForkServer => servers.get("describer", () => describeServer(program, "none"));
   const frames = new FrameTable(program, (offset) => describeOffset(getDescriber(), offset));
   const reader = new SourceReader(program.sources.values());
@@ -34,6 +35,7 @@ export function loadRust(program: RustProgram): LoadedRust {
   function prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest {
     const chooseIdentity = createIdentities();
     const detail = chooseDetail(omitsSourceLines, recorder);
+    const core = new SharedCore(getDescriber);
     return (system) => {
       const server = servers.get(detail, () => describeServer(program, detail));
       const identity = chooseIdentity(system);
@@ -44,7 +46,8 @@ export function loadRust(program: RustProgram): LoadedRust {
         maxPauseMs,
         recorder,
       });
-      return new ProcessGuest(system, { fork: () => server.fork(identity), instrumentation, directory });
+      const fork = () => server.fork(identity);
+      return new ProcessGuest(system, { fork, instrumentation, directory, core });
     };
   }
 

@@ -6,6 +6,7 @@ use std::os::fd::AsRawFd;
 use std::os::unix::ffi::OsStrExt;
 use std::path::Path;
 
+use crate::affinity;
 use crate::channel::{self, REQUESTS_FD};
 use crate::edge::{kernel, process, symbols};
 use crate::protocol::{Effects, Identity, Item, Request};
@@ -31,6 +32,10 @@ pub fn serve() -> Identity {
             }
             // The nodes have this process's addresses, so the debug information is read only once.
             Request::Describe(offset) => reply("symbols", Item::Bytes(symbols::describe(offset).as_bytes())),
+            Request::Place(placement) => {
+                affinity::place(&placement);
+                channel::send(&Effects::default().take_reply(0, None));
+            }
             _ => panic!("the fork server has got a request for a node"),
         }
     }

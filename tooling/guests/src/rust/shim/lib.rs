@@ -13,6 +13,7 @@ compile_error!("the shim supports only Linux with glibc on x86-64");
 #[allow(unsafe_code)]
 mod edge;
 
+mod affinity;
 mod baton;
 mod channel;
 mod clocks;

@@ -57,6 +57,7 @@ pub const SYS_PRCTL: i64 = 157;
 pub const SYS_GETTID: i64 = 186;
 pub const SYS_TIME: i64 = 201;
 pub const SYS_FUTEX: i64 = 202;
+pub const SYS_SCHED_SETAFFINITY: i64 = 203;
 pub const SYS_SCHED_GETAFFINITY: i64 = 204;
 pub const SYS_GETDENTS64: i64 = 217;
 pub const SYS_CLOCK_GETTIME: i64 = 228;

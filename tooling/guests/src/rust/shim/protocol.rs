@@ -9,6 +9,7 @@ pub enum Request {
     Fork(Identity),
     /// Asks the fork server for the source lines of an offset in the executable.
     Describe(usize),
+    Place(Placement),
     Turn(Turn),
     Answer,
     Inspect(Nanoseconds),
@@ -19,6 +20,14 @@ pub struct Identity {
     pub seed: u64,
     /// The id that the program sees for its process.
     pub pid: i64,
+}
+
+/// The threads of a run, and whether they are to share one core.
+pub struct Placement {
+    pub is_pinned: bool,
+    pub simulator_pid: i64,
+    pub simulator_thread: i64,
+    pub node_pids: Vec<i64>,
 }
 
 pub struct Turn {
@@ -43,6 +52,12 @@ pub fn parse_head(line: &str) -> Option<(Request, usize)> {
         ("start", []) => Request::Start,
         ("fork", &[seed, pid]) => Request::Fork(Identity { seed: seed.try_into().ok()?, pid }),
         ("describe", &[offset]) => Request::Describe(offset.try_into().ok()?),
+        ("pin" | "unpin", &[simulator_pid, simulator_thread, ref node_pids @ ..]) => Request::Place(Placement {
+            is_pinned: verb == "pin",
+            simulator_pid,
+            simulator_thread,
+            node_pids: node_pids.to_vec(),
+        }),
         ("turn", &[now, wall_ms, wall_ns, steps, duration_ms]) => Request::Turn(Turn {
             now,
             wall_time: wall_ms * NS_PER_MS + wall_ns,

@@ -7,7 +7,7 @@ import os
 import signal
 from typing import NamedTuple
 
-from . import channel
+from . import affinity, channel
 
 
 class Identity(NamedTuple):
@@ -26,7 +26,7 @@ def serve() -> Identity:
     gc.collect()
     gc.freeze()
     while True:
-        (_, seed, pid), requests = channel.receive()
+        seed, pid, requests = _await_fork_request()
         os.mkfifo(requests)
         if _fork():
             break
@@ -36,7 +36,18 @@ def serve() -> Identity:
     os.unlink(requests)
     # The garbage collector must start from the same counts, however many nodes came before.
     gc.collect()
-    return Identity(int(seed), int(pid))
+    return Identity(seed, pid)
+
+
+def _await_fork_request() -> tuple[int, int, bytes]:
+    """Answers the other requests that come before it."""
+    while True:
+        (kind, *words), payload = channel.receive()
+        first, second, *others = map(int, words)
+        if kind == b"fork":
+            return first, second, payload
+        affinity.move(kind == b"pin", first, second, others)
+        channel.reply()
 
 
 def _fork() -> bool:

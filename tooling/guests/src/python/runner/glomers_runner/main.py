@@ -12,6 +12,7 @@ import site
 import sys
 
 from . import (
+    affinity,
     chance,
     channel,
     clocks,
@@ -61,6 +62,7 @@ def install() -> None:
     selection.install()
     clocks.install()
     chance.install()
+    affinity.install()
     hashes.install()
     guards.install()
     program.install()

@@ -11,6 +11,10 @@ pub type Arguments = [usize; 6];
 /// The result of a system call, or its `errno`.
 pub type Outcome = Result<usize, i32>;
 
+/// Has a bit for each core, as glibc's `cpu_set_t` does.
+pub type CoreSet = [u8; CORE_SET_BYTES];
+pub const CORE_SET_BYTES: usize = 128;
+
 /// The kernel returns the errors as the numbers from -1 down to this one's negation.
 const MAX_ERRNO: isize = 4_095;
 
@@ -89,6 +93,18 @@ pub fn futex_wait(word: &AtomicU32, value: u32) {
 pub fn futex_wake(word: &AtomicU32) {
     // SAFETY: The kernel uses only the word's address.
     let _ = unsafe { call(SYS_FUTEX, &[word.as_ptr() as usize, FUTEX_WAKE | FUTEX_PRIVATE_FLAG, 1]) };
+}
+
+pub fn get_affinity(thread: i64) -> Result<CoreSet, i32> {
+    let mut cores = [0; CORE_SET_BYTES];
+    // SAFETY: The kernel writes only within the array.
+    unsafe { call(SYS_SCHED_GETAFFINITY, &[thread as usize, cores.len(), cores.as_mut_ptr() as usize]) }?;
+    Ok(cores)
+}
+
+pub fn set_affinity(thread: i64, cores: &CoreSet) -> Outcome {
+    // SAFETY: The kernel reads only within the array.
+    unsafe { call(SYS_SCHED_SETAFFINITY, &[thread as usize, cores.len(), cores.as_ptr() as usize]) }
 }
 
 /// Ends the process at once. The simulator does not look at its status.
