@@ -59,17 +59,18 @@ function listShortRunArguments(bin: string, row: Row): string[] {
 }
 
 function getProgram({ node }: Row): string {
-  return node.endsWith(".go") ? "." : getMainFile(node);
+  return node.endsWith(".go") ? "." : getHandlersFile(node);
 }
 
-function getMainFile(node: string): string {
-  if (node.endsWith(".go")) return "main.go";
+function getHandlersFile(node: string): string {
   return node.endsWith(".rs") ? "src/main.rs" : node;
 }
 
 /** Renames a type of message, so that the handlers' code is one that no cache has seen. */
 function editSource(source: string): string {
-  return source.replaceAll(/"gossip\d*"/g, `"gossip${Date.now()}"`);
+  const edited = source.replaceAll(/"gossip\d*"/g, `"gossip${Date.now()}"`);
+  if (edited === source) throw new Error("editSource: the file has no gossip, so a save would build nothing");
+  return edited;
 }
 
 function measureChallenge(bin: string, row: Row, cwd: string, exitCode: number): number {
@@ -106,7 +107,7 @@ async function measureSave(bin: string, row: Row, project: string): Promise<numb
   }
 
   try {
-    const path = join(project, getMainFile(row.node));
+    const path = join(project, getHandlersFile(row.node));
     const source = readFileSync(path, "utf8");
     await waitForFailure();
     const start = performance.now();
