@@ -15,7 +15,9 @@ export async function verifyExperiments(
       [...phrases.summary, ...phrases.details].some((phrase) => phrase.id === id),
     );
   const recurring = selectSaying("fails-without-faults");
+  const racing = selectSaying("races-without-faults");
   const vanishing = [
+    ...racing,
     ...selectSaying("passes-without-faults"),
     ...selectSaying("fails-otherwise-without-faults"),
   ];
@@ -28,6 +30,8 @@ export async function verifyExperiments(
   const recurs = ({ kind }: Finding) =>
     repeated.some((other) => other.kind === kind && other.severity === "error");
   const refuted = [...recurring.filter((finding) => !recurs(finding)), ...vanishing.filter(recurs)];
+  const errorKinds = new Set(repeated.filter(({ severity }) => severity === "error").map(({ kind }) => kind));
+  if (errorKinds.size !== 1 || !errorKinds.has("data-race")) refuted.push(...racing);
   const problems = refuted.map(({ summary }) => `Not what the experiment showed: ${summary}`);
   return { proofCount: 1, problems };
 }
