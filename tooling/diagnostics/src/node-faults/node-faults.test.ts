@@ -160,7 +160,7 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
     expect(findings).toMatchObject([{ kind: "late-reply", severity: "error", node: "n1", messages: [0] }]);
     expect(findings.map(formatStory)).toEqual([
       `n1 took 6.1 s to answer an echo.
-c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.
+c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on, so a late answer is worse than none.
 1.000 request: c4 asks n1 to echo "a"
 7.100 answer: n1 answers, 6.1 s later ✗ ←`,
     ]);

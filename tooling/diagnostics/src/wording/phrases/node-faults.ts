@@ -67,7 +67,7 @@ export const FAULT_WORDING = {
   "advice-answer-src-of-each-request":
     "Answer the src of each request. Maelstrom now ignores this node's output.",
   "advice-answer-in-time":
-    "Maelstrom ignores a node from its first late answer on. Answer in time, or not at all.",
+    "Maelstrom ignores a node from its first late answer on, so a late answer is worse than none.",
 
   // A malformed message or an unknown address
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
