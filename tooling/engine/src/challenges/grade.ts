@@ -97,6 +97,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
     const isMet = requirement.relation === "<" ? value < bound : value <= bound;
     if (isMet) return { status: "met" };
     const text = `${label}, not ${measured}`;
+    // A label in words reads well as it is.
     if (requirement.means !== undefined) return { status: "missed", text };
     const demand = `${requirement.relation === "<" ? "below" : "at most"} ${formatMetric(measure, bound)}`;
     return { status: "missed", text, screenText: `${describeMeasure(measure, value)} (must be ${demand})` };

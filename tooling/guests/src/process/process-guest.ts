@@ -30,7 +30,7 @@ export interface ProcessOptions {
   readonly instrumentation: ProcessInstrumentation;
   /** The user's working directory. Source locations are paths from there. */
   readonly directory: string;
-  /** All nodes of a run have the same. */
+  /** There is one for all nodes of a run. */
   readonly core: SharedCore;
 }
 

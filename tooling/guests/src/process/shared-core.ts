@@ -11,7 +11,7 @@ import { type ForkServer, ServerFailed } from "./fork-server.ts";
 
 /** An interval takes at most about a second. */
 export const TURNS_PER_INTERVAL = 2_000;
-/** Each interval begins with these. */
+/** The number of turns at the start of each interval in which the kernel may move the run. */
 export const UNPINNED_TURNS = 100;
 
 type Node = Pick<Channel, "pid" | "isOpen">;
@@ -23,9 +23,9 @@ export class SharedCore {
   readonly #threadId = getThreadId();
   #nodes: readonly Node[] = [];
   #turnCount = 0;
-  /** Null while the run is not pinned. */
-  #pinningServer: Server | null = null;
+  #isPinned = false;
 
+  /** @param getServer - must start a new server if the earlier one is lost */
   constructor(getServer: () => Server) {
     this.#getServer = getServer;
   }
@@ -40,27 +40,32 @@ export class SharedCore {
     const phase = this.#turnCount % TURNS_PER_INTERVAL;
     if (phase === 0) this.unpin();
     if (phase !== UNPINNED_TURNS || this.#threadId === 0) return;
-    this.#pinningServer = this.#getServer();
-    this.#ask(this.#pinningServer, "pin");
+    this.#isPinned = true;
+    this.#ask("pin");
   }
 
-  /** Call it before a node ends, because the thread outlives the run. */
+  /** Unpins the whole run until the next interval. Call it when a node ends: the run may be over, and the thread goes on. */
   unpin(): void {
-    if (this.#pinningServer !== null) this.#ask(this.#pinningServer, "unpin");
-    this.#pinningServer = null;
+    if (!this.#isPinned) return;
+    this.#isPinned = false;
+    const hasAnswered = this.#ask("unpin");
+    // The first request may only have found out that the server is lost.
+    if (!hasAnswered) this.#ask("unpin");
   }
 
   #listRunningNodes(): readonly Node[] {
     return this.#nodes.filter(({ isOpen }) => isOpen);
   }
 
-  #ask(server: Server, request: "pin" | "unpin"): void {
+  /** Returns false if the server is lost. That ends all nodes too, and their next turn reports it. */
+  #ask(request: "pin" | "unpin"): boolean {
     const pids = this.#listRunningNodes().map(({ pid }) => pid);
     try {
-      server.ask([request, process.pid, this.#threadId, ...pids].join(" "));
+      this.#getServer().ask([request, process.pid, this.#threadId, ...pids].join(" "));
+      return true;
     } catch (error) {
-      // The nodes are lost with it, which their next turn reports.
-      if (!(error instanceof ServerFailed)) throw error;
+      if (error instanceof ServerFailed) return false;
+      throw error;
     }
   }
 }

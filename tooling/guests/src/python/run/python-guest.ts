@@ -39,12 +39,13 @@ function load(program: PythonProgram, compiler: Compiler, servers: ServerPool): 
     let core: SharedCore | undefined;
     return (system) => {
       const hashSeed = ownHashSeed ?? chooseHashSeed(system);
-      const server = servers.get(`${hashSeed} ${isRecording}`, () =>
-        describeServer(program, { ...env, PYTHONHASHSEED: hashSeed }, isRecording),
-      );
+      const describeCommand = () =>
+        describeServer(program, { ...env, PYTHONHASHSEED: hashSeed }, isRecording);
+      const getServer = () => servers.get(`${hashSeed} ${isRecording}`, describeCommand);
+      const server = getServer();
       const identity = chooseIdentity(system);
       const instrumentation = new PythonInstrumentation(system, { program, compiler, maxPauseMs, recorder });
-      core ??= new SharedCore(() => server);
+      core ??= new SharedCore(getServer);
       const fork = () => server.fork(identity);
       return new ProcessGuest(system, { fork, instrumentation, directory, core });
     };

@@ -26,16 +26,16 @@ type Detail = "none" | "senders" | "blocks";
 export function loadRust(program: RustProgram): LoadedRust {
   const { directory } = program;
   const servers = new ServerPool();
-  // This server forks no node. So what it allocates, such as the debug information, is in no node's memory.
-  const getDescriber = (): ForkServer => servers.get("describer", () => describeServer(program, "none"));
-  const frames = new FrameTable(program, (offset) => describeOffset(getDescriber(), offset));
+  // This server describes addresses and pins runs. It forks no node, so what it allocates is in no node's memory.
+  const getSideServer = (): ForkServer => servers.get("side", () => describeServer(program, "none"));
+  const frames = new FrameTable(program, (offset) => describeOffset(getSideServer(), offset));
   const reader = new SourceReader(program.sources.values());
   const statements = new StatementTable();
 
   function prepareRun(maxPauseMs: number, omitsSourceLines: boolean, recorder?: Recorder): CreateGuest {
     const chooseIdentity = createIdentities();
     const detail = chooseDetail(omitsSourceLines, recorder);
-    const core = new SharedCore(getDescriber);
+    const core = new SharedCore(getSideServer);
     return (system) => {
       const server = servers.get(detail, () => describeServer(program, detail));
       const identity = chooseIdentity(system);

@@ -18,11 +18,11 @@ pub fn place(placement: &Placement) {
 }
 
 fn choose_cores(&Placement { is_pinned, simulator_pid, simulator_thread, .. }: &Placement) -> Option<CoreSet> {
-    let stat = fs::read_to_string(format!("/proc/{simulator_pid}/task/{simulator_thread}/stat")).ok()?;
     if !is_pinned {
-        // The simulator's main thread is never pinned.
+        // The simulator's main thread is never pinned, so it has the cores to restore.
         return kernel::get_affinity(simulator_pid).ok();
     }
+    let stat = fs::read_to_string(format!("/proc/{simulator_pid}/task/{simulator_thread}/stat")).ok()?;
     let (_, fields) = stat.rsplit_once(')')?;
     let latest_core: usize = fields.split_whitespace().nth(PROCESSOR_FIELD)?.parse().ok()?;
     let mut cores: CoreSet = [0; kernel::CORE_SET_BYTES];

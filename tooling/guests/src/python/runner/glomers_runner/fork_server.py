@@ -26,7 +26,7 @@ def serve() -> Identity:
     gc.collect()
     gc.freeze()
     while True:
-        seed, pid, requests = _await_fork_request()
+        identity, requests = _await_fork_request()
         os.mkfifo(requests)
         if _fork():
             break
@@ -36,17 +36,17 @@ def serve() -> Identity:
     os.unlink(requests)
     # The garbage collector must start from the same counts, however many nodes came before.
     gc.collect()
-    return Identity(seed, pid)
+    return identity
 
 
-def _await_fork_request() -> tuple[int, int, bytes]:
-    """Answers the other requests that come before it."""
+def _await_fork_request() -> tuple[Identity, bytes]:
+    """Returns the node's identity and the path of its FIFO. Other requests are answered meanwhile."""
     while True:
         (kind, *words), payload = channel.receive()
-        first, second, *others = map(int, words)
         if kind == b"fork":
-            return first, second, payload
-        affinity.move(kind == b"pin", first, second, others)
+            seed, pid = map(int, words)
+            return Identity(seed, pid), payload
+        affinity.place(kind == b"pin", *map(int, words))
         channel.reply()
 
 
