@@ -1,37 +1,34 @@
 /**
  * Starts the worker of `worker/main.ts`.
  *
- * It starts from a `data:` URL, because the opaque origin of such a URL is its sandbox. But a long URL loads
- * slowly: Chromium takes over half a second for the whole script. So the URL holds only a loader, which receives
- * the script as its first message. WebKit, which is recognised by its engine JavaScriptCore, does not load a
- * blob in such a worker, and gets the long URL.
+ * It starts from a `data:` URL, because the opaque origin of such a URL is its sandbox. The URL holds only a
+ * loader, which receives the script as its first message. A URL with the whole script would be costly: Chromium
+ * takes over half a second to load it, and WebKit copies it into every frame of every error's stack.
  */
 import { readEmbedded } from "../embedded.ts";
-import { isJavaScriptCore } from "../worker/stack.ts";
+import { isJavaScriptCore, shiftLibraryLines } from "../worker/stack.ts";
 
 /** The worker makes the blob's URL itself, because it cannot load one of the page's origin. */
-const LOADER = `addEventListener("message", ({ data }) => importScripts(URL.createObjectURL(data)), { once: true });`;
+const BLOB_LOADER = `addEventListener("message", ({ data }) => importScripts(URL.createObjectURL(data)), { once: true });`;
+/** WebKit, which is recognised by its engine JavaScriptCore, does not load a blob in such a worker. */
+const TEXT_LOADER = `addEventListener("message", ({ data }) => (0, eval)(data), { once: true });`;
 
 let scriptBlob: Blob | undefined;
-let scriptUrl: string | undefined;
 
 /** Await `documentParsed` first. */
 export function createWorker(): Worker {
-  if (isJavaScriptCore()) {
-    scriptUrl ??= toDataUrl(readScript());
-    return new Worker(scriptUrl);
-  }
+  if (isJavaScriptCore()) return startLoader(TEXT_LOADER, shiftLibraryLines(readScript()));
   scriptBlob ??= new Blob([readScript()], { type: "text/javascript" });
-  const worker = new Worker(toDataUrl(LOADER));
-  worker.postMessage(scriptBlob);
+  return startLoader(BLOB_LOADER, scriptBlob);
+}
+
+function startLoader(loader: string, script: Blob | string): Worker {
+  const worker = new Worker(`data:text/javascript;charset=utf-8,${encodeURIComponent(loader)}`);
+  worker.postMessage(script);
   return worker;
 }
 
 function readScript(): string {
   // Without a sourceURL, stack traces would contain the blob's URL, which is random.
   return `${readEmbedded("worker")}\n//# sourceURL=glomers.js`;
-}
-
-function toDataUrl(script: string): string {
-  return `data:text/javascript;charset=utf-8,${encodeURIComponent(script)}`;
 }

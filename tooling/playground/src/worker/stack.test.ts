@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dropUselessStack, findSourceLines } from "./stack.ts";
+import { dropUselessStack, findSourceLines, shiftLibraryLines } from "./stack.ts";
 
 function createError(fields: object): Error {
   return Object.assign(new Error("failed"), fields);
@@ -14,11 +14,8 @@ test.each([
 
 test("in JavaScriptCore, the code's error has its own line, and a library's has that of the last call", () => {
   expect(findSourceLines(createError({ stack: "tell@", line: 9 }), 4)).toEqual([9]);
-  const fromLibrary = createError({
-    stack: "send@data:text/javascript,…:3:9\ntell@",
-    line: 3,
-    sourceURL: "data:",
-  });
+  const firstLibraryLine = shiftLibraryLines("send()").split("\n").length;
+  const fromLibrary = createError({ stack: "send@\ntell@", line: firstLibraryLine });
   expect(findSourceLines(fromLibrary, 4)).toEqual([4]);
   dropUselessStack(fromLibrary);
   expect(fromLibrary.stack).toBe("Error: failed");

@@ -2,8 +2,8 @@
  * Finds the learner's lines in an error.
  *
  * V8 and SpiderMonkey name evaluated code after its `sourceURL` comment, so its frames can be picked out of the
- * stack. JavaScriptCore (Safari) ignores that comment: its frames of evaluated code have no position, and every
- * other frame holds the worker's whole data URL. There, only the error's `line` property is of use.
+ * stack. JavaScriptCore (Safari) ignores that comment, and its frames of evaluated code have no position. There,
+ * only the error's `line` property is of use.
  */
 
 /** The file name under which the learner's code is evaluated. It has the same in a project that is taken home. */
@@ -12,10 +12,15 @@ export const SOURCE_FILE = "server.ts";
 /** The lookbehind excludes the frames of other files, such as `test-server.ts` and `src/server.ts`. */
 const SOURCE_FRAME = /(?<![\w/-])server\.ts:(\d+)/g;
 
-/** JavaScriptCore's position of the innermost frame. Evaluated code has no `sourceURL`. */
+/** V8's default of ten frames can end within the library, above the learner's line. */
+const STACK_TRACE_LIMIT = 16;
+
+/** More lines than a learner's file has. */
+const LIBRARY_LINE_OFFSET = 100_000;
+
+/** JavaScriptCore adds the line of the innermost frame. */
 interface PositionedError extends Error {
   readonly line: number;
-  readonly sourceURL?: string;
 }
 
 function isPositioned(error: unknown): error is PositionedError {
@@ -24,6 +29,14 @@ function isPositioned(error: unknown): error is PositionedError {
 
 export function isJavaScriptCore(): boolean {
   return isPositioned(new Error());
+}
+
+/**
+ * Puts empty lines before the worker's script. JavaScriptCore evaluates both that script and the learner's code,
+ * and names the file of neither. So only the line's number can tell which of them made an error.
+ */
+export function shiftLibraryLines(script: string): string {
+  return "\n".repeat(LIBRARY_LINE_OFFSET) + script;
 }
 
 function isSyntaxErrorInSource(error: Error): error is SyntaxError & { readonly lineNumber: number } {
@@ -42,19 +55,15 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
   if (isSyntaxErrorInSource(error)) return [error.lineNumber];
   const frames = [...(error.stack ?? "").matchAll(SOURCE_FRAME)];
   if (frames.length > 0 || !isPositioned(error)) return frames.map(([, line]) => Number(line));
-  if (error.sourceURL === undefined) return [error.line];
+  if (error.line <= LIBRARY_LINE_OFFSET) return [error.line];
   return lastCallLine === null ? [] : [lastCallLine];
 }
 
-/**
- * V8's default of ten frames can end within the library, above the learner's line. In JavaScriptCore, each
- * frame copies the data URL, and two suffice for the `line` property.
- */
 export function setStackTraceLimit(): void {
-  Error.stackTraceLimit = isJavaScriptCore() ? 2 : 16;
+  Error.stackTraceLimit = STACK_TRACE_LIMIT;
 }
 
-/** The node logs an error's stack. With JavaScriptCore's data URLs, that would be megabytes per error. */
+/** The node logs an error's stack. In JavaScriptCore, that has neither the message nor any line. */
 export function dropUselessStack(error: unknown): void {
-  if (isPositioned(error) && error.stack?.includes("@data:")) error.stack = String(error);
+  if (isPositioned(error)) error.stack = String(error);
 }

@@ -140,6 +140,14 @@ export function describeLessons(name: keyof typeof ENGINES): void {
       },
     );
 
+    // A partition makes thousands of timeouts, so large stacks would exhaust the memory.
+    test("an error's stack takes less than 10,000 characters", async () => {
+      const throwLength = 'throw new Error("The stack has " + new Error().stack.length);\nreturn {';
+      const text = await judge("2", editSolution("2", ["return {", throwLength]));
+      const [, length] = /The stack has (\d+)/.exec(text) ?? [];
+      expect(Number(length)).toBeLessThan(10_000);
+    });
+
     test.each(SLIPS)("$slip gets its message and line", async ({ step, edit, message, line }) => {
       expect(await judge(step, editSolution(step, edit))).toContain(message);
       await expect.poll(() => readText(".cm-line.has-note")).toContain(line);
