@@ -17,10 +17,10 @@ const LAST_WORDS_TICKS = 2 * TICKS_PER_SECOND;
 /** The process will never reply. All processes of its keeper are ended, because it may have left half a reply. */
 export class ProcessLost extends Error {
   override readonly name: string = "ProcessLost";
-  readonly state: "asleep" | "ended";
+  readonly state: "unresponsive" | "ended";
   readonly lastWords: readonly Effect[];
 
-  constructor(state: "asleep" | "ended", lastWords: readonly Effect[] = []) {
+  constructor(state: "unresponsive" | "ended", lastWords: readonly Effect[] = []) {
     super(state === "ended" ? "the process has ended" : "the process does not reply");
     this.state = state;
     this.lastWords = lastWords;
@@ -131,8 +131,8 @@ export class Channel {
       this.#markAsSlow(true);
       ticks[readProcessState(this.pid)] += 1;
       if (ticks.ended >= MAX_ENDED_TICKS) throw new ProcessLost("ended");
-      if (ticks.asleep >= MAX_ASLEEP_TICKS) throw new ProcessLost("asleep", this.interrupt());
-      if (readCpuMs(this.pid) > maxCpuMs) throw new ProcessLost("asleep");
+      if (ticks.asleep >= MAX_ASLEEP_TICKS) throw new ProcessLost("unresponsive", this.interrupt());
+      if (readCpuMs(this.pid) > maxCpuMs) throw new ProcessLost("unresponsive");
     }
   }
 

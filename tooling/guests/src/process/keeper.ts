@@ -72,7 +72,7 @@ export class Keeper {
     return path;
   }
 
-  /** Has the process group killed in the end. */
+  /** Adds a process group to those that the keeper kills when it ends. */
   adopt(group: number): void {
     this.#lifeline.write(`${group}\n`);
   }

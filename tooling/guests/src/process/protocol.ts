@@ -6,7 +6,7 @@
  * `[CLOCK, WAKE_AT, [EFFECT, ...]]`. Times are nanoseconds since the run began. CLOCK is the latest time that the process
  * has read, and WAKE_AT is -1 if it waits only for input. A process exits when its requests end.
  *
- * The fork server has its requests on descriptor 3. It answers both with the effect `["forked", REAL_PID]`:
+ * The fork server has its requests on descriptor 3. It answers these two with the effect `["forked", REAL_PID]`:
  *
  *     start 0                   go on in a child, and exit, so that the simulator has nothing to reap
  *     fork SEED PID LENGTH      create the FIFO that the payload names, and fork a node, which opens and unlinks it

@@ -2,8 +2,8 @@
  * Keeps the simulator's thread and the nodes of a run on one core. Only one of them runs at a time, yet the kernel
  * spreads them out, so each turn would wake an idle core whose caches lack the turn's data.
  *
- * The kernel cannot move a pinned thread away from a busy core. So a run is left unpinned at regular intervals, and then
- * stays wherever the kernel has put it. Node cannot set an affinity, so a fork server does.
+ * The kernel cannot move a pinned thread away from a busy core. So the run is unpinned for the first turns of each
+ * interval, and is then pinned to the core that the kernel has chosen. Node cannot set an affinity, so a fork server does.
  */
 import { getThreadId } from "../thread-timer.ts";
 import type { Channel } from "./channel.ts";
@@ -39,25 +39,33 @@ export class SharedCore {
     this.#turnCount += 1;
     const phase = this.#turnCount % TURNS_PER_INTERVAL;
     if (phase === 0) this.unpin();
-    if (phase !== UNPINNED_TURNS || this.#threadId === 0) return;
-    this.#isPinned = true;
-    this.#ask("pin");
+    if (phase === UNPINNED_TURNS) this.#pin();
   }
 
-  /** Unpins the whole run until the next interval. Call it when a node ends: the run may be over, and the thread goes on. */
+  /**
+   * Unpins the whole run until the next interval. Call it whenever a node ends: that may be the end of the run, and
+   * the thread must not stay pinned for its later work.
+   */
   unpin(): void {
     if (!this.#isPinned) return;
     this.#isPinned = false;
     const hasAnswered = this.#ask("unpin");
-    // The first request may only have found out that the server is lost.
+    // The server was lost, so the second request goes to a new one.
     if (!hasAnswered) this.#ask("unpin");
+  }
+
+  #pin(): void {
+    const isLinux = this.#threadId !== 0;
+    if (!isLinux) return;
+    this.#isPinned = true;
+    this.#ask("pin");
   }
 
   #listRunningNodes(): readonly Node[] {
     return this.#nodes.filter(({ isOpen }) => isOpen);
   }
 
-  /** Returns false if the server is lost. That ends all nodes too, and their next turn reports it. */
+  /** Returns false if the server is lost. Its nodes end with it, so the loss is reported when one of them next runs. */
   #ask(request: "pin" | "unpin"): boolean {
     const pids = this.#listRunningNodes().map(({ pid }) => pid);
     try {
