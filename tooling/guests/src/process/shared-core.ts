@@ -3,7 +3,7 @@
  * spreads them out, so each turn would wake an idle core whose caches lack the turn's data.
  *
  * The kernel cannot move a pinned thread away from a busy core. So the run is unpinned for the first turns of each
- * interval, and is then pinned to the core that the kernel has chosen. Node cannot set an affinity, so a fork server does.
+ * interval, and is then pinned to the core that the kernel has chosen. Node.js cannot set an affinity, so a fork server does.
  */
 import { getThreadId } from "../thread-timer.ts";
 import type { Channel } from "./channel.ts";
@@ -43,14 +43,14 @@ export class SharedCore {
   }
 
   /**
-   * Unpins the whole run until the next interval. Call it whenever a node ends: that may be the end of the run, and
-   * the thread must not stay pinned for its later work.
+   * Unpins the whole run, until `noteTurn` pins it again. Call it whenever a node ends: that may be the end of the
+   * run, and the thread must not stay pinned for its later work.
    */
   unpin(): void {
     if (!this.#isPinned) return;
     this.#isPinned = false;
     const hasAnswered = this.#ask("unpin");
-    // The server was lost, so the second request goes to a new one.
+    // If the server was lost, the second request goes to a new one.
     if (!hasAnswered) this.#ask("unpin");
   }
 
