@@ -10,7 +10,10 @@ import { isJavaScriptCore, shiftLibraryLines } from "../worker/stack.ts";
 
 /** The worker makes the blob's URL itself, because it cannot load one of the page's origin. */
 const BLOB_LOADER = `addEventListener("message", ({ data }) => importScripts(URL.createObjectURL(data)), { once: true });`;
-/** WebKit, which is recognised by its engine JavaScriptCore, does not load a blob in such a worker. */
+/**
+ * WebKit, which is recognised by its engine JavaScriptCore, does not load a blob in a worker with an opaque origin.
+ * The indirect `eval` runs the script in the global scope.
+ */
 const TEXT_LOADER = `addEventListener("message", ({ data }) => (0, eval)(data), { once: true });`;
 
 let scriptBlob: Blob | undefined;
@@ -29,6 +32,6 @@ function startLoader(loader: string, script: Blob | string): Worker {
 }
 
 function readScript(): string {
-  // Without a sourceURL, stack traces would contain the blob's URL, which is random.
+  // Without a sourceURL, the stack traces of a blob would contain its URL, which is random.
   return `${readEmbedded("worker")}\n//# sourceURL=glomers.js`;
 }

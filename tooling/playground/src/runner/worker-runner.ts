@@ -2,8 +2,8 @@
  * The page's side of the worker.
  *
  * One request runs at a time, and the queue holds only the newest: dragging a partition makes many requests, and
- * those in between are never run. A worker that is cancelled or does not respond is terminated. A spare worker
- * is started ahead of time, so that the next run need not wait for it.
+ * those in between are never run. A worker is terminated if its run is cancelled or stopped, or if it does not
+ * respond. A spare worker is started ahead of time, so that the next run need not wait for it.
  */
 import { documentParsed, loadEditorBundle } from "../embedded.ts";
 import {

@@ -2,7 +2,7 @@
 import { isInvalidArgumentError } from "@gossip-glomers/protocol";
 import { describeError } from "./explain-error.ts";
 import type { LineNote } from "./messages.ts";
-import { dropUselessStack, findSourceLines } from "./stack.ts";
+import { findSourceLines, replaceUselessStack } from "./stack.ts";
 
 /** Distinguishes a bug in the code from an expected failure, such as a timeout. */
 export function isProgrammingError(error: unknown): boolean {
@@ -29,7 +29,7 @@ export class ErrorTracker {
       const [line] = findSourceLines(error, this.#lastCallLine);
       if (line !== undefined) this.#uncaught = { line, text: describeError(error) };
     }
-    dropUselessStack(error);
+    replaceUselessStack(error);
   }
 
   recordCaught(error: unknown): void {

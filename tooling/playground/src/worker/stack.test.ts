@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { dropUselessStack, findSourceLines, shiftLibraryLines } from "./stack.ts";
+import { findSourceLines, replaceUselessStack, shiftLibraryLines } from "./stack.ts";
 
 function createError(fields: object): Error {
   return Object.assign(new Error("failed"), fields);
@@ -17,6 +17,12 @@ test("in JavaScriptCore, the code's error has its own line, and a library's has 
   const firstLibraryLine = shiftLibraryLines("send()").split("\n").length;
   const fromLibrary = createError({ stack: "send@\ntell@", line: firstLibraryLine });
   expect(findSourceLines(fromLibrary, 4)).toEqual([4]);
-  dropUselessStack(fromLibrary);
+  replaceUselessStack(fromLibrary);
   expect(fromLibrary.stack).toBe("Error: failed");
+});
+
+test("in JavaScriptCore, a frozen error keeps its stack", () => {
+  const frozen = Object.freeze(createError({ stack: "tell@", line: 9 }));
+  replaceUselessStack(frozen);
+  expect(frozen.stack).toBe("tell@");
 });

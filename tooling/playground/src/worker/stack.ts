@@ -12,13 +12,10 @@ export const SOURCE_FILE = "server.ts";
 /** The lookbehind excludes the frames of other files, such as `test-server.ts` and `src/server.ts`. */
 const SOURCE_FRAME = /(?<![\w/-])server\.ts:(\d+)/g;
 
-/** V8's default of ten frames can end within the library, above the learner's line. */
-const STACK_TRACE_LIMIT = 16;
-
 /** More lines than a learner's file has. */
 const LIBRARY_LINE_OFFSET = 100_000;
 
-/** JavaScriptCore adds the line of the innermost frame. */
+/** In JavaScriptCore, an error has the line of its innermost frame as a property. */
 interface PositionedError extends Error {
   readonly line: number;
 }
@@ -32,8 +29,8 @@ export function isJavaScriptCore(): boolean {
 }
 
 /**
- * Puts empty lines before the worker's script. JavaScriptCore evaluates both that script and the learner's code,
- * and names the file of neither. So only the line's number can tell which of them made an error.
+ * Puts empty lines before the worker's script. In JavaScriptCore, both that script and the learner's code go through
+ * `eval`, so neither has a file name. Only the line's number can tell which of them made an error.
  */
 export function shiftLibraryLines(script: string): string {
   return "\n".repeat(LIBRARY_LINE_OFFSET) + script;
@@ -59,11 +56,18 @@ export function findSourceLines(error: unknown, lastCallLine: number | null = nu
   return lastCallLine === null ? [] : [lastCallLine];
 }
 
+/**
+ * V8's default of ten frames can end within the library, above the learner's line. JavaScriptCore's frames would
+ * only clutter the node's log, and two suffice for the `line` property.
+ */
 export function setStackTraceLimit(): void {
-  Error.stackTraceLimit = STACK_TRACE_LIMIT;
+  Error.stackTraceLimit = isJavaScriptCore() ? 2 : 16;
 }
 
-/** The node logs an error's stack. In JavaScriptCore, that has neither the message nor any line. */
-export function dropUselessStack(error: unknown): void {
-  if (isPositioned(error)) error.stack = String(error);
+/**
+ * The node logs an error by its stack. JavaScriptCore's stack has neither the message nor a line, so this replaces
+ * it with the message. An error whose stack is read-only stays as it is.
+ */
+export function replaceUselessStack(error: unknown): void {
+  if (isPositioned(error)) Reflect.set(error, "stack", String(error));
 }
