@@ -6,7 +6,7 @@
  */
 import { simulatedGlobals } from "@gossip-glomers/engine";
 import type { Node } from "@gossip-glomers/protocol";
-import { type CodeObserver, observeErrorLog, observeNode } from "./observe-node.ts";
+import { type CodeObserver, observeErrorLog, observeNode, observeTimers } from "./observe-node.ts";
 import { requirePackage } from "./packages.ts";
 import { SOURCE_FILE } from "./stack.ts";
 
@@ -20,7 +20,8 @@ const HIDDEN_GLOBALS = ["self", "window", "postMessage", "onmessage", "close", "
 export function loadServer(code: string, observer: CodeObserver): (node: Node) => void {
   return (node) => {
     const moduleExports: { server?: unknown } = {};
-    const globals = simulatedGlobals(node.runtime);
+    const simulated = simulatedGlobals(node.runtime);
+    const globals = { ...simulated, ...observeTimers(simulated, observer) };
     observeErrorLog(globals.console, observer);
     evaluate(code, createGlobalObject(globals), {
       ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),

@@ -125,6 +125,16 @@ describe("the marked line", () => {
     expect(markedLine).toContain("sendUntilAcknowledged(neighbours");
   });
 
+  test.each(["setTimeout", "setInterval", "setImmediate"])(
+    "of an error in a callback of %s is the line that threw it",
+    async (setTimer) => {
+      const code = editSolution("2", ["return {", `${setTimer}(() => {\nnode.cache.clear();\n});\nreturn {`]);
+      const response = await runWorkspace({ ...createWorkspace(getStep("2")), code });
+      const line = code.split("\n").indexOf("node.cache.clear();") + 1;
+      expect(response).toMatchObject({ kind: "stopped", headline: expect.stringContaining("clear"), line });
+    },
+  );
+
   test("of too many messages is the line that sends the most", async () => {
     expect(await explainStarter("3d", RETRY_WITH_AWAIT)).toMatchObject({
       note: "this line sent 4,480 messages",

@@ -4,6 +4,7 @@
  * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they return
  * a callback's own promise, since a derived promise would settle a microtask later.
  */
+import type { simulatedGlobals } from "@gossip-glomers/engine";
 import {
   type Contract,
   type Definition,
@@ -45,6 +46,8 @@ export const NULL_OBSERVER: CodeObserver = {
 
 type AnyDefinition = Definition<object, object>;
 type AnyHandler = Handler<AnyDefinition>;
+type Timers = Pick<ReturnType<typeof simulatedGlobals>, "setTimeout" | "setInterval" | "setImmediate">;
+type TimerTask = Parameters<Timers["setTimeout"]>[0];
 
 export function observeNode(node: Node, code: string, observer: CodeObserver): void {
   observeHandlers(node, code, observer);
@@ -60,6 +63,21 @@ export function observeErrorLog(log: { error(...parts: never[]): void }, observe
   log.error = (...parts) => {
     for (const part of parts) observer.onUncaughtError(part);
     error(...parts);
+  };
+}
+
+/** Returns the global timer functions, wrapped to report what a callback throws. The error still ends the run. */
+export function observeTimers(timers: Timers, observer: CodeObserver): Timers {
+  const wrap = (task: TimerTask): TimerTask => {
+    // The call of something that is no function would fail here, and no line of the code would be to blame.
+    if (typeof task !== "function") return task;
+    // The task's promise is left alone, because watching it would make its rejection count as handled.
+    return reportErrors((...args) => void task(...args), observer.onUncaughtError);
+  };
+  return {
+    setTimeout: (task, ...rest) => timers.setTimeout(wrap(task), ...rest),
+    setInterval: (task, ...rest) => timers.setInterval(wrap(task), ...rest),
+    setImmediate: (task, ...rest) => timers.setImmediate(wrap(task), ...rest),
   };
 }
 

@@ -62,6 +62,20 @@ const SLIPS: readonly Slip[] = [
     line: "send(neighbours",
   },
   {
+    slip: "a frozen error",
+    step: "2",
+    edit: ["return {", 'throw Object.freeze(new Error("cold"));\nreturn {'],
+    message: "cold",
+    line: "Object.freeze",
+  },
+  {
+    slip: "an error in a callback of setTimeout",
+    step: "2",
+    edit: ["return {", "const cache = null;\nsetTimeout(() => cache.size, 10);\nreturn {"],
+    message: "null",
+    line: "cache.size",
+  },
+  {
     slip: "an endless loop",
     step: "2",
     edit: ["return {", "while (count > 0) count++;\nreturn {"],
@@ -74,6 +88,13 @@ const SLIPS: readonly Slip[] = [
     edit: ["return {", 'Promise.reject(new Error("lost"));\nreturn {'],
     message: "Unhandled rejected promise: lost",
     line: "Promise.reject",
+  },
+  {
+    slip: "an async timer that throws",
+    step: "2",
+    edit: ["return {", 'setTimeout(async () => { throw new Error("late"); }, 10);\nreturn {'],
+    message: "Unhandled rejected promise: late",
+    line: "setTimeout(async",
   },
   {
     slip: "an rpc whose timeout nothing catches",
