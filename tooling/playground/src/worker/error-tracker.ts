@@ -24,6 +24,11 @@ export class ErrorTracker {
     this.#lastCallLine = line;
   }
 
+  /** A call from an earlier turn must not be blamed for a library's error in this one. */
+  forgetLastCall(): void {
+    this.#lastCallLine = null;
+  }
+
   recordUncaught(error: unknown): void {
     if (this.#uncaught === null) {
       const [line] = findSourceLines(error, this.#lastCallLine);

@@ -30,6 +30,8 @@ export interface CodeObserver {
   onHandler(type: string, line: number): void;
   /** The handler that begins on this line is about to run. */
   onHandlerCall(line: number): void;
+  /** The callback of a global timer is about to run. */
+  onTimerCall(): void;
   /** The code did something that is legal but rarely intended. The line defaults to the one that is running. */
   onLikelySlip(text: string, line?: number): void;
 }
@@ -41,6 +43,7 @@ export const NULL_OBSERVER: CodeObserver = {
   onUncaughtError() {},
   onHandler() {},
   onHandlerCall() {},
+  onTimerCall() {},
   onLikelySlip() {},
 };
 
@@ -71,8 +74,11 @@ export function observeTimers(timers: Timers, observer: CodeObserver): Timers {
   const wrap = (task: TimerTask): TimerTask => {
     // The call of something that is no function would fail here, and no line of the code would be to blame.
     if (typeof task !== "function") return task;
-    // The task's promise is left alone, because watching it would make its rejection count as handled.
-    return reportErrors((...args) => void task(...args), observer.onUncaughtError);
+    return reportErrors((...args) => {
+      observer.onTimerCall();
+      // The task's promise is not returned, because watching it would make its rejection count as handled.
+      task(...args);
+    }, observer.onUncaughtError);
   };
   return {
     setTimeout: (task, ...rest) => timers.setTimeout(wrap(task), ...rest),

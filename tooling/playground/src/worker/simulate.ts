@@ -143,6 +143,7 @@ function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObser
     onUncaughtError: (error) => errors.recordUncaught(error),
     onHandler: (type, line) => lines.recordHandler(type, line),
     onHandlerCall: (line) => errors.recordCall(line),
+    onTimerCall: () => errors.forgetLastCall(),
     onLikelySlip: (text, line) => errors.recordLikelySlip(text, line),
   };
 }

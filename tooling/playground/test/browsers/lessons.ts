@@ -169,6 +169,13 @@ export function describeLessons(name: keyof typeof ENGINES): void {
       expect(Number(length)).toBeLessThan(10_000);
     });
 
+    test("no line is blamed if a timer calls the library directly, and that call throws", async () => {
+      const code = editSolution("2", ["return {", "setTimeout(node.send, 5);\nreturn {"]);
+      const text = await judge("2", code);
+      expect(text).toMatch(/undefined|Expected a message type/);
+      expect(text).not.toContain("on line");
+    });
+
     test.each(SLIPS)("$slip gets its message and line", async ({ step, edit, message, line }) => {
       expect(await judge(step, editSolution(step, edit))).toContain(message);
       await expect.poll(() => readText(".cm-line.has-note")).toContain(line);
