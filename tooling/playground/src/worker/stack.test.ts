@@ -21,8 +21,9 @@ test("in JavaScriptCore, the code's error has its own line, and a library's has 
   expect(fromLibrary.stack).toBe("Error: failed");
 });
 
-test("in JavaScriptCore, a frozen error keeps its stack", () => {
-  const frozen = Object.freeze(createError({ stack: "tell@", line: 9 }));
-  replaceUselessStack(frozen);
-  expect(frozen.stack).toBe("tell@");
+test("in JavaScriptCore, an error keeps a stack that is read-only", () => {
+  // Freezing would not do, because V8's own `stack` has a setter.
+  const error = Object.defineProperty(createError({ line: 9 }), "stack", { value: "tell@", writable: false });
+  replaceUselessStack(error);
+  expect(error.stack).toBe("tell@");
 });
