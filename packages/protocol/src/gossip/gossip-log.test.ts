@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { createLogCluster } from "../../test/log-cluster.ts";
-import { probe, TestRuntime } from "../testing/index.ts";
+import { probe, type SentMessage, TestRuntime } from "../testing/index.ts";
 import { GossipLog } from "./gossip-log.ts";
 
 const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
@@ -122,6 +122,61 @@ test("a gap is repaired within a round trip of the next message, and vectors the
   await advance(110);
   expect(node("n2").values).toEqual([1, 2, 3]);
   expect(node("n0").testNode.sent.findLast(({ dest }) => dest === "n2")?.body).not.toHaveProperty("since");
+});
+
+test("for a while after a loss on one link, the next batch repairs a loss on another", async () => {
+  const { node, advance, isolate, heal, recordGossip } = await createLogCluster(3, OPTIONS);
+  await advance(3_050);
+  isolate("n1");
+  node("n1").log.append(1);
+  await advance(20);
+  heal();
+  node("n1").log.append(2);
+  await advance(200);
+
+  isolate("n2");
+  node("n0").log.append(3);
+  await advance(150);
+  heal();
+  node("n0").log.append(4);
+  expect(await recordGossip(200)).toEqual(["n0>n1", "n0>n2"]);
+  expect(node("n2").values).toEqual([1, 2, 3, 4]);
+
+  await advance(2_000);
+  node("n0").log.append(5);
+  await advance(110);
+  expect(node("n0").testNode.sent.at(-1)?.body).not.toHaveProperty("redundant");
+});
+
+test.each([
+  { fault: "cut off", isDropped: ({ src, dest }: SentMessage) => src === "n2" || dest === "n2" },
+  { fault: "deaf", isDropped: ({ dest }: SentMessage) => dest === "n2" },
+  { fault: "mute", isDropped: ({ src }: SentMessage) => src === "n2" },
+])("while a node is $fault, the entries sent grow in proportion to the time", async ({ isDropped }) => {
+  async function countEntriesSent(seconds: number): Promise<number> {
+    const { node, advance, dropMessages } = await createLogCluster(3, { intervalMs: 100 });
+    const nodes = ["n0", "n1", "n2"].map(node);
+    await advance(1_000);
+    dropMessages(isDropped);
+    for (let value = 0; value < seconds; value += 1) {
+      for (const { log } of nodes) log.append(value);
+      await advance(1_000);
+    }
+    return nodes.flatMap(({ testNode }) => testNode.sent).flatMap(({ body }) => body.entries ?? []).length;
+  }
+  // Four times the time would give sixteen times the entries if each probe had the whole backlog.
+  expect(await countEntriesSent(120)).toBeLessThan(6 * (await countEntriesSent(30)));
+});
+
+test("entries keep crossing a link that works in one direction only", async () => {
+  const { node, advance, dropMessages } = await createLogCluster(2, OPTIONS);
+  await advance(3_000);
+  dropMessages(({ src }) => src === "n1");
+  for (let value = 0; value < 20; value += 1) {
+    node("n0").log.append(value);
+    await advance(2_000);
+    expect(node("n1").values).toContain(value);
+  }
 });
 
 test("a message that lacks an overdue ack makes the hub rewind, without waiting for a resync", async () => {

@@ -16,7 +16,7 @@
  * - `clock.ts`           timestamps that respect causality
  * - `version-vector.ts`  a summary of what a replica holds
  * - `anti-entropy.ts`    computing and merging the difference between two replicas
- * - `link.ts`            sending each entry once, and going back after a loss
+ * - `link.ts`            sending each entry once, and again after a loss
  * - `peer.ts`            acknowledgements, timeouts and round-trip times
  * - `hub-failover.ts`    replacing a hub that is unreachable
  */
@@ -25,7 +25,7 @@ import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
 import { computeDeltaEnd, type Delta, Replica, type StateMachine } from "./anti-entropy.ts";
 import { Clock } from "./clock.ts";
-import { HubFailover } from "./hub-failover.ts";
+import { type BatchDelays, HubFailover } from "./hub-failover.ts";
 import { Link, type Packet } from "./link.ts";
 import { type Header, Peer } from "./peer.ts";
 import { scheduleRounds } from "./rounds.ts";
@@ -41,6 +41,7 @@ export interface GossipLogOptions {
   /**
    * If set, a node sends its new entries to the hub immediately instead of in the next round, and the hub
    * collects entries for this long before it forwards them. This lowers latency and costs more messages.
+   * A node that stands in for an unreachable hub collects for twice as long.
    */
   readonly batchDelayMs?: number | undefined;
   /** Makes each node gossip with all others, not only with the hub. `countAcks` needs this. */
@@ -59,7 +60,23 @@ const DEFAULT_BATCH_DELAY_IN_ROUNDS = 1 / 8;
  */
 const START_DELAY_PER_NODE_MS = 100;
 
+/**
+ * For this long after it has seen a loss, a node sends redundant packets on all links. A value is late if any
+ * node misses it, so a hub cannot wait for each link to lose a packet of its own.
+ */
+const LOSSY_FOR_MS = 2_000;
+
 const MICROSECONDS_PER_MS = 1_000;
+
+/**
+ * If entries do not wait for rounds, a hub sends a message per peer and batch delay. A partition can have several
+ * hubs at a time, so a substitute sends half as often, and delays its side's entries by one more batch delay.
+ */
+function chooseBatchDelays({ intervalMs, batchDelayMs }: GossipLogOptions): BatchDelays {
+  if (batchDelayMs !== undefined) return { firstNodeMs: batchDelayMs, substituteMs: 2 * batchDelayMs };
+  const delayMs = intervalMs * DEFAULT_BATCH_DELAY_IN_ROUNDS;
+  return { firstNodeMs: delayMs, substituteMs: delayMs };
+}
 
 export class GossipLog<T extends Json> {
   protected readonly node: Node;
@@ -68,9 +85,9 @@ export class GossipLog<T extends Json> {
   readonly #gossip = message<Gossip<T>>("gossip");
   readonly #options: GossipLogOptions;
   readonly #failover: HubFailover;
-  readonly #batchDelayMs: number;
   #hasStarted = false;
   #isFlushScheduled = false;
+  #lastLossAt = Number.NEGATIVE_INFINITY;
 
   /**
    * Create the log in `node.onInit`, when the node knows its peers.
@@ -91,8 +108,7 @@ export class GossipLog<T extends Json> {
     this.replica = new Replica(createWriterId(node.id, incarnation), clock, stateMachine);
     this.peers = node.peers.map((id) => new Peer(id, options.intervalMs, now, new Link(incarnation)));
     this.#options = options;
-    this.#batchDelayMs = options.batchDelayMs ?? options.intervalMs * DEFAULT_BATCH_DELAY_IN_ROUNDS;
-    this.#failover = new HubFailover(node, this.#batchDelayMs);
+    this.#failover = new HubFailover(node, chooseBatchDelays(options));
     node.on(this.#gossip, (gossip, { src }) => this.#receive(src, gossip));
     node.after(START_DELAY_PER_NODE_MS * node.nodeIds.length, () => this.start());
   }
@@ -142,7 +158,7 @@ export class GossipLog<T extends Json> {
   protected scheduleFlush(): void {
     if (this.#isFlushScheduled) return;
     this.#isFlushScheduled = true;
-    this.node.after(this.#failover.isHub ? this.#batchDelayMs : 0, () => {
+    this.node.after(this.#failover.isHub ? this.#failover.batchDelayMs : 0, () => {
       this.#isFlushScheduled = false;
       this.#flush();
     });
@@ -183,8 +199,9 @@ export class GossipLog<T extends Json> {
 
   #sendDelta(peer: Peer, { wantsAck }: { readonly wantsAck: boolean }, now: number): void {
     const { version } = this.replica;
-    if (peer.isLossSuspected(version, now)) peer.link.rewind();
-    const packet = peer.link.createPacket(this.replica, peer.presumedVersion);
+    if (peer.isLossSuspected(version, now)) peer.link.suspectLoss("timeout");
+    const isLossy = now - this.#lastLossAt < LOSSY_FOR_MS;
+    const packet = peer.link.createPacket(this.replica, peer.presumedVersion, { isLossy });
     this.node.send(peer.id, this.#gossip, { ...packet, ...peer.takeTimestamps(now), wantsAnswer: wantsAck });
     peer.recordSent(version, wantsAck, now);
   }
@@ -197,7 +214,8 @@ export class GossipLog<T extends Json> {
     this.start();
     const now = this.node.runtime.now();
     const isNewHub = this.#failover.recordReceived(senderId);
-    if (sender.hasMissedLatest(gossip.ack, now)) sender.link.rewind();
+    if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
+    if (sender.link.showsSingleLoss(gossip.seq)) this.#lastLossAt = now;
 
     const isNewest = sender.link.isNewest(gossip.seq);
     const delta = sender.link.receive(gossip);
@@ -219,6 +237,8 @@ export class GossipLog<T extends Json> {
   }
 
   #receiveDelta(sender: Peer, gossip: Gossip<T> & Delta<T>, now: number): void {
+    // A hub holds entries back from a peer that it presumes unreachable.
+    if (this.#failover.isHub && sender.isUnreachable(now)) this.scheduleFlush();
     sender.recordReceived(gossip, now);
     const hasNews = this.merge(gossip);
     if (hasNews && (this.#failover.isHub || this.#isHubInDoubt(now))) this.scheduleFlush();
@@ -254,28 +274,34 @@ export class GossipLog<T extends Json> {
     return this.peers.some((peer) => peer.id === this.#failover.hubId && peer.isIdle(now));
   }
 
-  /** Hands our entries to a new hub without waiting for a round. It may already be cut off, so we watch it. */
+  /** Tells a new hub that we follow it, and hands it our entries. It may already be cut off, so we watch it. */
   #greetHub(hub: Peer, now: number): void {
-    if (this.#isPushDue(hub, this.replica.version, now)) this.#push(hub, now);
-    else void this.#watchHub(hub, now);
+    if (hub.isPushInFlight(this.replica.version, now)) void this.#watchHub(hub, now);
+    else this.#push(hub, now);
   }
 
-  /** Becomes a hub, and pushes to every peer, unless the hub acknowledges a push in time. */
+  /** Becomes a hub unless the hub acknowledges a push in time. */
   async #watchHub(hub: Peer, sentAt: number): Promise<void> {
     const hasTakenOver = await this.#failover.takeOverUnlessAcked(hub, this.replica.version, sentAt, () =>
       this.#repeatPush(hub),
     );
-    if (!hasTakenOver) return;
+    if (hasTakenOver) this.#announceTakeover(hub);
+  }
+
+  /** Sends every peer our entries. All followers tend to take over at once, which costs n² messages. */
+  #announceTakeover(formerHub: Peer): void {
+    const now = this.node.runtime.now();
     for (const peer of this.peers) {
       // A follower rarely hears from the other followers, so their vectors here are stale. Presume that they
       // have what the hub had. Sending the whole log to everyone could keep nodes so busy that they miss
       // their own timeouts and become hubs too.
-      peer.presumeVersion(hub.presumedVersion);
-      // All followers tend to take over at once. If each pushed every batch to every peer until the best of
-      // them is known, a failover would cost n² messages several times over.
+      peer.presumeVersion(formerHub.presumedVersion);
+      // Most new hubs are about to hear of a better one. So they ask for no acknowledgements, and send batches
+      // only to the peers that follow them. The former hub answers if we have suspected it falsely.
       peer.presumeUnreachable();
+      this.#sendDelta(peer, { wantsAck: peer === formerHub }, now);
+      peer.deferProbe(now);
     }
-    this.node.after(0, () => this.#flush());
   }
 
   /** In a partial partition, the only path to some nodes may lead through a peer that follows another hub. */

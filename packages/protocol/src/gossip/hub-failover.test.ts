@@ -10,7 +10,7 @@ const OPTIONS = { intervalMs: 1_000, batchDelayMs: 100 };
 /** Creates node n2 of four, which has just sent its hub n0 the entries up to timestamp 5. */
 async function sendToHub(rttSamplesMs: readonly number[] = [20]) {
   const { node, world } = await probe(() => {}, { id: "n2", nodeIds: ["n0", "n1", "n2", "n3"] });
-  const failover = new HubFailover(node, OPTIONS.batchDelayMs);
+  const failover = new HubFailover(node, { firstNodeMs: 100, substituteMs: 200 });
   const hub = new Peer("n0", OPTIONS.intervalMs, world.now, new Link(0));
   hub.recordReceived({ known: { n0: 0 }, wantsAnswer: false, sentAt: 0 }, world.now);
   for (const sample of rttSamplesMs) hub.rtt.addSample(sample);
@@ -206,6 +206,38 @@ test("a new hub presumes that its peers have what the old one had, and a wrong g
 
   const toN2 = node("n1").testNode.sent.filter(({ dest }) => dest === "n2");
   expect(toN2[0]?.body.entries).toHaveLength(1);
+  expect(node("n2").values).toEqual([1, 2]);
+});
+
+test("when all followers take over at once, only the best of them is answered", async () => {
+  const { node, advance, isolate, recordGossip } = await startBetweenRounds(5);
+  isolate("n0");
+  for (const id of ["n1", "n2", "n3", "n4"]) node(id).log.append(7);
+  await advance(1_000);
+  const routes = await recordGossip(900);
+  expect(routes.filter((route) => /^n[2-4]>n[2-4]$/.test(route))).toHaveLength(3 * 2);
+  expect(node("n4").values).toHaveLength(4);
+});
+
+test("a new hub sends the entries that it has held back as soon as it hears from a peer", async () => {
+  const { node, advance, isolate } = await startBetweenRounds(3);
+  isolate("n0");
+  node("n1").log.append(1);
+  await advance(2_000);
+  node("n1").log.append(2);
+  await advance(500);
+  expect(node("n2").values).toEqual([1, 2]);
+});
+
+test("a substitute hub collects entries for twice the batch delay", async () => {
+  const { node, advance, isolate } = await startBetweenRounds(3);
+  isolate("n0");
+  node("n1").log.append(1);
+  await advance(3_000);
+  node("n1").log.append(2);
+  await advance(205);
+  expect(node("n2").values).toEqual([1]);
+  await advance(5);
   expect(node("n2").values).toEqual([1, 2]);
 });
 

@@ -39,17 +39,23 @@ import { isBehind, type VersionVector } from "./version-vector.ts";
  */
 const HEARTBEAT_AFTER_MS = 10_000;
 
+/** How long a hub collects entries, and so holds back its acknowledgements. */
+export interface BatchDelays {
+  readonly firstNodeMs: number;
+  /** The delay of any other hub. */
+  readonly substituteMs: number;
+}
+
 export class HubFailover {
   readonly #node: Node;
-  readonly #batchDelayMs: number;
+  readonly #batchDelays: BatchDelays;
   #hubId: string;
   /** Counts the changes of `#hubId`. A timeout that began before the latest change is void. */
   #changeCount = 0;
 
-  /** @param batchDelayMs how long a healthy hub holds back its acknowledgements */
-  constructor(node: Node, batchDelayMs: number) {
+  constructor(node: Node, batchDelays: BatchDelays) {
     this.#node = node;
-    this.#batchDelayMs = batchDelayMs;
+    this.#batchDelays = batchDelays;
     this.#hubId = node.nodeIds[0] ?? node.id;
   }
 
@@ -60,6 +66,11 @@ export class HubFailover {
 
   get isHub(): boolean {
     return this.#hubId === this.#node.id;
+  }
+
+  /** The batch delay of this node's hub. */
+  get batchDelayMs(): number {
+    return this.#hasFailedOver ? this.#batchDelays.substituteMs : this.#batchDelays.firstNodeMs;
   }
 
   /** Whether this node outranks a peer, which may therefore follow it even while it follows another node. */
@@ -85,7 +96,7 @@ export class HubFailover {
 
   /**
    * Chooses the peer to gossip with in this round, besides the hub. Peers take turns, because pushing to all
-   * would cost n² messages. A takeover has pushed to all of them, so a short partition costs nothing extra.
+   * would cost n² messages. A takeover is sent to all of them, so a short partition costs nothing extra.
    */
   chooseExtraPeer(peers: readonly Peer[], now: number): Peer | undefined {
     if (!this.#hasFailedOver) return undefined;
@@ -133,7 +144,7 @@ export class HubFailover {
 
   /** Leaves time to repeat a lost push once. */
   #getTimeoutMs(hub: Peer): number {
-    return 2 * hub.rtt.timeoutMs + this.#batchDelayMs;
+    return 2 * hub.rtt.timeoutMs + this.batchDelayMs;
   }
 
   #follow(hubId: string): void {

@@ -20,8 +20,8 @@ class Endpoint {
     this.link = new Link(random);
   }
 
-  send(): Packet<number> {
-    return this.link.createPacket(this.replica, this.#peerVersion);
+  send({ isLossy = false } = {}): Packet<number> {
+    return this.link.createPacket(this.replica, this.#peerVersion, { isLossy });
   }
 
   receive(packet: Packet<number>): Delta<number> | undefined {
@@ -88,6 +88,61 @@ test("a request for a resync does not repeat the entries of the node that asks",
   a.send();
   b.receive(a.send());
   expect(b.send()).not.toHaveProperty("entries");
+});
+
+test("a redundant packet makes up for lost ones, and repeats only what is unacknowledged", () => {
+  const { a, b } = connect();
+  for (const value of [7, 8]) {
+    a.replica.append(value);
+    a.send({ isLossy: true });
+  }
+  b.receive(a.send({ isLossy: true }));
+  expect(b.values).toEqual([7, 8]);
+  expect(b.link.isReplyDue).toBe(false);
+
+  a.receive(b.send());
+  a.replica.append(9);
+  expect(a.send({ isLossy: true }).entries).toHaveLength(1);
+});
+
+test("no redundant packet repeats the backlog of a rewind", () => {
+  const { a, b } = connect();
+  a.replica.append(7);
+  a.link.rewind();
+  b.receive(a.send());
+  expect(a.send({ isLossy: true })).not.toHaveProperty("entries");
+});
+
+test("only a gap of one packet shows a single loss", () => {
+  const { a, b } = connect();
+  const showsLoss = [a.send(), a.send(), a.send()].map(({ seq }) => b.link.showsSingleLoss(seq));
+  expect(showsLoss).toEqual([false, true, false]);
+});
+
+test("rewinds on suspicion back off, and begin again after an acknowledgement", () => {
+  const { a, b } = connect();
+  function probe(value: number): number | undefined {
+    a.replica.append(value);
+    a.link.suspectLoss("timeout");
+    return a.send().entries?.length;
+  }
+  expect([1, 2, 3, 4, 5, 6, 7, 8, 9].map(probe)).toEqual([1, 2, 1, 4, 1, 1, 1, 8, 1]);
+  exchange(a, b, 2);
+  expect([10, 11].map(probe)).toEqual([1, 2]);
+});
+
+test("a probe without the backlog can be read, and its receiver asks for the backlog", () => {
+  const { a, b } = connect();
+  a.replica.append(7);
+  for (let count = 0; count < 2; count += 1) {
+    a.link.suspectLoss("timeout");
+    a.send();
+  }
+  a.link.suspectLoss("timeout");
+  expect(b.receive(a.send())).toMatchObject({ known: a.replica.version, entries: [] });
+  a.receive(b.send());
+  b.receive(a.send());
+  expect(b.values).toEqual([7]);
 });
 
 test("a backlog takes one round trip for each truncated delta", () => {
@@ -211,7 +266,18 @@ test("the former names isRepairDue and reset still work", () => {
 test("despite loss, duplication, reordering and restarts, a packet is read exactly or not at all", () => {
   const step = fc.record({
     side: fc.constantFrom(0, 1),
-    action: fc.constantFrom("append", "skip", "send", "send", "send", "delay", "deliver", "restart"),
+    action: fc.constantFrom(
+      "append",
+      "skip",
+      "suspect",
+      "send",
+      "send",
+      "send",
+      "delay",
+      "deliver",
+      "restart",
+    ),
+    isLossy: fc.boolean(),
     choice: fc.nat(),
   });
   const property = fc.property(fc.array(step, { maxLength: 80, size: "max" }), (steps) => {
@@ -219,9 +285,9 @@ test("despite loss, duplication, reordering and restarts, a packet is read exact
     const ends: [Endpoint, Endpoint] = [new Endpoint(0, random()), new Endpoint(1, random())];
     const deliveries: (() => void)[] = [];
 
-    function send(side: 0 | 1): () => void {
+    function send(side: 0 | 1, isLossy: boolean): () => void {
       const computeDelta = vi.spyOn(ends[side].replica, "computeDelta");
-      const packet = ends[side].send();
+      const packet = ends[side].send({ isLossy });
       const computed: unknown = computeDelta.mock.results.at(-1)?.value;
       function deliver(): void {
         const delta = ends[side === 0 ? 1 : 0].receive(packet);
@@ -231,11 +297,12 @@ test("despite loss, duplication, reordering and restarts, a packet is read exact
       return deliver;
     }
 
-    for (const [value, { side, action, choice }] of steps.entries()) {
+    for (const [value, { side, action, choice, isLossy }] of steps.entries()) {
       if (action === "append") ends[side].replica.append(value);
       if (action === "skip") ends[side].replica.skipUnusedTimestamps();
-      if (action === "send") send(side)();
-      if (action === "delay") send(side);
+      if (action === "suspect") ends[side].link.suspectLoss("timeout");
+      if (action === "send") send(side, isLossy)();
+      if (action === "delay") send(side, isLossy);
       if (action === "deliver") deliveries[choice % deliveries.length]?.();
       if (action === "restart") ends[side] = new Endpoint(side, random());
     }

@@ -16,10 +16,20 @@
  * what is missing. As in TCP, each incarnation starts at a random sequence number, so that its packets are not
  * mistaken for those of another.
  *
+ * A resync costs a round trip. On a network that is known to lose packets, the sender avoids it with *redundant*
+ * packets. Such a packet starts at the receiver's vector in the packet that it acknowledges. It thus repeats
+ * all unacknowledged entries, and can be read without the sender's earlier packets:
+ *
+ *     n0 sends   { seq: 7, ack: 3, redundant: true, entries: [a, b] }      lost
+ *     n0 sends   { seq: 8, ack: 3, redundant: true, entries: [a, b, c] }   n1 reads it
+ *
+ * A sender also rewinds if it only suspects a loss, as after a timeout. These rewinds back off exponentially, like
+ * TCP's retransmissions, so the bytes sent into a partition grow with its length, and not with the square of it.
+ *
  * Invariant: `receive` returns exactly the delta that the sender computed, or nothing. To the rest of the log,
  * every message thus has both version vectors, and a packet that cannot be read is a lost one.
  *
- * Invariant: an entry is sent again only after a rewind, so never while a usable copy is on its way.
+ * Invariant: an entry is sent again only after a rewind, or in a redundant packet.
  */
 import type { Json } from "../message.ts";
 import { computeDeltaEnd, type Delta, type Replica } from "./anti-entropy.ts";
@@ -38,9 +48,14 @@ export interface Packet<T> extends EncodedDelta<T> {
   readonly ack?: number;
   /** Present only in a full packet. */
   readonly since?: VersionVector;
+  /** Present only in a redundant packet. */
+  readonly redundant?: true;
   /** The `seq` of the latest packet that reached the sender, if it could not read or merge that packet. */
   readonly resync?: number;
 }
+
+/** Neither sign proves that a packet is lost, nor that the next one will arrive. */
+export type SignOfLoss = "timeout" | "old ack";
 
 export class Link {
   // Our direction
@@ -52,6 +67,12 @@ export class Link {
   /** The latest packet that followed a rewind. It makes up for all earlier ones. */
   #rewindSeq: number;
   #wasLastSentTruncated = false;
+  /** The latest of our packets that the peer has read. */
+  #ackedSeq: number | undefined;
+  /** How often each sign of a loss has appeared since `#ackedSeq` changed. */
+  readonly #suspicionCounts = new Map<SignOfLoss, number>();
+  /** Whether a sign has appeared since our latest packet. */
+  #isLossSuspected = false;
 
   // Their direction
   /** The highest `seq` that has arrived from the peer's current incarnation, readable or not. */
@@ -89,6 +110,24 @@ export class Link {
     return !isOutdated(seq, this.#newestSeq);
   }
 
+  /** Whether a packet that arrives now follows a gap of one. A longer gap is more likely to be a partition. */
+  showsSingleLoss(seq: number): boolean {
+    return seq - 2 === this.#newestSeq;
+  }
+
+  /**
+   * Rewinds the first, second, fourth, eighth… time that a sign appears, until the peer acknowledges a packet.
+   * At other times, the next packet is full, but has only new entries. If the peer lacks older ones, it resyncs.
+   *
+   * Each sign has its own count, so the first message after a partition is answered with the whole backlog.
+   */
+  suspectLoss(sign: SignOfLoss): void {
+    const count = (this.#suspicionCounts.get(sign) ?? 0) + 1;
+    this.#suspicionCounts.set(sign, count);
+    this.#isLossSuspected = true;
+    if (Number.isInteger(Math.log2(count))) this.rewind();
+  }
+
   /** Gives up on the packets sent so far. The next one repeats all that the peer has not acknowledged. */
   rewind(): void {
     this.#sentEnd = undefined;
@@ -104,11 +143,21 @@ export class Link {
     this.rewind();
   }
 
-  /** Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. */
-  createPacket<T extends Json>(replica: Replica<T>, presumedVersion: VersionVector): Packet<T> {
+  /**
+   * Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. If the
+   * network is lossy, a packet that need not be full is redundant.
+   */
+  createPacket<T extends Json>(
+    replica: Replica<T>,
+    presumedVersion: VersionVector,
+    { isLossy = false }: { readonly isLossy?: boolean } = {},
+  ): Packet<T> {
     const { version } = replica;
-    const sentEnd = this.#sentEnd ?? {};
     const isFull = !this.#isInStep(version);
+    // A rewound packet may hold a long backlog, which is too dear to repeat.
+    const isRewindAcked = this.#ackedSeq !== undefined && this.#ackedSeq >= this.#rewindSeq;
+    const isRedundant = isLossy && !isFull && isRewindAcked;
+    const sentEnd = isRedundant ? {} : (this.#sentEnd ?? {});
     const since = isFull
       ? joinVersions(sentEnd, meetVersions(presumedVersion, version))
       : joinVersions(sentEnd, this.#receivedVersion);
@@ -117,6 +166,7 @@ export class Link {
       seq: this.#nextSeq,
       ...(this.#receivedSeq !== undefined && { ack: this.#receivedSeq }),
       ...(isFull && { since }),
+      ...(isRedundant && { redundant: true }),
       ...(this.#unusableSeq !== undefined && { resync: this.#unusableSeq }),
       ...encodeDelta(delta),
     };
@@ -142,14 +192,14 @@ export class Link {
 
   /** Whether the latest packet in each direction was usable and whole, so the next one may be incremental. */
   #isInStep(version: VersionVector): boolean {
-    if (this.#sentEnd === undefined || this.#wasLastSentTruncated) return false;
+    if (this.#sentEnd === undefined || this.#wasLastSentTruncated || this.#isLossSuspected) return false;
     return this.#unusableSeq === undefined && !isBehind(version, this.#receivedVersion);
   }
 
-  #inferSince({ seq, ack }: Packet<unknown>): VersionVector | undefined {
-    if (seq - 1 !== this.#receivedSeq) return undefined;
+  #inferSince({ seq, ack, redundant }: Packet<unknown>): VersionVector | undefined {
     const ackedVersion = ack === undefined ? {} : this.#sentVersions.get(ack);
-    if (ackedVersion === undefined) return undefined;
+    if (redundant) return ackedVersion;
+    if (ackedVersion === undefined || seq - 1 !== this.#receivedSeq) return undefined;
     return joinVersions(this.#receivedVersion, ackedVersion);
   }
 
@@ -165,6 +215,7 @@ export class Link {
     this.#sentVersions.delete(seq - WINDOW_IN_PACKETS);
     this.#wasLastSentTruncated = upTo !== undefined;
     this.#sentEnd = this.#wasLastSentTruncated ? computeDeltaEnd(delta) : delta.known;
+    this.#isLossSuspected = false;
     this.#isReplyDue = false;
   }
 
@@ -181,6 +232,8 @@ export class Link {
     this.#receivedSeq = seq;
     this.#receivedVersion = version;
     this.#unusableSeq = undefined;
+    if (ack !== this.#ackedSeq) this.#suspicionCounts.clear();
+    this.#ackedSeq = ack;
     if (ack !== undefined && this.#sentVersions.has(ack)) this.#forgetSentBefore(ack);
   }
 

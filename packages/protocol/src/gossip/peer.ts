@@ -26,10 +26,7 @@ import { isBehind, type VersionVector } from "./version-vector.ts";
  */
 const TIMEOUTS: RttEstimatorOptions = { initialMs: 1_250, minMs: 500, maxMs: 5_000 };
 
-/**
- * The minimum time between pushes that only find out whether a peer is there. Most of them are lost, and each
- * one is larger than the last, because it contains everything that the peer is missing.
- */
+/** The minimum time between pushes to a silent peer. Most of them are lost. */
 export const PROBE_INTERVAL_MS = 1_000;
 
 /** The fields of a gossip message that measure round trips. Their names are the wire format. */
@@ -154,6 +151,11 @@ export class Peer {
     this.#unackedSince = Number.NEGATIVE_INFINITY;
   }
 
+  /** Counts the time until the next probe from `now`. */
+  deferProbe(now: number): void {
+    this.#lastPushAt = now;
+  }
+
   /** Whether a push of `version` would only repeat the previous one, which has not timed out yet. */
   isPushInFlight(version: VersionVector, now: number): boolean {
     const hasNews = isBehind(this.#pushedVersion, version);
@@ -162,7 +164,7 @@ export class Peer {
 
   /** Whether our earlier messages seem lost: the peer is silent, or a push of `version` has timed out. */
   isLossSuspected(version: VersionVector, now: number): boolean {
-    if (this.#isUnreachable(now)) return true;
+    if (this.isUnreachable(now)) return true;
     // News does not wait for acknowledgements, which may take a round.
     if (isBehind(this.#pushedVersion, version)) return false;
     const hasTimedOut = now - this.#lastPushAt >= this.rtt.timeoutMs;
@@ -182,10 +184,11 @@ export class Peer {
 
   /** Whether to hold back a push, because the peer is presumed unreachable and was probed recently. */
   isBackingOff(now: number): boolean {
-    return this.#isUnreachable(now) && now - this.#lastPushAt < this.#probeIntervalMs;
+    return this.isUnreachable(now) && now - this.#lastPushAt < this.#probeIntervalMs;
   }
 
-  #isUnreachable(now: number): boolean {
+  /** Whether a push has gone unanswered for too long, or since `presumeUnreachable`. */
+  isUnreachable(now: number): boolean {
     if (this.#unackedSince === undefined) return false;
     // A reachable peer acknowledges in its next round at the latest.
     return now - this.#unackedSince > this.#roundIntervalMs + this.#probeIntervalMs;

@@ -30,28 +30,30 @@ export async function drawFailover(): Promise<string> {
   const origin = run.operations.find(({ f }) => f === "broadcast")?.startedAt ?? 0;
   const messages = listServerMessages(run).filter(({ sentAt }) => sentAt >= origin);
 
-  /** Lists the messages of the moment in which `src` first pushes to `dest`. */
-  function listFirstPushes(src: string, dest: string): SimulatedMessage[] {
-    const pushes = messages.filter((message) => message.src === src && readPath(message.body, "wantsAnswer"));
-    const first = pushes.find((message) => message.dest === dest);
-    if (first === undefined) throw new Error(`${src} has not pushed to ${dest}`);
-    return pushes.filter(({ sentAt }) => sentAt === first.sentAt);
+  /** Lists the messages of the first moment in which `src` sends to `count` nodes. */
+  function listFirstSent(src: string, count: number): SimulatedMessage[] {
+    const sent = messages.filter((message) => message.src === src);
+    for (const first of sent) {
+      const simultaneous = sent.filter(({ sentAt }) => sentAt === first.sentAt);
+      if (simultaneous.length === count) return simultaneous;
+    }
+    throw new Error(`${src} has never sent to ${count} nodes at once`);
   }
 
   const snapshots: Snapshot[] = [
     {
       caption: ["n3 sends 7 to its hub,", "which is cut off."],
-      messages: listFirstPushes("n3", "n0"),
+      messages: listFirstSent("n3", 1),
       hubs: [],
     },
     {
       caption: ["Rule 1: n3 becomes a hub,", "and sends 7 to everyone."],
-      messages: listFirstPushes("n3", "n2"),
+      messages: listFirstSent("n3", 3),
       hubs: ["n3"],
     },
     {
       caption: ["n1 and n2 give up on n0 too.", "Rule 2: all follow n1."],
-      messages: [...listFirstPushes("n1", "n3"), ...listFirstPushes("n2", "n3")],
+      messages: [...listFirstSent("n1", 3), ...listFirstSent("n2", 3)],
       hubs: ["n1", "n2", "n3"],
     },
     {
