@@ -13,6 +13,7 @@ export { describeExitCause } from "./crashes/crash.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
+export { involvesFault } from "./finding/blame.ts";
 export { type Finding, type PlainContent, plainFinding } from "./finding/finding.ts";
 export type { FindingKind } from "./finding/kinds.ts";
 export type { FaultRow, Linearization, OperationRow, Symptom } from "./finding/model-evidence.ts";

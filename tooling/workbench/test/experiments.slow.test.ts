@@ -1,5 +1,8 @@
 /** After a failure in virtual time, further runs tell whether it needed its faults. */
+import { join } from "node:path";
 import { phrase } from "@gossip-glomers/diagnostics";
+import { readTrace } from "@gossip-glomers/history/store";
+import { describeShrunkRun } from "@gossip-glomers/report/terminal";
 import { expect, test } from "vitest";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
 import { ANY_PHRASE, toPattern } from "./wording.ts";
@@ -35,9 +38,18 @@ test("does not call a partition unofficial, nor repeat that it is the cause", as
   expect(out).not.toMatch(toPattern(phrase("faults-unofficial", { faults: ["partition"] })));
 });
 
-test("says so if the run fails without its faults, too", async () => {
-  const script = ["1s n0 generate", "2-3s kill n0", "4s n0 generate"];
-  const { out } = await testScript("unique-ids", "same-id.mjs", ...script);
-  expect(out).toMatch(toPattern(phrase("step-killed", { node: "n0" })));
+test.each([
+  ["unique-ids", "same-id.mjs", ["1s n0 generate", "2-3s kill n0", "4s n0 generate"]],
+  [
+    "broadcast",
+    "one-slot-outbox.mjs",
+    ["1s n0 broadcast 1", "1-1.5s cut n0", "2s n0 broadcast 2", "2.05s n0 broadcast 3"],
+  ],
+])("tells the run without faults if that fails, too: %s", async (workload, module, script) => {
+  const { path, out } = await testScript(workload, module, ...script);
   expect(out).toMatch(toPattern(phrase("fails-without-faults")));
+  const { header, events } = readTrace(join(path, "store/latest/shrunk"));
+  expect(out).toContain(describeShrunkRun({ header }));
+  expect(events.filter((event) => event.kind === "op" && event.op.process === "nemesis")).toEqual([]);
+  expect(out).not.toMatch(/[┄╳✕]/);
 });

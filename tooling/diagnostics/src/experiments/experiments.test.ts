@@ -24,10 +24,8 @@ test("no finding blames a fault if the run fails without it", () => {
     withoutPreemption: null,
   } as const;
   const stories = applyExperiments(runOfEvents(run.events), findings, experiments).map(({ story }) => story);
-  expect(stories.map(({ phrases }) => phrases.because[0]?.id)).toEqual([
-    "fails-without-faults",
-    "fails-without-faults",
-  ]);
+  const because = [{ id: "fails-without-faults" }];
+  expect(stories.map(({ phrases }) => phrases)).toMatchObject([{ because }, { because }]);
   expect(stories.flatMap(({ steps }) => steps).some(({ isGuilty }) => isGuilty)).toBe(false);
 });
 

@@ -92,7 +92,10 @@ function wouldMislead(finding: Finding, needed: readonly FaultName[]): boolean {
 
 /** Says that the faults are not to blame, the more prominently the more a reader would suspect them. */
 function clearFaults(run: Run, finding: Finding, result: Phrase): Finding {
-  if (blamesFault(run, finding.story)) return leadCauseWith(withdrawDiagnosis(finding), result);
+  // An uncaught error is the node's mistake, whichever fault has provoked it.
+  const isNodesMistake = finding.story.failedAt !== undefined;
+  if (blamesFault(run, finding.story) && !isNodesMistake)
+    return leadCauseWith(withdrawDiagnosis(finding), result);
   const isBadOutput = getTraits(finding).question === "bad-output";
   return isBadOutput ? addDetails(finding, [result]) : addQuotes(finding, [result]);
 }
@@ -120,7 +123,8 @@ function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {
 
 function leadCauseWith(finding: Finding, lead: Phrase): Finding {
   const { story, phrases } = finding;
-  const because = fitWordLimit(lead, ...story.phrases.because);
+  // What a fault did to a message is not the cause if the failure needs no fault. The summary still has it.
+  const because = lead.id === "fails-without-faults" ? [lead] : fitWordLimit(lead, ...story.phrases.because);
   const summary = phrases.summary.toSpliced(1, 0, lead);
   return {
     ...finding,

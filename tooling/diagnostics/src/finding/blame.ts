@@ -13,6 +13,11 @@ export function blamesFault(run: Run, { steps }: Story): boolean {
   return followsLoss || steps.some((step) => step.isGuilty === true && showsFault(run, step));
 }
 
+/** Whether a story shows any act of the network or the nemesis, be it only as context. */
+export function involvesFault(run: Run, { steps }: Story): boolean {
+  return steps.some((step) => showsFault(run, step));
+}
+
 function showsFault(run: Run, { message, operation }: StoryStep): boolean {
   if (message !== undefined) return findFate(run, { id: message }).kind === "dropped";
   return (

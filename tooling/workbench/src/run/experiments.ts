@@ -55,6 +55,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   return {
     ...run,
     outcome: { ...outcome, judged: { ...judged, findings } },
+    failsWithoutFaults: experiments.reproduced?.some((kind) => kind === findings[0]?.kind) === true,
     files: [...run.files, toExperimentsFile(experiments)],
   };
 }

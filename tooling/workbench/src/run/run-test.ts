@@ -63,6 +63,8 @@ export interface CompletedRun extends Test {
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
   readonly omitsSourceLines?: boolean;
+  /** Set if the run had faults, and a repeat without them had its first kind of error, too. */
+  readonly failsWithoutFaults?: boolean;
 }
 
 export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files" | "ioReach">;
@@ -142,7 +144,12 @@ function hasSource(subject: TestSubject): boolean {
 
 function dropSourceLine(event: TraceEvent): TraceEvent {
   if (event.kind === "send") return createSendEvent(event.at, event, undefined);
-  if (event.kind !== "fault" || event.fault.fault !== "unknown-address") return event;
+  if (event.kind !== "fault") return event;
+  if (event.fault.fault === "exited") {
+    const { timer: _timer, ...fault } = event.fault;
+    return { ...event, fault };
+  }
+  if (event.fault.fault !== "unknown-address") return event;
   const { source: _source, ...fault } = event.fault;
   return { ...event, fault };
 }

@@ -21,7 +21,7 @@ export function leadsWith(outcome: RunOutcome, diagnosis: Finding): boolean {
   return finding !== null && hasSameDiagnosis(diagnosis, finding);
 }
 
-function findLeadingError(outcome: RunOutcome): Finding | null {
+export function findLeadingError(outcome: RunOutcome): Finding | null {
   const first = outcome.kind === "judged" ? outcome.judged.findings[0] : undefined;
   return first?.severity === "error" ? first : null;
 }

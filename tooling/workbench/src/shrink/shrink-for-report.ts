@@ -1,22 +1,25 @@
 /**
- * Shrinks a failure without a proven cause for a few seconds, so that its report can show a whole run.
+ * Shrinks a failure without a proven cause for a few seconds, so that its report can show a whole run. A failure that
+ * needs no fault is told from a run without any, because a reader would blame the faults that the story shows.
  *
  * The budget is an amount of work, so a seed gives the same report on all but a very slow machine.
  */
 
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
-import { expandToWholeRun, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
+import { expandToWholeRun, involvesFault, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { withExperiments } from "../run/experiments.ts";
+import { listFaultNames, withoutFaults } from "../run/fault-options.ts";
 import { storeRun } from "../run/run-and-store.ts";
-import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
+import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
 import { saveCode } from "../run/save-code.ts";
+import { vary } from "../run/test.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { SHRUNK_FOLDER } from "../store/write-page.ts";
 import { getScript } from "./changes.ts";
 import { getRun } from "./extract-script.ts";
-import { showsSameFailure } from "./same-failure.ts";
+import { findLeadingError, showsSameFailure } from "./same-failure.ts";
 import { shrink } from "./shrink.ts";
 import { hasShrunk, measureRun } from "./size.ts";
 import { Trials } from "./trials.ts";
@@ -54,8 +57,19 @@ export async function shrinkForReport(
 }
 
 async function shrinkAndExplain(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
-  const small = await findSmallRun(found, signal);
+  const faultless = await repeatWithoutFaults(found, signal);
+  const start = faultless ?? found;
+  const small = (lacksCause(start) ? await findSmallRun(start, signal) : null) ?? faultless;
   return small && withExperiments(await withSourceLines(small, { signal }), signal);
+}
+
+/** The experiment has borrowed the latencies of the original. This run has its own, so that a command can repeat it. */
+async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
+  if (found.failsWithoutFaults !== true) return null;
+  const options = withoutFaults(found.options, listFaultNames(found.options));
+  const run = await runForVerdict(vary(found, { options }), { signal, mutesOutput: true });
+  const kind = findLeadingError(run.outcome)?.kind;
+  return kind !== undefined && kind === findLeadingError(found.outcome)?.kind ? run : null;
 }
 
 async function findSmallRun(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
@@ -75,6 +89,14 @@ async function findSmallRun(found: CompletedRun, signal: AbortSignal): Promise<C
 }
 
 function needsSmallRun(found: CompletedRun): boolean {
+  const first = findLeadingError(found.outcome);
+  // Nobody takes a fault for the cause of an error at a line of code.
+  const showsFault =
+    first !== null && first.story.failedAt === undefined && involvesFault(getRun(found.outcome), first.story);
+  return (showsFault && found.failsWithoutFaults === true) || lacksCause(found);
+}
+
+function lacksCause(found: CompletedRun): boolean {
   const { outcome } = found;
   if (outcome.kind === "crashed" || outcome.judged.valid !== false) return false;
   const [first] = outcome.judged.findings;
