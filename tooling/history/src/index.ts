@@ -153,6 +153,7 @@ export type {
   PreemptionEvent,
   SendEvent,
   SourceLocation,
+  TimerOrigin,
   TraceEvent,
   TraceHeader,
   TraceSink,

@@ -71,13 +71,12 @@ test.each([
   expect(out.match(/\bn\d .*\bread +\(/g)).toHaveLength(1);
 });
 
-test("a crash shows the message whose handler threw, or else all that arrived together", async () => {
+test("a crash shows the message whose handler threw, and none of several that arrived together", async () => {
   const crash = (mode: string) => report(mode, "-w broadcast --node-count 2", ["1s n0 broadcast 7"]);
   const { out } = await crash("throws-in-handler");
   expect(out).toMatch(/\bn0 .*\bn1 "share": value 7/);
   expect(out).not.toContain('n1 "count"');
-  const both = toPattern(phrase("several-arrived-before-exit", { count: 2 }), '"share"', '"count"');
-  expect((await crash("throws-in-helper")).out).toMatch(both);
+  expect((await crash("throws-in-helper")).out).not.toMatch(/\bn1 "(share|count)"/);
 });
 
 test("the write that moves a counter back is blamed, and no other key is drawn", async () => {
@@ -100,7 +99,6 @@ test.each([
   const { path, out } = await report(mode, `-w ${workload} --node-count 2 --seq-kv oldest`, [write]);
   const staleRead = { service: "seq-kv", node: "n1", isMissing: true, by: "n0", lost: { json: "11" } };
   expectShown(out, await readFindings(path), "stale-service-read", staleRead);
-  expect(out).not.toMatch(toPattern(phrase("advice-missing-key-is-empty")));
 });
 
 test("a value that only the partition lost is not said to be lost without faults", async () => {

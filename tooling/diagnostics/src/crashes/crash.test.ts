@@ -58,15 +58,16 @@ test.each([
   },
 );
 
-test("a node that kept working after an open request is shown with the last message that it received", () => {
+test("a message is not shown only because it was the last to arrive", () => {
   const { story, messages } = explainExit({}, (script) => {
     script.message(10, "n2", "n0", { type: "append" });
     script.message(20, "c1", "n0", { type: "read", msg_id: 1 });
     script.message(30, "n0", "n1", { type: "append" });
     script.message(40, "n1", "n0", { type: "appended" });
   });
-  expect(story.because).toMatch(/^It had received an appended from n1\.$/);
-  expect(messages).toEqual([3]);
+  expect(story.because).toBe("");
+  expect(story.steps.map(({ role }) => role)).toEqual(["killed"]);
+  expect(messages).toEqual([]);
 });
 
 test.each<[exit: Exit, headline: string]>([

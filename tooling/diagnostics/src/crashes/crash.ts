@@ -6,12 +6,15 @@
  *     The innermost frame in its own code is main.go:38.       where it was raised
  *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
  *
+ * If the error is that of a call, the call replaces the message in hand (failed-call.ts).
+ *
  * Most libraries exit on a message that has no handler. That gets a headline of its own.
  */
 
 import {
   bodyField,
   isClient,
+  isUnread,
   Journal,
   type Nanoseconds,
   type NodeFault,
@@ -26,13 +29,14 @@ import { REACTION_NS } from "../evidence/handler-exchanges.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
-import { identifyError, withoutNumbers } from "../logs/logged-errors.ts";
+import { identifyError, isProgrammingError, withoutNumbers } from "../logs/logged-errors.ts";
 import { findLoggedError, GO_LOG_TIMESTAMP, type LoggedError } from "../logs/stack-trace.ts";
 import { readStderr } from "../logs/stderr.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords, quoteExcerpt, removeColours, truncateLine } from "../wording/excerpts.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import { findRefusedCall, findTimedOutCall } from "./failed-call.ts";
 import { type FatalMessage, findFatalMessage, type LastWords } from "./fatal-message.ts";
 
 type Exit = Extract<NodeFault, { fault: "exited" }>;
@@ -58,6 +62,7 @@ const NO_HANDLER = /\bno handler\b|\b(unknown|unexpected|unhandled) (message|req
 interface ExitEvidence {
   readonly exit: Exit;
   readonly error: LoggedError | null;
+  readonly errorAt: Nanoseconds;
   readonly fatal: FatalMessage | null;
   /** The fatal message, if the node said that it has no handler for it. */
   readonly unhandled: FatalMessage | null;
@@ -66,9 +71,10 @@ interface ExitEvidence {
 function readExit(run: Run, node: string, fault: Exit, at: Nanoseconds): ExitEvidence {
   const exit: Exit = { ...fault, stderr: fault.stderr.map(removeColours) };
   const error = findLoggedError(readCrashOutput(run, node, exit, at));
-  const fatal = findFatalMessage(run, node, collectLastWords(run, node, exit, at, error));
+  const lastWords = { ...collectLastWords(run, node, exit, at, error), isInTimer: exit.timer !== undefined };
+  const fatal = findFatalMessage(run, node, lastWords);
   const unhandled = NO_HANDLER.test(fatal?.quotedIn ?? "") ? fatal : null;
-  return { exit, error, fatal, unhandled };
+  return { exit, error, errorAt: lastWords.at, fatal, unhandled };
 }
 
 /** Names the handler that a node lacks, or its error and the place in its own code. Empty if neither is known. */
@@ -84,38 +90,66 @@ export function describeExitCause(run: Run, node: string): readonly Phrase[] {
 }
 
 export function explainExit(run: Run, node: string, fault: Exit, at: Nanoseconds): CaseDraft {
-  const { exit, error, fatal, unhandled } = readExit(run, node, fault, at);
-  const lacksType = unhandled !== null && isFromPeerWithoutType(unhandled.message);
-  const circumstance = lacksType
-    ? phrase("sent-without-type", { node: unhandled.message.src })
-    : describeFatalMessage(node, fatal);
+  const evidence = readExit(run, node, fault, at);
+  const { exit, error, fatal, unhandled } = evidence;
+  const call = findFailedCall(run, node, evidence, at);
   const frame = error?.frame ?? null;
   const { facts, lines } = describeFrame(node, error);
-  const suspects = fatal === null ? [] : [...fatal.alternatives, fatal.message];
-  const answered = suspects.slice(-1).flatMap((message) => findOwnRequest(run, message) ?? []);
+  const messages = call === undefined ? listFatalExchange(run, fatal) : [call, ...listReply(run, call, at)];
+  const circumstances = call === undefined ? describeInput(run, node, evidence) : [describeCall(call, frame)];
+  // The latest visit of the frame's line may be that of a later handler than the one that made the call.
+  const visit = frame !== null && call === undefined && { file: frame.file, line: frame.line, node, by: at };
   const exitStep: Step = {
     role: "killed",
     phrase: phrase("step-exits", { node }),
     at,
     node,
-    ...(frame !== null && { visit: { file: frame.file, line: frame.line, node, by: at } }),
-    isGuilty: true,
+    ...(visit && { visit }),
+    ...(call === undefined ? { isGuilty: true } : { isWrong: true }),
   };
   return {
     headline:
       unhandled === null ? describeExit(node, exit, error) : describeMissingHandler(node, unhandled.message),
-    facts: [...facts, circumstance],
-    lines,
+    facts: [...facts, ...circumstances],
+    lines: lines.length === 0 && call?.source ? [call.source] : lines,
     advice: adviseOnGoPanic(error) ?? adviseOnChunks(run, node, exit, at) ?? [],
-    steps: listWitnessSteps(run, { events: [exitStep], messages: [...answered, ...suspects] }),
+    steps: listWitnessSteps(run, { events: [exitStep], messages, rootCause: call }),
     details: [
       ...quoteOutput("stdout", exit.stdout.slice(-MAX_STDOUT_LINES)),
       ...quoteOutput("stderr", exit.stderr),
     ],
     quotes: quoteEvidence(exit, error, unhandled),
-    messages: suspects.map(({ id }) => id),
+    messages: [call ?? fatal?.message].flatMap((message) => message?.id ?? []),
     signature: error === null ? identifyExit(exit, unhandled) : identifyError(error),
   };
+}
+
+function findFailedCall(
+  run: Run,
+  node: string,
+  { exit, error, errorAt }: ExitEvidence,
+  exitAt: Nanoseconds,
+): SendEvent | undefined {
+  if (error === null || isProgrammingError(error)) return undefined;
+  if (exit.timer !== undefined) return findTimedOutCall(run, node, exit.timer, exitAt);
+  return findRefusedCall(run, node, error, errorAt);
+}
+
+function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
+  // The sentence before has named the frame.
+  const source = call.source?.line === frame?.line ? undefined : call.source;
+  return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });
+}
+
+function listReply(run: Run, call: SendEvent, until: Nanoseconds): readonly SendEvent[] {
+  const reply = Journal.of(run).replyTo(call);
+  return reply === undefined || reply.at > until ? [] : [reply];
+}
+
+function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendEvent[] {
+  if (fatal === null) return [];
+  const request = findOwnRequest(run, fatal.message);
+  return request === undefined ? [fatal.message] : [request, fatal.message];
 }
 
 /** Finds the message of its receiver that a message answers. Without a `msg_id`, that is the sender's last input. */
@@ -145,7 +179,7 @@ function collectLastWords(
   exit: Exit,
   exitAt: Nanoseconds,
   error: LoggedError | null,
-): LastWords {
+): Omit<LastWords, "isInTimer"> {
   if (error === null) {
     // Some programs print their error to stdout. The last line of stderr is then an ordinary log line.
     const printed = exit.stdout.slice(-1).filter((line) => NO_HANDLER.test(line) && !line.startsWith("{"));
@@ -220,13 +254,18 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
 }
 
 /** Says how the fatal message relates to the exit, without claiming that it caused it. */
-function describeFatalMessage(node: string, fatal: FatalMessage | null): Phrase {
-  if (fatal === null) return phrase("exited-before-any-message", { node });
-  const { message, alternatives, awaitsReply } = fatal;
-  if (alternatives.length > 0)
-    return phrase("several-arrived-before-exit", { count: alternatives.length + 1 });
+function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidence): readonly Phrase[] {
+  if (fatal === null) {
+    const hadInput = Journal.of(run)
+      .deliveriesTo(node)
+      .some(({ message }) => !isUnread(run, message));
+    return hadInput ? [] : [phrase("exited-before-any-message", { node })];
+  }
+  const { message, awaitsReply } = fatal;
+  if (unhandled !== null && isFromPeerWithoutType(message))
+    return [phrase("sent-without-type", { node: message.src })];
   const params = { type: typeOf(message), sender: message.src };
-  return phrase(awaitsReply ? "request-open-at-exit" : "received-before-exit", params);
+  return [phrase(awaitsReply ? "request-open-at-exit" : "received-before-exit", params)];
 }
 
 const GO_CONCURRENT_MAP = /^fatal error: concurrent map/;

@@ -1,4 +1,5 @@
 import { checkSetFull } from "@gossip-glomers/checkers";
+import type { TimerOrigin } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 
@@ -6,10 +7,12 @@ import { RunBuilder } from "../../test/run-builder.ts";
 function exit(
   run: RunBuilder,
   stderr: readonly string[],
-  { stdout = [] }: { stdout?: readonly string[] } = {},
+  { stdout = [], timer }: { stdout?: readonly string[]; timer?: TimerOrigin } = {},
 ): void {
   run.log("n0", ...stderr);
-  run.wait(1).fault("n0", { fault: "exited", code: 1, signal: null, stdout, stderr });
+  run
+    .wait(1)
+    .fault("n0", { fault: "exited", code: 1, signal: null, stdout, stderr, ...(timer && { timer }) });
 }
 
 function explain(run: RunBuilder) {
@@ -96,7 +99,7 @@ test("an exit leads the silence of another node", () => {
   expect(run.diagnose(checkSetFull).map(({ kind }) => kind)).toEqual(["exited", "unresponsive"]);
 });
 
-test("if the error names no message, the last one that arrived is shown, with its request", () => {
+test("a reply that arrived in the instant of the error is shown, with its request", () => {
   const run = new RunBuilder();
   run.send("n0", "lin-kv", { type: "read", key: "a", msg_id: 1 });
   run.send("lin-kv", "n0", { type: "error", code: 20, in_reply_to: 1 });
@@ -105,6 +108,26 @@ test("if the error names no message, the last one that arrived is shown, with it
   const latest = run.send("lin-kv", "n0", { type: "read_ok", value: [1], in_reply_to: 2 });
   exit(run, panic("panic: not a number"));
   expect(explain(run).messages).toEqual([latest - 1, latest]);
+});
+
+test("the error of a timer is not put down to a message of the same instant", () => {
+  const run = new RunBuilder();
+  run.send("n1", "n0", { type: "share" });
+  exit(run, ["Error: boom", "    at node.js:3:1"], { timer: { age: 1e6, lines: [] } });
+  expect(explain(run).messages).toEqual([]);
+});
+
+test.each([
+  ["RpcError: key does not exist", true],
+  ["TypeError: key does not exist is not a function", false],
+  ["Error: no quorum", false],
+])("an error reply is said to be uncaught only if the node's error repeats it: %s", (error, isUncaught) => {
+  const run = new RunBuilder();
+  run.send("n0", "lin-kv", { type: "cas", key: "a", from: 0, to: 1, msg_id: 1 });
+  run.send("lin-kv", "n0", { type: "error", code: 20, text: "key does not exist", in_reply_to: 1 });
+  exit(run, [error, "    at rpc (maelstrom.ts:61:37)"]);
+  const sentence = "The error comes from a cas that it sent to lin-kv, and nothing caught it.";
+  expect(explain(run).text?.endsWith(sentence)).toBe(isUncaught);
 });
 
 test("a peer's message is not said to await an answer, although it has a msg_id", () => {

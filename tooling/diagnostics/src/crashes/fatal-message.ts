@@ -1,13 +1,13 @@
 /**
- * Finds the message that a node was handling when it crashed.
+ * Finds the message that a node was handling when it crashed, if the trace shows it.
  *
- * A node may have received many messages that it had not finished with. Its own last words are the best
- * evidence, so these are tried in order:
+ * 1. Its last words quote the message:    No handler for {"id":14,"src":"n0",…}
+ * 2. They quote its type:                 No handler for request type 'broadcast_ok'
+ * 3. They name its handler:               main.(*server).handlePoll(…)
+ * 4. It is the only input since the node's last output, and either a client still waits for its reply, or the error
+ *    came in the very instant of its arrival.
  *
- * 1. They quote the message:    No handler for {"id":14,"src":"n0",…}
- * 2. They quote its type:       No handler for request type 'broadcast_ok'
- * 3. They name its handler:     main.(*server).handlePoll(…)
- * 4. Otherwise it may be any of the last messages that arrived together.
+ * To have arrived last is not enough, because a timer or an earlier handler can raise an error, too.
  */
 
 import {
@@ -23,8 +23,6 @@ import {
 
 export interface FatalMessage {
   readonly message: SendEvent;
-  /** Earlier messages that may as well be the fatal one. The node may then never have read `message`. */
-  readonly alternatives: readonly SendEvent[];
   /** Whether it is a client's request that the node had not replied to. A peer's `msg_id` need not ask for a reply. */
   readonly awaitsReply: boolean;
   /** The line of the node's output that quotes the message or its type, if there is one. */
@@ -38,6 +36,8 @@ export interface LastWords {
   readonly frame: string;
   /** When the error was logged. A message that arrived later cannot have caused it. */
   readonly at: Nanoseconds;
+  /** Whether the host has seen that the node was running a timer's callback. */
+  readonly isInTimer: boolean;
 }
 
 /** The start of a message as the node received it, in JSON or as a Python dictionary. */
@@ -46,7 +46,6 @@ const QUOTED_ENVELOPE = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/;
 /** In real time, messages go on arriving while a runtime prepares its stack trace. */
 const UNWINDING_NS: Nanoseconds = 5e7;
 
-/** Returns null if the node had received no message. */
 export function findFatalMessage(run: Run, node: string, lastWords: LastWords): FatalMessage | null {
   const journal = Journal.of(run);
   const received = journal
@@ -55,7 +54,6 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
     .map(({ message }) => message);
   const blame = (message: SendEvent, quotedIn: string | null): FatalMessage => ({
     message,
-    alternatives: [],
     awaitsReply: isClient(message.src) && isUnanswered(run, message),
     quotedIn,
   });
@@ -72,14 +70,17 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   if (quotedMessage !== undefined) return blame(quotedMessage, error);
 
   const frameWords = splitIdentifiers(lastWords.frame);
-  const batch = listLastBatch(journal, unhandled);
-  const named = received.filter((message) => isNamedIn(frameWords, message));
-  const namedInBatch = batch.filter((message) => isNamedIn(frameWords, message));
-  const open = named.findLast((message) => isUnanswered(run, message));
-  if (open !== undefined) return blame(open, null);
-  const suspects = namedInBatch.length > 0 ? namedInBatch : batch;
-  const message = suspects.at(-1) ?? received.at(-1);
-  return message === undefined ? null : { ...blame(message, null), alternatives: suspects.slice(0, -1) };
+  const batch = lastWords.isInTimer ? [] : listLastBatch(journal, unhandled);
+  const isNamed = (message: SendEvent) => isNamedIn(frameWords, message);
+  const isTrigger = (message: SendEvent) =>
+    blame(message, null).awaitsReply || run.deliveries.get(message.id) === lastWords.at;
+  const suspectLists = [
+    batch.filter(isNamed),
+    received.filter((message) => isNamed(message) && isUnanswered(run, message)),
+    batch.some(isTrigger) ? batch : [],
+  ];
+  const [message] = suspectLists.find(({ length }) => length === 1) ?? [];
+  return message === undefined ? null : blame(message, null);
 }
 
 /** Returns the last messages, between whose arrivals the node gave no sign of life. */

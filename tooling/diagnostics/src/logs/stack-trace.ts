@@ -56,12 +56,13 @@ function parseLastTrace(lines: readonly string[]): ParsedError | undefined {
 function toLoggedError({ index, message, frames }: ParsedError, lines: readonly string[]): LoggedError {
   const isInProject = frames.some(({ owner }) => owner !== "library");
   const frame = frames.find(isAuthors);
-  if (frame === undefined) {
-    const excerpt = lines.slice(Math.max(0, index - CONTEXT_LINES), index + CONTEXT_LINES + 1);
-    return { message, frame: null, isInProject, excerpt };
-  }
-  const shown = new Set([index, ...frame.indexes]);
-  const excerpt = lines.filter((_, lineIndex) => shown.has(lineIndex));
+  const quoted = frame ?? frames[0];
+  const isShown = (other: number) =>
+    quoted === undefined
+      ? Math.abs(other - index) <= CONTEXT_LINES
+      : other === index || quoted.indexes.includes(other);
+  const excerpt = lines.filter((_, other) => isShown(other));
+  if (frame === undefined) return { message, frame: null, isInProject, excerpt };
   const { file, line, source } = frame;
   return { message, frame: { file, line }, isInProject, excerpt, source };
 }

@@ -32,7 +32,7 @@ test.each<[Phrase, string]>([
     phrase("maelstrom-crashed-on-init", { node: "n0" }),
     "Maelstrom crashed before it reached a verdict, because n0 did not reply to init within 10 s.",
   ],
-  [phrase("several-arrived-before-exit", { count: 2 }), "It may have been handling any of 2 messages."],
+
   [
     phrase("final-request-unanswered", { node: "n0", type: "echo" }),
     "n0 did not serve an echo request at the end, without any fault.",

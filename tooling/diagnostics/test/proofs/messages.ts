@@ -23,14 +23,6 @@ export const MESSAGE_PROOFS: Proofs = {
   "received-before-exit": ({ type, sender }, raw, shown) =>
     shown.some((message) => hasType(message, type) && message.src === sender && wasSurelyRead(raw, message)),
 
-  "several-arrived-before-exit": ({ count }, raw, shown) =>
-    count > 1 &&
-    shown.some(
-      ({ dest }) =>
-        findExit(raw, dest) < NEVER &&
-        raw.to(dest).filter((message) => hasReachedProcess(raw, message)).length >= count,
-    ),
-
   "number-delivered": ({ node, from, type, value }, raw) =>
     raw
       .to(node)

@@ -11,6 +11,7 @@ import {
   printExactJson,
   type SavedFile,
   type SourceLocation,
+  type TimerOrigin,
 } from "@gossip-glomers/history";
 import {
   type Clock,
@@ -322,7 +323,7 @@ class GuestNode implements HostedNode, GuestSystem {
     if (flood !== null) this.#abortForFlood("stderr", this.#stderr.output, flood);
   }
 
-  exit(status: number | string): void {
+  exit(status: number | string, timer?: TimerOrigin): void {
     if (this.#state !== "running") return;
     this.#stdout.end();
     this.#stderr.output.end();
@@ -330,7 +331,7 @@ class GuestNode implements HostedNode, GuestSystem {
     const tails = { stdout: this.#stdout.tail, stderr: this.#stderr.output.tail };
     const cause =
       typeof status === "number" ? { code: status, signal: null } : { code: null, signal: status };
-    this.#context.faults.report({ fault: "exited", ...cause, ...tails });
+    this.#context.faults.report({ fault: "exited", ...cause, ...tails, ...(timer && { timer }) });
   }
 
   reportFault(fault: NodeFault): void {

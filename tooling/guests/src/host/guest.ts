@@ -4,7 +4,13 @@
  * A guest runs only while the host calls it, through `Guest` or a timer's callback, and returns once it has to
  * wait. It gets time, randomness and I/O from its `GuestSystem` alone, so a run is a function of the seed.
  */
-import type { Nanoseconds, NodeFault, Preemption, SourceLocation } from "@gossip-glomers/history";
+import type {
+  Nanoseconds,
+  NodeFault,
+  Preemption,
+  SourceLocation,
+  TimerOrigin,
+} from "@gossip-glomers/history";
 import type { Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
 import type { ProcessFiles } from "./process-files.ts";
 
@@ -51,8 +57,9 @@ export interface GuestSystem {
   /**
    * Ends the process, which is a node fault. This returns, but the host ignores the guest from then on.
    * @param status - the exit code, or the name of the signal that has killed it
+   * @param timer - the timer whose callback is running, if that is known
    */
-  exit(status: number | string): void;
+  exit(status: number | string, timer?: TimerOrigin): void;
   reportFault(fault: NodeFault): void;
   /** Notes that the program listens on a socket, at which nothing will arrive. */
   reportListening(): void;

@@ -132,6 +132,8 @@ export type NodeFault =
       readonly signal: string | null;
       readonly stdout: readonly string[];
       readonly stderr: readonly string[];
+      /** Set if the process ended in the callback of a timer. Only a host that knows the `source` of messages can tell. */
+      readonly timer?: TimerOrigin;
     }
   | { readonly fault: "trailing-text"; readonly line: string; readonly text: string }
   | {
@@ -163,6 +165,14 @@ export type NodeFault =
     }
   | ConcurrencyFault
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
+
+/** The call that has set a timer. */
+export type TimerOrigin = {
+  /** The time since that call. */
+  readonly age: Nanoseconds;
+  /** The author's lines that were on the stack, innermost first. */
+  readonly lines: readonly Pick<SourceLocation, "file" | "line">[];
+};
 
 export interface NodeFaultEvent {
   readonly kind: "fault";

@@ -130,8 +130,10 @@ export const TRIAGE_WORDING = {
     `It had not answered ${nameMessage(p.type)} from ${p.sender} yet.`,
   "received-before-exit": (p: { type: string; sender: string }): string =>
     `It had received ${nameMessage(p.type)} from ${p.sender}.`,
-  "several-arrived-before-exit": (p: { count: number }): string =>
-    `It may have been handling any of ${p.count} messages.`,
+  "call-error-uncaught": (p: { type: string; callee: string; source: SourceLocation | null }): string => {
+    const sender = p.source === null ? "it" : `${shortenPath(p.source.file)}:${p.source.line}`;
+    return `The error comes from ${nameMessage(p.type)} that ${sender} sent to ${p.callee}, and nothing caught it.`;
+  },
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
   "reply-has-wrong-type": ({ node, type, found }: WrongValue): string =>
     `${node}'s answer to ${withArticle(type)} has the type ${formatBodyValue(found)}, not "${type}_ok".`,

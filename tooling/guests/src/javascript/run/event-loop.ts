@@ -7,10 +7,11 @@
  */
 import { EventEmitter } from "node:events";
 import { inspect } from "node:util";
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, TimerOrigin } from "@gossip-glomers/history";
 import { milliseconds, type Random, type Scheduled } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import type { ProcessSystem } from "./process-system.ts";
+import type { SourceLocator } from "./source-locator.ts";
 import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 
 /**
@@ -51,6 +52,9 @@ export class EventLoop {
   readonly #system: ProcessSystem;
   readonly #isReadingInput: () => boolean;
   readonly #diskRandom: Random;
+  readonly #locator: SourceLocator | null;
+  /** Set during the turn of one of the program's timers. */
+  #describeTimer: (() => TimerOrigin) | undefined;
   /** The number of pending callbacks that keep the process alive. */
   #referenceCount = 0;
   /** The length of the chain of immediates that led to the running callback. */
@@ -58,7 +62,9 @@ export class EventLoop {
   #isIdleCheckScheduled = false;
   #hasExited = false;
 
-  constructor(system: ProcessSystem, isReadingInput: () => boolean) {
+  /** @param locator - null if the run needs no source lines */
+  constructor(system: ProcessSystem, isReadingInput: () => boolean, locator: SourceLocator | null) {
+    this.#locator = locator;
     this.#system = system;
     this.#isReadingInput = isReadingInput;
     this.#diskRandom = system.random.split("disk");
@@ -70,6 +76,7 @@ export class EventLoop {
     activeLoop = this;
     this.onTurn?.();
     this.#immediateDepth = immediateDepth;
+    this.#describeTimer = undefined;
     this.guard(task);
     this.checkIdleSoon();
   }
@@ -86,6 +93,21 @@ export class EventLoop {
 
   setTimer(delay: Nanoseconds, task: () => void): Scheduled {
     return this.#system.setTimer(delay, () => this.enter(task));
+  }
+
+  /**
+   * Returns a function that schedules a timer which the program is creating now. The timer remembers this call: when
+   * an RPC that nobody awaits times out, the error's stack has none of the author's lines.
+   */
+  prepareTimer(delay: Nanoseconds): (fire: () => void) => Scheduled {
+    const listLines = this.#locator?.captureOwnLines();
+    if (listLines === undefined) return (fire) => this.setTimer(delay, fire);
+    const createdAt = this.#system.now();
+    return (fire) =>
+      this.setTimer(delay, () => {
+        this.#describeTimer = () => ({ age: this.#system.now() - createdAt, lines: listLines() });
+        fire();
+      });
   }
 
   setImmediate(task: () => void): Scheduled {
@@ -129,6 +151,7 @@ export class EventLoop {
     this.#system.setTimer(0, () => {
       this.#isIdleCheckScheduled = false;
       activeLoop = this;
+      this.#describeTimer = undefined;
       if (this.#isIdle()) this.#terminate(this.events.exitCode ?? 0);
     });
   }
@@ -188,6 +211,6 @@ export class EventLoop {
     } catch {
       // The process ends anyway.
     }
-    this.#system.exit(code);
+    this.#system.exit(code, this.#describeTimer?.());
   }
 }

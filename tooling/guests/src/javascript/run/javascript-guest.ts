@@ -92,8 +92,9 @@ class JavaScriptGuest implements Guest {
     omitsSourceLines: boolean,
   ) {
     const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
-    const streams = new StandardStreams(system, omitsSourceLines ? null : locator);
-    const loop = new EventLoop(system, () => streams.isReading);
+    const lineLocator = omitsSourceLines ? null : locator;
+    const streams = new StandardStreams(system, lineLocator);
+    const loop = new EventLoop(system, () => streams.isReading, lineLocator);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
     const unsupported = new Unsupported(system, () => locator.describeCaller());
     const { packageFolders } = program;

@@ -1,6 +1,6 @@
 /** The thread of a process that may block on stdin. Its system calls go to `threaded-guest.ts`. */
 import { setImmediate } from "node:timers/promises";
-import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
+import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/history";
 import { Random, type Scheduled, type WallTime } from "@gossip-glomers/simulator/host";
 import { RunAborted } from "../../host/guest.ts";
 import { DiskError, MemoryDisk } from "../../host/memory-disk.ts";
@@ -97,8 +97,8 @@ class RemoteSystem implements ProcessSystem {
     this.#call({ kind: "writeStderr", text });
   }
 
-  exit(code: number): void {
-    this.#call({ kind: "exit", code });
+  exit(code: number, timer?: TimerOrigin): void {
+    this.#call({ kind: "exit", code, timer });
   }
 
   reportUnsupported(action: string, advice: string): void {

@@ -151,6 +151,15 @@ export class SourceLocator {
     return this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
   }
 
+  /** Takes the stack, and returns a function that lists the author's lines on it. Few stacks are ever asked for those. */
+  captureOwnLines(): () => readonly SourceLocation[] {
+    const sites = captureCallSites();
+    return () =>
+      this.#selectFrames(sites)
+        .filter(({ isDependency, site }) => !isDependency && !isAwaiting(site))
+        .map(toLocation);
+  }
+
   /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */
   #spells({ module, site, isDependency }: Frame, type: string | null): boolean {
     if (isDependency || type === null || type === "error") return false;

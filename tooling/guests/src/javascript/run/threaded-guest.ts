@@ -6,7 +6,7 @@
  * program waits again. `process-thread.ts` is the other side.
  */
 import { Worker } from "node:worker_threads";
-import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
+import type { Nanoseconds, SourceLocation, TimerOrigin } from "@gossip-glomers/history";
 import type { Scheduled } from "@gossip-glomers/simulator/host";
 import type { Chunk, Guest, GuestSystem } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
@@ -38,7 +38,7 @@ export type SystemCall =
   | { readonly kind: "writeStderr" | "abortRun"; readonly text: string }
   | { readonly kind: "abortUnsupported"; readonly problem: string; readonly advice: string }
   | { readonly kind: "reportUnsupported"; readonly action: string; readonly advice: string }
-  | { readonly kind: "exit"; readonly code: number }
+  | { readonly kind: "exit"; readonly code: number; readonly timer: TimerOrigin | undefined }
   | { readonly kind: "files"; readonly method: string; readonly args: readonly unknown[] };
 
 export class ThreadedGuest implements Guest {
@@ -120,7 +120,7 @@ export class ThreadedGuest implements Guest {
       case "reportUnsupported":
         return system.reportUnsupported(call.action, call.advice);
       case "exit":
-        return system.exit(call.code);
+        return system.exit(call.code, call.timer);
       case "files":
         return Reflect.apply(Reflect.get(system.files, call.method), system.files, call.args);
       default:

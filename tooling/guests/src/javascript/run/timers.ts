@@ -130,7 +130,7 @@ export function createTimers(loop: EventLoop): { readonly timers: Timers; readon
   const after = (delayMs: unknown) => {
     const requested = Number(delayMs);
     const delay = milliseconds(requested >= 1 && requested <= MAX_DELAY_MS ? Math.trunc(requested) : 1);
-    return (fire: () => void) => loop.setTimer(delay, fire);
+    return loop.prepareTimer(delay);
   };
   const clear = (timer: unknown): void => {
     if (timer instanceof Timer) timer.close();
