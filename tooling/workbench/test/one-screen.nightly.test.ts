@@ -17,7 +17,7 @@ it("a shrunk run with endless gossip is folded to fit, and keeps the two message
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
   expect(out).toMatch(/^The same failure in a simpler run/m);
-  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom misses this bug.)"]);
+  expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom accepts this run.)"]);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);
   expect(out).toMatch(/^▶ .*\(message \d+, newest-snapshot\.mjs:\d+\)$/m);

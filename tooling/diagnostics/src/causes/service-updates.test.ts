@@ -2,7 +2,8 @@ import { type ExactJson, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
-import { explainOverwrite } from "./service-updates.ts";
+import { render } from "../wording/render.ts";
+import { explainForwardedRefusal, explainOverwrite } from "./service-updates.ts";
 
 test.each<{ stored: ExactJson; next: ExactJson }>([
   { stored: 3, next: 1 },
@@ -20,3 +21,26 @@ test.each<{ stored: ExactJson; next: ExactJson }>([
   expect(cause?.facts).toMatchObject([{ id: "overwrote-value" }]);
   expect(cause?.advice).toBeUndefined();
 });
+
+test.each([
+  ["read", `n0's read did not find the key "sum" in seq-kv.`],
+  ["cas", `n0's cas, without create_if_not_exists, did not find the key "sum" in seq-kv.`],
+])(
+  "a missing key that is passed on to a client is put down to the last call, without advice: %s",
+  (type, text) => {
+    const builder = new RunBuilder();
+    const error = { type: "error", code: 20, text: "key does not exist" };
+    const add = builder.call("n0", { type: "add", delta: 1 });
+    for (const [index, each] of ["read", type].entries()) {
+      builder.send("n0", "seq-kv", { type: each, key: "sum", msg_id: index });
+      builder.send("seq-kv", "n0", { ...error, in_reply_to: index });
+    }
+    const replyId = builder.sendReply(add, error);
+    const run = runOfEvents(builder.events);
+    const request = run.messages.get(add.request);
+    const reply = run.messages.get(replyId);
+    const cause = request && reply && explainForwardedRefusal(run, request, reply);
+    expect(render(cause?.facts ?? [])).toBe(text);
+    expect(cause?.advice).toBeUndefined();
+  },
+);

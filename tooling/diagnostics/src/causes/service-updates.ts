@@ -202,13 +202,15 @@ export function explainForwardedRefusal(
     .filter((call) => call.node === errorReply.src && (hasFailedPrecondition(call) || hasMissedKey(call)))
     .findLast((call) => isDuringRequest(call) && repeatsError(errorReply, call.reply));
   if (refusal === undefined) return undefined;
-  if (hasMissedKey(refusal))
-    return explainStaleServiceRead(refusal) ?? { facts: [], advice: phrase("advice-missing-key-is-empty") };
-  return { ...describeRefusedCas(refusal), advice: phrase("advice-retry-instead-of-failing") };
+  if (hasFailedPrecondition(refusal)) return describeRefusedCas(refusal);
+  const { node, service, type, key } = refusal;
+  const fact = phrase("key-not-found", { node, service, type, key: { json: key } });
+  const staleRead = type === "read" ? explainStaleServiceRead(refusal) : undefined;
+  return staleRead ?? { facts: [fact], cited: [refusal.request, refusal.reply] };
 }
 
-function hasMissedKey({ type, reply }: ServiceCall): boolean {
-  return type === "read" && bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
+function hasMissedKey({ reply }: ServiceCall): boolean {
+  return bodyField(reply, "code") === KEY_DOES_NOT_EXIST;
 }
 
 /** Whether a call is a cas that found another value than it expected. */

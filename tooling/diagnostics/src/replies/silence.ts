@@ -127,9 +127,8 @@ function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Ca
 }
 
 /**
- * Explains a node that answers nothing from a request on, although it does nothing for that request. An earlier handler
- * may have left it so, as with a lock or a call that never returned. The last one that can have run precedes the first
- * request without a reply.
+ * Explains a node that answers nothing from a request on, although it does nothing for that request, by a call that
+ * never returned. The handler that made the call precedes the first request without a reply.
  */
 export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const journal = Journal.of(run);
@@ -140,13 +139,14 @@ export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   if (last === undefined || index > inputs.indexOf(request)) return undefined;
   const calls = traceCalls(run, last, request.at);
   const open = calls.findLast((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call)));
-  const wait = open && describeUnansweredCall(open, findOutcome(run, open));
+  if (open === undefined) return undefined;
+  const wait = describeUnansweredCall(open, findOutcome(run, open));
   return {
     facts: [
       phrase("answered-nothing-after", { node: last.dest, from: last.src, type: typeOf(last) }),
-      ...(wait?.facts ?? []),
+      ...wait.facts,
     ],
-    cited: [inputs[index] ?? request, ...(wait?.cited ?? []), last],
+    cited: [inputs[index] ?? request, ...wait.cited, last],
     endsInSilence: true,
   };
 }

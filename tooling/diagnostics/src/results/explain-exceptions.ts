@@ -88,7 +88,7 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
       facts: refusal.facts,
       steps: listWitnessSteps(run, { operations, cause: refusal }),
     }),
-    advice: refusal?.advice ?? common.advice,
+    advice: (refusal ?? common).advice,
     headline: phrase("replied-with-unexpected-error", { node, type: op.f, error }),
     quotes: error.isAbridged ? [quoteException(op)] : [],
   };

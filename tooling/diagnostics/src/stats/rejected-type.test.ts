@@ -34,8 +34,7 @@ function explain({ events }: RunBuilder): readonly string[] {
 
 test("warns of a listing that always fails on a missing key", () => {
   expect(explain(createRun({ type: "list_committed_offsets", code: 20, errors: 4 }))).toEqual([
-    'warning rejected-type: All 4 list_committed_offsets requests got error 20. The last was "no". ' +
-      "Leave a key that has no data out of the reply.",
+    'warning rejected-type: All 4 list_committed_offsets requests got error 20. The last was "no".',
   ]);
 });
 

@@ -80,7 +80,6 @@ function explainType(run: Run, type: string, exchanges: readonly Exchange[]): re
     buildCase({
       headline: phrase("type-rejected", { type, code, count: rejected.length, total: exchanges.length }),
       facts: [phrase("last-rejection", { text: quoteError(last.reply) })],
-      advice: isMissingKey ? phrase("advice-omit-missing-key") : undefined,
       steps: listWitnessSteps(run, { messages: [last.request], symptom: last.reply }),
       at: first.request.at,
       node: null,

@@ -101,8 +101,7 @@ function explainSilence(run: Run, silence: Silence, end: Nanoseconds): FindingCa
   if (evidence === null && cause.cited === undefined) {
     const stop = pattern === null ? explainStop(run, request) : undefined;
     const activity = phrase("sent-after-request", { node, type: typeOf(request), count });
-    // A call that never returned says more, and a story has room for two sentences.
-    cause = { ...stop, facts: [...(stop?.facts ?? []), activity].slice(0, 2) };
+    cause = stop ?? { facts: [activity] };
   }
   // A node that sends nothing, but logs after its client has given up, is not merely slow.
   const onlyLogs =

@@ -33,8 +33,7 @@ describe("a node that falls silent", () => {
         kind: "unresponsive",
         severity: "warning",
         summary:
-          `n1 stopped answering: 2 requests had no answer. n1 answered no request that arrived after c1's "echo". ` +
-          "n1 sent nothing at all after the unanswered echo.",
+          "n1 stopped answering: 2 requests had no answer. n1 sent nothing at all after the unanswered echo.",
         traits: { mayBeDueToLoad: false },
         at: 3_001_000_000,
         node: "n1",

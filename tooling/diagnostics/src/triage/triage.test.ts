@@ -248,7 +248,7 @@ describe("a missing reply", () => {
     expect(listKinds(run.diagnose(checkUniqueIds, { latenessMs: 3_000 }))).toEqual(["error unheard-answer"]);
   });
 
-  test("from a node that hangs names the last message before that", () => {
+  test("from a node that hangs blames no message for having come last", () => {
     const run = new RunBuilder();
     broadcast(run, "n0", 1);
     run.send("n0", "n1", { type: "share", message: 1 });
@@ -257,8 +257,7 @@ describe("a missing reply", () => {
     run.log("n0", "got read");
     run.timeOut(read);
     expect(summarize(run.diagnose(checkSetFull))).toEqual([
-      "error unresponsive: n0 never answered a read request by c2. n0 answered no request that arrived after " +
-        `n1's "share". n0 sent nothing at all after the unanswered read.`,
+      "error unresponsive: n0 never answered a read request by c2. n0 sent nothing at all after the unanswered read.",
     ]);
   });
 

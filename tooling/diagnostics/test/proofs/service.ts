@@ -65,12 +65,6 @@ export const SERVICE_PROOFS: Proofs = {
           });
       }),
 
-  // This advice has "never written" as its premise.
-  "advice-missing-key-is-empty": (_, raw, shown) => {
-    const refusal = shown.findLast(({ src, body }) => src.endsWith("-kv") && body.code === 20);
-    return refusal !== undefined && !isStaleReply(raw, refusal);
-  },
-
   "read-without-service-call": ({ node, service, at }, raw) =>
     raw.to(node).some((read) => {
       const reply = /^(read|txn|poll)$/.test(read.body.type) ? raw.replyTo(read) : undefined;

@@ -120,6 +120,8 @@ export const CAUSE_WORDING = {
     endSentence(
       `${p.service} refused ${p.node}'s cas from ${formatBodyValue(p.from, p.value)} to ${formatBodyValue(p.value, p.from)}`,
     ),
+  "key-not-found": (p: { node: string; service: string; type: string; key: BodyValue }): string =>
+    `${p.node}'s ${p.type}${p.type === "cas" ? ", without create_if_not_exists," : ""} did not find the key ${formatBodyValue(p.key)} in ${p.service}.`,
 
   // Restarts and isolation
   "killed-in-between": (p: { node: string; at: Nanoseconds; others: readonly string[] }): string =>
@@ -163,8 +165,6 @@ export const CAUSE_WORDING = {
   "advice-read-first-and-cas": "A write replaces whatever is stored.",
   "advice-relayed-value-is-old": "A value in a message may be out of date. A cas would have noticed.",
   "advice-cas-would-notice": "A cas would have noticed.",
-  "advice-missing-key-is-empty": "A key that was never written gives error 20: treat it as 0, or as empty.",
-  "advice-retry-instead-of-failing": "That is normal under contention, and no reason to pass an error on.",
 
   // Messages between nodes
   "answered-after-old-message": ({ node, from, type, wait, age, f }: OldMessage): string => {

@@ -38,7 +38,7 @@ export const RESULT_WORDING = {
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
     `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
   "maelstrom-verdict": ({ valid }: { readonly valid: boolean }): string =>
-    valid ? "(Maelstrom misses this bug.)" : "(Maelstrom rejects this run.)",
+    valid ? "(Maelstrom accepts this run.)" : "(Maelstrom rejects this run.)",
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
     `Maelstrom ${formatMaelstromVerdict(valid)} this history, as "glomers check --maelstrom-compat" shows.`,
 } as const;

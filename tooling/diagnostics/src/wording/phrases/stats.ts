@@ -5,5 +5,4 @@ export const STATS_WORDING = {
     `${p.count} of the ${p.name} requests went to a node that was down.`,
 
   "advice-shorter-nemesis-interval": "A shorter --nemesis-interval restarts nodes sooner.",
-  "advice-omit-missing-key": "Leave a key that has no data out of the reply.",
 } as const;
