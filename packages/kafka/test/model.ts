@@ -1,7 +1,7 @@
 /** The README's guarantees, each with its conditions, as checks of a history. */
 import assert from "node:assert/strict";
 import type { History, Operation, Poll, Send } from "./history.ts";
-import type { Scenario } from "./scenario.ts";
+import type { KafkaScenario } from "./scenario.ts";
 
 const TIMEOUT = 0;
 const TEMPORARILY_UNAVAILABLE = 11;
@@ -16,14 +16,14 @@ interface Sighting extends Operation {
 }
 
 export class Model {
-  readonly #scenario: Scenario;
+  readonly #scenario: KafkaScenario;
   readonly #history: History;
   readonly #isLinKv: boolean;
   readonly #acks: number;
   readonly #acknowledged: Sighting[] = [];
   readonly #sightings: Sighting[] = [];
 
-  constructor(scenario: Scenario, history: History) {
+  constructor(scenario: KafkaScenario, history: History) {
     this.#scenario = scenario;
     this.#history = history;
     this.#isLinKv = scenario.options.strategy === "lin-kv";
@@ -155,12 +155,12 @@ export class Model {
     return this.#history.calms.some(({ endedAt }) => endedAt === op.startedAt);
   }
 
-  /** Counts the nodes that can have received a message, and told the node that shows it. */
+  /** Counts the nodes that can have received a message, and acknowledged it to the node that shows it. */
   #countKnownCopies(send: Send, seen: Sighting): number {
     let count = 0;
     for (const [holder, receivedAt] of this.#history.traceNews(send.nodeId, send.startedAt)) {
-      const toldAt = this.#history.traceNews(holder, receivedAt).get(seen.nodeId);
-      if (toldAt !== undefined && toldAt <= seen.endedAt) count += 1;
+      const ackArrivesAt = this.#history.traceNews(holder, receivedAt).get(seen.nodeId);
+      if (ackArrivesAt !== undefined && ackArrivesAt <= seen.endedAt) count += 1;
     }
     return count;
   }

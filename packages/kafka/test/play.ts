@@ -1,33 +1,21 @@
 /** Plays a scenario on a cluster in virtual time, and ends it with a calm. */
+import { CALM_MS, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { type SentMessage, TestRuntime } from "@gossip-glomers/protocol/testing";
 import { createServer } from "../src/index.ts";
 import { Client } from "./client.ts";
 import { History } from "./history.ts";
-import type { Scenario } from "./scenario.ts";
+import type { KafkaScenario } from "./scenario.ts";
 import { isBetweenNodes, settle, startCluster } from "./start-cluster.ts";
 
-/** Long enough for the heartbeat by which a node notices that a partition is over. */
-const CALM_MS = 15_000;
-const MAX_FAST_LATENCY_MS = 5;
-const MAX_SLOW_LATENCY_MS = 600;
-
-export async function play(scenario: Scenario): Promise<History> {
-  const { nodeIds, options, seed, lossRate, slowRate, keys, steps } = scenario;
+export async function play(scenario: KafkaScenario): Promise<History> {
+  const { nodeIds, options, seed, keys, steps } = scenario;
   const history = new History();
-  const dice = new TestRuntime({ seed });
+  const network = new FaultyNetwork(scenario, new TestRuntime({ seed }));
   const downIds = new Set<string>();
   const requests: Promise<void>[] = [];
-  let cutLinks: readonly string[] = [];
-  let isCalm = false;
-
-  function loses({ src, dest }: SentMessage): boolean {
-    if (isCalm || src.startsWith("c") || dest.startsWith("c")) return false;
-    return cutLinks.includes(`${src}->${dest}`) || dice.random() < lossRate;
-  }
 
   function delay(message: SentMessage): number {
-    const isSlow = !isCalm && dice.random() < slowRate;
-    const latencyMs = dice.random() * (isSlow ? MAX_SLOW_LATENCY_MS : MAX_FAST_LATENCY_MS);
+    const latencyMs = network.latencyMs();
     if (isBetweenNodes(message)) {
       const { src, dest } = message;
       history.deliveries.push({ src, dest, sentAt: world.now, arrivesAt: world.now + latencyMs });
@@ -35,7 +23,7 @@ export async function play(scenario: Scenario): Promise<History> {
     return latencyMs;
   }
 
-  const clusterOptions = { nodes: nodeIds, seed, latencyMs: delay, loses };
+  const clusterOptions = { nodes: nodeIds, seed, latencyMs: delay, loses: network.loses };
   const cluster = await startCluster(createServer(options), clusterOptions);
   const { node, world, advance } = cluster;
   const client = await Client.start(world, history);
@@ -54,7 +42,7 @@ export async function play(scenario: Scenario): Promise<History> {
 
   async function calmDown(): Promise<void> {
     const startedAt = world.now;
-    isCalm = true;
+    network.isCalm = true;
     await advance(CALM_MS);
     history.calms.push({ startedAt, endedAt: world.now });
     downIds.clear();
@@ -65,14 +53,14 @@ export async function play(scenario: Scenario): Promise<History> {
     await settle(cluster, Promise.all(requests));
     // No later event may share its time with these replies.
     await advance(1);
-    isCalm = false;
+    network.isCalm = false;
   }
 
   for (const [index, { event, pauseMs }] of steps.entries()) {
     if (event.kind === "calm") {
       await calmDown();
     } else if (event.kind === "cut") {
-      cutLinks = event.links;
+      network.cutLinks = event.links;
     } else if (event.kind === "restart") {
       downIds.add(event.nodeId);
       history.restarts.push({ at: world.now, downCount: downIds.size });

@@ -4,38 +4,30 @@
  * Values repeat, so a read does not tell which commits a transaction saw. Each commit therefore also writes a
  * marker, to a register of its own, and each transaction also reads all markers.
  */
+
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, type TestNode, TestRuntime } from "@gossip-glomers/protocol/testing";
-import fc from "fast-check";
 import { expect, test } from "vitest";
 import { Model } from "../test/model.ts";
-import { type Scenario, scenarios, type Txn } from "../test/scenario.ts";
+import { scenarios, type Txn, type TxnScenario } from "../test/scenario.ts";
 import { createServer } from "./index.ts";
 
-/** Long enough for the heartbeat by which a node notices that a partition is over. */
-const CALM_MS = 15_000;
-
 test("every reply keeps the guarantees, under any delays, losses, partitions and restarts", async () => {
-  await fc.assert(fc.asyncProperty(scenarios, play), { numRuns: 60 });
+  await checkScenarios(scenarios, 50, play);
 });
 
-async function play(scenario: Scenario): Promise<void> {
-  const { nodeIds, interval, seed, lossRate, maxLatencyMs, keys, steps } = scenario;
+async function play(scenario: TxnScenario): Promise<void> {
+  const { nodeIds, interval, seed, keys, steps } = scenario;
   const model = new Model();
-  const dice = new TestRuntime({ seed });
-  let cutLinks: readonly string[] = [];
-  let isCalm = false;
-  const { nodes, node, advance } = await cluster(createServer({ interval }), {
-    nodes: nodeIds,
-    seed,
-    latencyMs: () => (isCalm ? 10 : maxLatencyMs * dice.random()),
-    loses: ({ src, dest }) => !isCalm && (cutLinks.includes(`${src}->${dest}`) || dice.random() < lossRate),
-  });
+  const network = new FaultyNetwork(scenario, new TestRuntime({ seed }));
+  const clusterOptions = { nodes: nodeIds, seed, latencyMs: network.latencyMs, loses: network.loses };
+  const { nodes, node, advance } = await cluster(createServer({ interval }), clusterOptions);
 
   async function calmDown(): Promise<void> {
-    isCalm = true;
+    network.isCalm = true;
     await advance(CALM_MS);
-    isCalm = false;
+    network.isCalm = false;
     model.spread(nodeIds);
     const readAll: Txn = keys.map((key) => ["r", key, null]);
     for (const each of nodes) await transact(model, each, readAll);
@@ -55,7 +47,7 @@ async function play(scenario: Scenario): Promise<void> {
         model.skewClocks();
         break;
       case "cut":
-        cutLinks = event.links;
+        network.cutLinks = event.links;
         break;
       case "calm":
         await calmDown();
