@@ -1,5 +1,4 @@
 import { broadcast } from "@gossip-glomers/protocol";
-import { TestRuntime } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { createLine, type Line, read, write } from "../test/line.ts";
 import { createServer, server } from "./index.ts";
@@ -13,27 +12,6 @@ async function writeAll(line: Line): Promise<void> {
     await line.advance(50);
   }
 }
-
-test("a node that is cut off from all others accepts a value, and reads it at once", async () => {
-  const line = await createLine(server);
-  line.cutOff("n3");
-  await write(line, "n3", 7);
-  expect(await read(line, "n3")).toEqual([7]);
-  expect(line.world.now).toBe(0);
-});
-
-test.each(["quick", "frugal"] as const)(
-  "%s: every node reads every value once, although a fifth of the messages are lost",
-  async (profile) => {
-    const dice = new TestRuntime({ seed: 1 });
-    const line = await createLine(createServer({ profile }), () => dice.random() < 0.2);
-    await writeAll(line);
-    await line.advance(15_000);
-    for (const { id } of line.nodes) {
-      expect((await read(line, id)).toSorted(), id).toEqual(VALUES.toSorted());
-    }
-  },
-);
 
 test.each(["quick", "frugal"] as const)(
   "%s: without faults, a value reaches each node once",

@@ -22,13 +22,12 @@ export async function read({ node }: Cluster, nodeId: string): Promise<readonly 
 
 const isBetweenServers = ({ src, dest }: SentMessage): boolean => src in TOPOLOGY && dest in TOPOLOGY;
 
-/** @param isLost decides the fate of each message between servers that no partition stops */
-export async function createLine(server: (node: Node) => void, isLost = (): boolean => false): Promise<Line> {
+export async function createLine(server: (node: Node) => void): Promise<Line> {
   let cutOffIds: readonly string[] = [];
 
   function loses(message: SentMessage): boolean {
     if (!isBetweenServers(message)) return false;
-    return cutOffIds.includes(message.src) !== cutOffIds.includes(message.dest) || isLost();
+    return cutOffIds.includes(message.src) !== cutOffIds.includes(message.dest);
   }
 
   const line = await cluster(server, { nodes: Object.keys(TOPOLOGY), latencyMs: 100, loses });

@@ -1,0 +1,76 @@
+/** Plays random scenarios, reads every node after each step, and checks the reads against `test/model.ts`. */
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
+import { broadcast } from "@gossip-glomers/protocol";
+import { cluster, TestRuntime } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import { read, write } from "../test/line.ts";
+import { Model } from "../test/model.ts";
+import { type BroadcastScenario, scenarios } from "../test/scenario.ts";
+import { createServer } from "./index.ts";
+
+test("every reply keeps the guarantees, under any delays, losses, partitions and restarts", async () => {
+  await checkScenarios(scenarios, 30, play);
+});
+
+async function play(scenario: BroadcastScenario): Promise<void> {
+  const { nodeIds, options, seed, steps } = scenario;
+  const model = new Model();
+  const network = new FaultyNetwork(scenario, new TestRuntime({ seed }));
+  const { latencyMs, loses } = network;
+  const started = await cluster(createServer(options), { nodes: nodeIds, seed, latencyMs, loses });
+  const { node, world, advance } = started;
+
+  async function expectNoWait<Reply>(request: () => Promise<Reply>): Promise<Reply> {
+    const startedAt = world.now;
+    const reply = await request();
+    expect(world.now, "every node stays available: a request waits for nothing").toBe(startedAt);
+    return reply;
+  }
+
+  /** Returns each node's values as sorted JSON, because nodes return them in different orders. */
+  async function readAll(): Promise<string[][]> {
+    const replicas: string[][] = [];
+    for (const nodeId of nodeIds) {
+      const values = await expectNoWait(() => read(started, nodeId));
+      model.read(nodeId, values);
+      replicas.push(values.map((value) => JSON.stringify(value)).toSorted());
+    }
+    return replicas;
+  }
+
+  async function calmDown(): Promise<void> {
+    network.isCalm = true;
+    await advance(CALM_MS);
+    network.isCalm = false;
+    model.spread(nodeIds);
+    const [first, ...others] = await readAll();
+    for (const other of others) expect(other, "all nodes converge").toEqual(first);
+  }
+
+  for (const { event, pauseMs } of steps) {
+    switch (event.kind) {
+      case "broadcast":
+        await expectNoWait(() => write(started, event.nodeId, event.message));
+        model.broadcast(event.nodeId, event.message);
+        break;
+      case "topology":
+        await node(event.nodeId).request("c1", broadcast.topology, {
+          topology: { [event.nodeId]: event.neighbours },
+        });
+        break;
+      case "restart":
+        await node(event.nodeId).restart();
+        model.restart(event.nodeId);
+        break;
+      case "cut":
+        network.cutLinks = event.links;
+        break;
+      case "calm":
+        await calmDown();
+        break;
+    }
+    await advance(pauseMs);
+    await readAll();
+  }
+  await calmDown();
+}
