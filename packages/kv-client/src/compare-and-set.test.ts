@@ -167,7 +167,7 @@ describe("with distinct", () => {
   });
 });
 
-// That the two rules suffice is tested under network faults in `../test/clients.test.ts`.
+// That the two rules suffice is tested under network faults in `model.test.ts`.
 describe("both rules of distinct are necessary", () => {
   test("if the key can return to an old value (ABA), a cas is applied twice", async () => {
     const { node, requests, resultAfter } = await setUp(dropFirstCasReply(1));

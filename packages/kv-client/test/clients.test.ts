@@ -1,61 +1,14 @@
-/** The clients' guarantees, tested against the in-memory services. */
-import { isRpcError, type Json } from "@gossip-glomers/protocol";
-import { type SentMessage, TestRuntime, type WorldOptions } from "@gossip-glomers/protocol/testing";
+/** Behaviour on the in-memory services that the scenarios of `model.test.ts` reach seldom, or do not check. */
+import type { Json } from "@gossip-glomers/protocol";
+import { TestRuntime, type WorldOptions } from "@gossip-glomers/protocol/testing";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type LinKv, linKv, linTso, lwwKv, type SeqKv, seqKv } from "../src/index.ts";
+import { type LinKv, linKv, lwwKv, type SeqKv, seqKv } from "../src/index.ts";
 import { setUp } from "./cluster.ts";
 
 const anySeed = fc.nat({ max: 1_000_000 });
 /** Each run simulates a whole cluster, so there are only a few. */
 const FEW_RUNS = { numRuns: 15 };
-
-test("read, write and cas follow the semantics of a register", async () => {
-  const { node, settle } = await setUp();
-  const kv = linKv(node("n0").node);
-  await expect(settle(kv.read("k"))).rejects.toMatchObject({ code: 20, definite: true });
-  expect(await settle(kv.readOr("k", "nothing"))).toBe("nothing");
-  await settle(kv.write("k", null));
-  expect(await settle(kv.readOr("k", "nothing"))).toBeNull();
-  await settle(kv.cas("k", null, [1]));
-  await expect(settle(kv.cas("k", null, 2))).rejects.toMatchObject({ code: 22 });
-  expect(await settle(kv.read("k"))).toEqual([1]);
-  await expect(settle(kv.cas("missing", 1, 2))).rejects.toMatchObject({ code: 20 });
-});
-
-test("only one createIfAbsent wins, even if all write the same value", async () => {
-  const { node, settle } = await setUp();
-  const clients = ["n0", "n1", "n2"].flatMap((id) => [linKv(node(id).node), linKv(node(id).node)]);
-  const wins = await settle(Promise.all(clients.map((kv) => kv.createIfAbsent("leader", "me"))));
-  expect(wins.filter(Boolean)).toHaveLength(1);
-});
-
-test.each<Json>([null, 0, "", "me"])("createIfAbsent leaves a key that holds %j unchanged", async (value) => {
-  const { node, settle } = await setUp();
-  const kv = linKv(node("n0").node);
-  await settle(kv.write("leader", value));
-  expect(await settle(kv.createIfAbsent("leader", "me"))).toBe(false);
-  expect(await settle(kv.read("leader"))).toEqual(value);
-});
-
-test("no concurrent update is lost, however stale the reads", async () => {
-  await fc.assert(
-    fc.asyncProperty(anySeed, fc.constantFrom(linKv, seqKv), async (seed, createClient) => {
-      const { nodes, settle } = await setUp({ seed, latencyMs: 3 });
-      const increments = nodes.flatMap(({ node }) => {
-        const kv = createClient(node, { pauseMs: 10 });
-        return Array.from({ length: 4 }, () =>
-          kv.update("count", (count) => Number(count ?? 0) + 1, { deadlineMs: 20_000 }),
-        );
-      });
-      const results = await settle(Promise.all(increments));
-      expect([...results].sort((a, b) => Number(a) - Number(b))).toEqual([
-        1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12,
-      ]);
-    }),
-    FEW_RUNS,
-  );
-});
 
 test("a read after sync reflects all earlier writes", async () => {
   await fc.assert(
@@ -89,25 +42,6 @@ test("a read without sync may be stale", async () => {
   expect(values).toEqual(new Set([1, "stale"]));
 });
 
-test("a slow write cannot undo a later one by being applied twice", async () => {
-  // The write is applied at once, but its reply takes longer than an attempt's timeout.
-  const latencyMs = ({ dest }: SentMessage): number => (dest === "n0" ? 1_500 : 1);
-  const { node, settle, advance } = await setUp({ latencyMs });
-  const slowWrite = linKv(node("n0").node).write("k", "old");
-  await advance(100);
-  const kv = linKv(node("n1").node);
-  await settle(kv.cas("k", "old", "new"));
-  await settle(slowWrite);
-  expect(await settle(kv.read("k"))).toBe("new");
-});
-
-test("timestamps increase across nodes", async () => {
-  const { nodes, settle } = await setUp();
-  const timestamps: number[] = [];
-  for (const { node } of [...nodes, ...nodes]) timestamps.push(await settle(linTso(node).timestamp()));
-  expect(timestamps).toEqual([0, 1, 2, 3, 4, 5]);
-});
-
 test("a write to lww-kv eventually becomes visible", async () => {
   const { node, settle } = await setUp();
   const kv = lwwKv(node("n0").node);
@@ -117,40 +51,6 @@ test("a write to lww-kv eventually becomes visible", async () => {
   for (let i = 0; value !== 1 && i < 50; i += 1) value = await settle(kv.readOr("k", null));
   expect(value).toBe(1);
   await expect(settle(kv.cas("missing", 1, 2))).rejects.toMatchObject({ code: 20 });
-});
-
-// Each update appends its unique name to a list, so the final list shows how often each one was applied.
-test("under loss and reordering, a distinct update is applied as often as it reports", async () => {
-  await fc.assert(
-    fc.asyncProperty(
-      anySeed,
-      fc.constantFrom(linKv, seqKv),
-      fc.integer({ min: 0, max: 35 }),
-      async (seed, createClient, percentLost) => {
-        const { node, nodes, settle, advance } = await setUp({
-          seed,
-          ...createFaultyNetwork(seed, percentLost),
-        });
-        const updates = nodes.flatMap(({ id, node: clientNode }) => {
-          const kv = createClient(clientNode, { attemptMs: 100 });
-          return [0, 1, 2, 3].map(async (number) => {
-            const name = `${id}-${number}`;
-            const promise = kv.update("list", (list) => [...asList(list), name], { distinct: true });
-            return { name, allowedCounts: await promise.then(() => [1], getAllowedCounts) };
-          });
-        });
-        const results = await settle(Promise.all(updates));
-        await advance(5_000);
-        const names = asList(
-          await settle(readLatest(createClient(node("n0").node, { attemptMs: 100 }), "list")),
-        );
-        for (const { name, allowedCounts } of results) {
-          expect(allowedCounts).toContain(names.filter((applied) => applied === name).length);
-        }
-      },
-    ),
-    FEW_RUNS,
-  );
 });
 
 // A maximum obeys the rules of `distinct` although its values repeat, both across calls and within one.
@@ -202,16 +102,6 @@ function createFaultyNetwork(seed: number, percentLost: number): WorldOptions {
     // One message in ten may take longer than the tests' timeout of 100 ms.
     latencyMs: () => runtime.random() * (runtime.random() < 0.1 ? 500 : 20),
   };
-}
-
-/** Returns how often an update that failed with `error` may have been applied. */
-function getAllowedCounts(error: unknown): readonly number[] {
-  if (!isRpcError(error)) throw error;
-  return error.definite ? [0] : [0, 1];
-}
-
-function asList(value: Json | undefined): readonly Json[] {
-  return Array.isArray(value) ? value : [];
 }
 
 async function readLatest(kv: LinKv | SeqKv, key: string): Promise<Json> {

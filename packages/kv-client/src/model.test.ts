@@ -1,0 +1,19 @@
+/** Plays random scenarios, and checks the outcome of every call against the model in `test/model.ts`. */
+import { checkScenarios } from "@gossip-glomers/config/scenarios";
+import { test } from "vitest";
+import { Model } from "../test/model.ts";
+import { play } from "../test/play.ts";
+import { drawKvScenario } from "../test/scenario.ts";
+
+test.each([
+  { store: "lin-kv", numRuns: 60 },
+  { store: "seq-kv", numRuns: 60 },
+  { store: "lww-kv", numRuns: 10 },
+] as const)(
+  "$store: every call keeps the guarantees, under any delays, losses, errors and restarts",
+  async ({ store, numRuns }) => {
+    await checkScenarios(drawKvScenario(store), numRuns, async (scenario) => {
+      new Model(store, await play(scenario)).check();
+    });
+  },
+);

@@ -1,0 +1,122 @@
+/** Draws the scenarios of `model.test.ts`: a store, options, a faulty network, and a sequence of calls. */
+import { isDeepStrictEqual } from "node:util";
+import {
+  anyJson,
+  drawScenario,
+  type Fault,
+  listNodeIds,
+  type Scenario,
+} from "@gossip-glomers/config/scenarios";
+import type { Json } from "@gossip-glomers/protocol";
+import fc from "fast-check";
+import type { ClientOptions } from "../src/index.ts";
+import type { LostStates } from "../src/testing/index.ts";
+
+export type StoreName = "lin-kv" | "seq-kv" | "lww-kv";
+
+const COMMON_METHODS = ["read", "readOr", "write", "cas", "cas"] as const;
+const ATOMIC_METHODS = [...COMMON_METHODS, "createIfAbsent", "update", "update"] as const;
+const METHODS = {
+  "lin-kv": [...ATOMIC_METHODS, "timestamp"],
+  "seq-kv": [...ATOMIC_METHODS, "sync", "sync"],
+  "lww-kv": COMMON_METHODS,
+} as const;
+
+export interface Request {
+  readonly kind: "call";
+  readonly nodeId: string;
+  readonly method: (typeof METHODS)[StoreName][number];
+  readonly key: Json;
+  /** The value to store. */
+  readonly value: Json;
+  /** The value that a `cas` expects. Without it, a `cas` expects the key's latest value. */
+  readonly from: Json | undefined;
+  /** Whether the call passes `retry` or `distinct`, as far as the scenario allows that. */
+  readonly mayResend: boolean;
+  readonly deadlineMs: number | undefined;
+  readonly abortAfterMs: number | undefined;
+}
+
+export interface KvScenario extends Scenario<Request> {
+  readonly store: StoreName;
+  readonly options: ClientOptions;
+  readonly hasSchema: boolean;
+  /** If so, no value is stored twice, which `distinct` requires. Otherwise a few values keep returning (ABA). */
+  readonly areValuesUnique: boolean;
+  /** The share of requests that the service refuses, or answers with an indefinite error. */
+  readonly errorRate: number;
+  readonly lostStates: LostStates;
+}
+
+const anySettings = fc.record({
+  options: fc.record(
+    {
+      deadlineMs: fc.constantFrom(300, 1_500, 10_000),
+      attemptMs: fc.constantFrom(10, 50, 200),
+      pauseMs: fc.constantFrom(0, 10, 200),
+      longestPauseMs: fc.constantFrom(5, 100, 3_000),
+    },
+    { requiredKeys: [] },
+  ),
+  hasSchema: fc.boolean(),
+  areValuesUnique: fc.boolean(),
+  errorRate: fc.constantFrom(0, 0.1, 0.5),
+  lostStates: fc.constantFrom("wrapping", "clamped"),
+});
+
+export function drawKvScenario(store: StoreName): fc.Arbitrary<KvScenario> {
+  const shapes = fc.record({
+    nodeIds: fc.constantFrom(1, 3, 4, 6).map(listNodeIds),
+    keys: fc.uniqueArray(anyJson, { minLength: 1, maxLength: 4, comparator: isDeepStrictEqual }),
+    values: fc.array(fc.oneof({ weight: 5, arbitrary: anyJson }, fc.constant(null)), {
+      minLength: 2,
+      maxLength: 4,
+    }),
+  });
+  return shapes.chain(({ nodeIds, keys, values }) => {
+    const scenario = drawScenario<Request>({
+      nodeIds,
+      event: drawEvent(store, nodeIds, keys, values),
+      maxSteps: 60,
+      pauseMs: fc.constantFrom(0, 0, 1, 5, 20, 100),
+      maxSlowLatencyMs: fc.constantFrom(100, 600, 2_000),
+    });
+    return fc.tuple(scenario, anySettings).map(([drawn, settings]) => ({ ...drawn, ...settings, store }));
+  });
+}
+
+function drawEvent(
+  store: StoreName,
+  nodeIds: readonly string[],
+  keys: readonly Json[],
+  values: readonly Json[],
+): fc.Arbitrary<Request | Fault> {
+  const nodeId = fc.constantFrom(...nodeIds);
+  const request = fc.record({
+    kind: fc.constant("call"),
+    nodeId,
+    method: fc.constantFrom(...METHODS[store]),
+    // Most calls contend for the first key.
+    key: fc.oneof(fc.constantFrom(...keys.slice(0, 1)), fc.constantFrom(...keys)),
+    value: fc.constantFrom(...values),
+    from: drawSeldom(fc.constantFrom(...values), 4),
+    mayResend: fc.constantFrom(true, true, false),
+    deadlineMs: drawSeldom(fc.constantFrom(0, 20, 700, 8_000), 6),
+    abortAfterMs: drawSeldom(fc.constantFrom(0, 3, 100), 15),
+  });
+  const links = fc.subarray(
+    nodeIds.flatMap((id) => [`${id}->${store}`, `${store}->${id}`]),
+    { maxLength: 2 },
+  );
+  return fc.oneof(
+    { weight: 40, arbitrary: request },
+    { weight: 2, arbitrary: fc.record({ kind: fc.constant("cut"), links }) },
+    { weight: 2, arbitrary: fc.record({ kind: fc.constant("restart"), nodeId }) },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant("calm") }) },
+  );
+}
+
+/** Draws a value once in `oneIn` times, and otherwise undefined. */
+function drawSeldom<Value>(arbitrary: fc.Arbitrary<Value>, oneIn: number): fc.Arbitrary<Value | undefined> {
+  return fc.oneof({ weight: oneIn - 1, arbitrary: fc.constant(undefined) }, arbitrary);
+}
