@@ -1,0 +1,96 @@
+/** Plays random scenarios, and checks the logs against the model in `test/log-model.ts` after every step. */
+import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
+import { test } from "vitest";
+import { Model } from "../../test/log-model.ts";
+import { type LogScenario, scenarios } from "../../test/log-scenario.ts";
+import type { Json, Node } from "../index.ts";
+import { cluster, type SentMessage, type TestNode, TestRuntime } from "../testing/index.ts";
+import { GossipLog, OffsetLog } from "./index.ts";
+
+/** The bound on convergence allows a round per node. Recovery and the watermarks each take as many again. */
+const CALM_ROUNDS_PER_NODE = 3;
+
+type LogName = "GossipLog" | "OffsetLog";
+
+test.each([
+  { name: "GossipLog", numRuns: 25 },
+  { name: "OffsetLog", numRuns: 50 },
+] as const)(
+  "$name keeps its guarantees, under any delays, losses, duplicates, partitions and restarts",
+  async ({ name, numRuns }) => {
+    await checkScenarios(scenarios, numRuns, (scenario) => play(name, scenario));
+  },
+);
+
+async function play(name: LogName, scenario: LogScenario): Promise<void> {
+  const { nodeIds, options, firstStartDelayMs, seed, duplicateRate, burst, steps } = scenario;
+  const model = new Model(scenario);
+  const network = new FaultyNetwork(scenario, new TestRuntime({ seed }));
+  const startedIds = new Set<string>();
+
+  function startLog(node: Node): void {
+    async function askFirstStart(): Promise<boolean> {
+      await node.sleep(firstStartDelayMs ?? 0);
+      const isFirst = !startedIds.has(node.id);
+      startedIds.add(node.id);
+      return isFirst;
+    }
+    const isFirstStart = firstStartDelayMs === undefined ? undefined : askFirstStart;
+    model.start(node, (stateMachine) =>
+      name === "GossipLog"
+        ? new GossipLog<Json>(node, options, stateMachine)
+        : new OffsetLog<Json>(node, { ...options, isFirstStart }, stateMachine),
+    );
+  }
+
+  function loses(message: SentMessage): boolean {
+    if (network.duplicates(message, duplicateRate)) world.send(message);
+    return network.loses(message);
+  }
+
+  const clusterOptions = { nodes: nodeIds, seed, latencyMs: network.latencyMs, loses };
+  const { node, world } = await cluster((each) => each.onInit(() => startLog(each)), clusterOptions);
+
+  async function calmDown(): Promise<void> {
+    network.isCalm = true;
+    await world.advance(CALM_MS + CALM_ROUNDS_PER_NODE * nodeIds.length * options.intervalMs);
+    network.isCalm = false;
+    model.checkConvergence();
+  }
+
+  for (const [index, { event, pauseMs }] of steps.entries()) {
+    if (steps.length - index === burst?.stepsLeft) model.fill(`n${nodeIds.length - 1}`, burst.entryCount);
+    switch (event.kind) {
+      case "append":
+        model.append(event.nodeId, event.value);
+        break;
+      case "append and restart":
+        model.append(event.nodeId, event.value);
+        // The entry is likeliest to be in flight just after the node has sent it.
+        await world.advanceUntil(watchForSend(node(event.nodeId)), options.intervalMs);
+        await node(event.nodeId).restart();
+        break;
+      case "set clock":
+        node(event.nodeId).runtime.wallClockOffsetMs = event.offsetMs;
+        break;
+      case "restart":
+        await node(event.nodeId).restart();
+        break;
+      case "cut":
+        network.cutLinks = event.links;
+        break;
+      case "calm":
+        await calmDown();
+        break;
+    }
+    await world.advance(pauseMs);
+    model.check();
+  }
+  await calmDown();
+}
+
+/** Returns a predicate that becomes true when the node sends its next message. */
+function watchForSend({ sent }: TestNode): () => boolean {
+  const sentCount = sent.length;
+  return () => sent.length > sentCount;
+}

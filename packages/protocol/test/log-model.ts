@@ -1,0 +1,220 @@
+/** The guarantees of `docs/gossip.md`, as checks of what each log returns and applies. No check reads a message. */
+import assert from "node:assert/strict";
+import { type GossipLog, OffsetLog, type StateMachine } from "../src/gossip/index.ts";
+import { isRpcError, type Json, type Node } from "../src/index.ts";
+import type { LogScenario } from "./log-scenario.ts";
+
+const MICROSECONDS_PER_MS = 1_000;
+const TEMPORARILY_UNAVAILABLE = 11;
+
+/** The value of entries that only fill the log. Compaction may drop them, so the model ignores them. */
+const FILLER = "(filler)";
+
+interface Entry {
+  readonly timestamp: number;
+  readonly writer: string;
+  /** The value as JSON. */
+  readonly text: string;
+  /** The entries that its writer had applied before. */
+  readonly causes: readonly Entry[];
+  /** The nodes that have ever applied it, even if they have restarted since. */
+  readonly receiverIds: Set<string>;
+}
+
+/** One incarnation of a node. */
+interface Replica {
+  readonly node: Node;
+  readonly log: GossipLog<Json>;
+  readonly applied: Set<Entry>;
+  readonly appended: Entry[];
+  /** The last watermark that an `OffsetLog` has shown. */
+  watermark: number;
+}
+
+export class Model {
+  readonly #isFullMesh: boolean;
+  readonly #compacts: boolean;
+  readonly #entries = new Map<string, Entry>();
+  /** The running incarnation of each node. */
+  readonly #replicas = new Map<string, Replica>();
+  /** The value of the `append` in progress, as JSON. */
+  #appending: string | undefined;
+  /** A node catches what its state machine throws, so the first violation there waits for `check`. */
+  #violation: unknown;
+
+  constructor({ options, compacts }: LogScenario) {
+    this.#isFullMesh = options.fullMesh === true;
+    this.#compacts = compacts;
+  }
+
+  /** Starts a node's next incarnation. */
+  start(node: Node, createLog: (stateMachine: StateMachine<Json>) => GossipLog<Json>): void {
+    const log = createLog({
+      ...(this.#compacts && { isNeeded: (value: Json) => value !== FILLER }),
+      apply: (value, timestamp, writer) => {
+        if (value === FILLER) return;
+        try {
+          this.#apply(replica, JSON.stringify(value), timestamp, writer);
+        } catch (error) {
+          this.#violation ??= error;
+        }
+      },
+    });
+    const replica: Replica = { node, log, applied: new Set(), appended: [], watermark: 0 };
+    this.#replicas.set(node.id, replica);
+  }
+
+  append(nodeId: string, value: Json): void {
+    const replica = this.#replicas.get(nodeId);
+    assert(replica !== undefined);
+    const { log, node, applied, appended } = replica;
+    if (isRecovering(log)) {
+      const isRefusal = (error: unknown): boolean =>
+        isRpcError(error) && error.code === TEMPORARILY_UNAVAILABLE;
+      assert.throws(() => log.append(value), isRefusal, "Violated: during recovery, append throws error 11");
+      return;
+    }
+    const latest = Math.max(0, ...[...applied].map((entry) => entry.timestamp));
+    this.#appending = JSON.stringify(value);
+    const timestamp = log.append(value);
+    this.#appending = undefined;
+
+    const entry = appended.at(-1);
+    ensure(
+      entry?.timestamp === timestamp,
+      "append applies its entry, and returns its timestamp",
+      replica,
+      entry,
+    );
+    ensure(timestamp > latest, "a timestamp exceeds all that its writer has seen", replica, entry);
+    const wallTime = node.runtime.wallTime() * MICROSECONDS_PER_MS;
+    if (log instanceof OffsetLog)
+      ensure(timestamp < wallTime, "an offset ignores the wall clock", replica, entry);
+    else ensure(timestamp > wallTime, "a timestamp exceeds the wall clock", replica, entry);
+  }
+
+  fill(nodeId: string, entryCount: number): void {
+    const log = this.#replicas.get(nodeId)?.log;
+    if (log === undefined || isRecovering(log)) return;
+    for (let count = 0; count < entryCount; count++) log.append(FILLER);
+  }
+
+  /** Checks what must hold at any time. */
+  check(): void {
+    if (this.#violation !== undefined) throw this.#violation;
+    for (const replica of this.#replicas.values()) {
+      const { log, appended } = replica;
+      for (const entry of appended) {
+        const isCopied = log.countAcks(entry.timestamp) < entry.receiverIds.size;
+        ensure(isCopied, "countAcks counts only peers that have received the entry", replica, entry);
+      }
+      if (log instanceof OffsetLog) this.#checkWatermarks(replica, log);
+    }
+  }
+
+  /** Checks what must hold after a time without faults. */
+  checkConvergence(): void {
+    this.check();
+    const survivors = this.#listSurvivors();
+    for (const replica of this.#replicas.values()) {
+      const { node, log, applied, appended } = replica;
+      const peerCount = node.peers.length;
+      for (const entry of survivors) {
+        ensure(
+          applied.has(entry),
+          "an entry reaches all nodes, unless all that have it crash",
+          replica,
+          entry,
+        );
+      }
+      for (const entry of this.#isFullMesh ? appended : []) {
+        ensure(
+          log.countAcks(entry.timestamp) === peerCount,
+          "every peer acknowledges an entry",
+          replica,
+          entry,
+        );
+      }
+      if (!(log instanceof OffsetLog)) continue;
+      ensure(log.canAppend, "a node recovers once it reaches all others", replica);
+      const watermark = log.getReplicatedWatermark(this.#isFullMesh ? peerCount : 0);
+      for (const entry of survivors) {
+        ensure(entry.timestamp <= watermark, "the watermarks pass every entry", replica, entry);
+      }
+    }
+  }
+
+  #apply(replica: Replica, text: string, timestamp: number, writer: string): void {
+    const { node, applied, appended } = replica;
+    const id = `${timestamp} by ${writer}`;
+    if (this.#appending !== undefined) {
+      ensure(!this.#entries.has(id), "no two entries have the same timestamp and writer", replica);
+      const created = {
+        timestamp,
+        writer,
+        text: this.#appending,
+        causes: [...applied],
+        receiverIds: new Set<string>(),
+      };
+      this.#entries.set(id, created);
+      appended.push(created);
+    }
+    const entry = this.#entries.get(id);
+    ensure(entry?.text === text, `an applied entry was appended, unlike ${text} at ${id}`, replica, entry);
+    ensure(!applied.has(entry), "an entry is applied at most once", replica, entry);
+    ensure(
+      entry.causes.every((cause) => applied.has(cause)),
+      "entries are applied in causal order",
+      replica,
+      entry,
+    );
+    ensure(timestamp > replica.watermark, "no entry is added at or below a watermark", replica, entry);
+    applied.add(entry);
+    entry.receiverIds.add(node.id);
+  }
+
+  #checkWatermarks(replica: Replica, log: OffsetLog<Json>): void {
+    const { watermark } = log;
+    ensure(watermark >= replica.watermark, "a watermark never falls", replica);
+    replica.watermark = watermark;
+    const offsets = new Set<number>();
+    for (const entry of this.#listSurvivors()) {
+      ensure(
+        !offsets.has(entry.timestamp),
+        "an offset is used again only if its entry was lost",
+        replica,
+        entry,
+      );
+      offsets.add(entry.timestamp);
+      if (entry.timestamp > watermark) continue;
+      ensure(replica.applied.has(entry), "the log is final up to the watermark", replica, entry);
+    }
+    for (let peerCount = 0; peerCount <= replica.node.peers.length; peerCount++) {
+      const replicated = log.getReplicatedWatermark(peerCount);
+      ensure(replicated <= watermark, "this node has reached its replicated watermark", replica);
+      for (const entry of replica.applied) {
+        if (entry.timestamp > replicated) continue;
+        const isCopied = entry.receiverIds.size > peerCount;
+        ensure(isCopied, "that many peers have all entries up to the replicated watermark", replica, entry);
+      }
+    }
+  }
+
+  /** Lists the entries that some running node has. */
+  #listSurvivors(): Set<Entry> {
+    return new Set([...this.#replicas.values()].flatMap(({ applied }) => [...applied]));
+  }
+}
+
+function isRecovering(log: GossipLog<Json>): boolean {
+  if (!(log instanceof OffsetLog)) return false;
+  // A node without peers has recovered as soon as its log starts.
+  log.start();
+  return !log.canAppend;
+}
+
+function ensure(holds: boolean, guarantee: string, replica: Replica, entry?: Entry): asserts holds {
+  if (holds) return;
+  const witness = entry === undefined ? "" : `, entry ${entry.text} at ${entry.timestamp} by ${entry.writer}`;
+  assert.fail(`Violated: ${guarantee}\non ${replica.node.id}${witness}`);
+}

@@ -1,0 +1,76 @@
+/** Draws the scenarios of `gossip/model.test.ts`: options, a faulty network, and a sequence of events. */
+import {
+  anyJson,
+  drawCut,
+  drawScenario,
+  type Fault,
+  listNodeIds,
+  type Scenario,
+} from "@gossip-glomers/config/scenarios";
+import fc from "fast-check";
+import type { GossipLogOptions } from "../src/gossip/index.ts";
+import type { Json } from "../src/index.ts";
+
+type Event =
+  | { readonly kind: "append" | "append and restart"; readonly nodeId: string; readonly value: Json }
+  | { readonly kind: "set clock"; readonly nodeId: string; readonly offsetMs: number };
+
+export interface LogScenario extends Scenario<Event> {
+  readonly options: GossipLogOptions;
+  /** For an `OffsetLog`: how long `isFirstStart` takes. Without it, the log does not get that option. */
+  readonly firstStartDelayMs: number | undefined;
+  readonly duplicateRate: number;
+  /** Whether the state machine has `isNeeded`. */
+  readonly compacts: boolean;
+  /** The last node appends so many entries that the log's limits apply. Each later step is costly. */
+  readonly burst: { readonly stepsLeft: number; readonly entryCount: number } | undefined;
+}
+
+/** A message holds 5,000 entries, and the first compaction comes after 10,000. */
+const anyBurst = fc.record({
+  stepsLeft: fc.integer({ min: 1, max: 6 }),
+  entryCount: fc.constantFrom(5_000, 10_000),
+});
+
+const anySettings = fc.record({
+  options: fc.record({
+    intervalMs: fc.constantFrom(200, 500, 1_000, 2_000),
+    batchDelayMs: fc.constantFrom(undefined, undefined, 0, 20, 200),
+    fullMesh: fc.constantFrom(undefined, false, true, true),
+  }),
+  firstStartDelayMs: fc.constantFrom(undefined, 0, 300),
+  duplicateRate: fc.constantFrom(0, 0, 0.2),
+  compacts: fc.constantFrom(false, true, true),
+  burst: fc.oneof({ weight: 5, arbitrary: fc.constant(undefined) }, anyBurst),
+});
+
+/** A scenario without restarts leaves an `OffsetLog` more time to append. */
+const shapes = fc.record({
+  nodeIds: fc.constantFrom(1, 2, 2, 3, 3, 3, 3, 4, 5).map(listNodeIds),
+  restartWeight: fc.constantFrom(0, 2, 2, 4),
+  cutWeight: fc.constantFrom(0, 4),
+});
+
+export const scenarios: fc.Arbitrary<LogScenario> = shapes.chain(({ nodeIds, restartWeight, cutWeight }) => {
+  const nodeId = fc.constantFrom(...nodeIds);
+  const offsetMs = fc.integer({ min: -60_000, max: 60_000 });
+  const event: fc.Arbitrary<Event | Fault> = fc.oneof(
+    { weight: 24, arbitrary: fc.record({ kind: fc.constant("append"), nodeId, value: anyJson }) },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant("set clock"), nodeId, offsetMs }) },
+    { weight: cutWeight, arbitrary: drawCut(nodeIds) },
+    { weight: restartWeight, arbitrary: fc.record({ kind: fc.constant("restart"), nodeId }) },
+    {
+      weight: restartWeight,
+      arbitrary: fc.record({ kind: fc.constant("append and restart"), nodeId, value: anyJson }),
+    },
+    { weight: 1, arbitrary: fc.record({ kind: fc.constant("calm") }) },
+  );
+  const scenario = drawScenario<Event>({
+    nodeIds,
+    event,
+    maxSteps: 60,
+    pauseMs: fc.constantFrom(0, 1, 10, 30, 100, 300, 1_500),
+    maxSlowLatencyMs: fc.constantFrom(600, 3_000),
+  });
+  return fc.tuple(scenario, anySettings).map(([drawn, settings]) => ({ ...drawn, ...settings }));
+});
