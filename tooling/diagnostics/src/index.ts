@@ -47,6 +47,7 @@ export { explainVerdict } from "./results/explain.ts";
 export { explainObjection, type Objection } from "./results/objection.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
 export { describeRestart, listFailedSetupSteps } from "./results/setup-steps.ts";
+export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";

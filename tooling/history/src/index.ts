@@ -162,11 +162,13 @@ export { createSendEvent } from "./trace/events.ts";
 export {
   type ExecutedLine,
   type Execution,
+  hasPlace,
   LINE_ACTIONS,
   LINE_ROLES,
   type LineAction,
   type LineFact,
   type LineRole,
+  NO_PLACE,
   type RunCode,
   type SourceFile,
   type Visit,

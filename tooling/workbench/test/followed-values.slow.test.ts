@@ -179,3 +179,76 @@ test.each([
   expect(out).not.toMatch(/queue\.push.*read_ok/);
   expect(out).toMatch(toPattern(title, "merges.mjs:6 reply"));
 });
+
+test("the handler that erased a value is the only one listed, and its message is drawn", async () => {
+  const source = `import { answer, on, post, self } from "./wire.mjs";
+    const slots = {};
+    on.broadcast = (request) => {
+      for (const peer of [self.id, ...self.peers]) post(peer, { type: "share", values: [request.body.message] });
+      answer(request);
+    };
+    on.share = ({ src, body }) => { slots[src] = body.values; };
+    on.read = (request) => answer(request, { messages: Object.values(slots).flat() });`;
+  const lines = ["1s n0 broadcast 5", "2s n0 read", "3s n0 broadcast 6", "4s n1 broadcast 7"];
+  const { out } = await runFixture("merges.mjs", script("broadcast", 2, ...lines), () => source);
+  const [title, ...others] = out.matchAll(/handles message (\d+)/g);
+  expect(others, out).toEqual([]);
+  expect(out).toContain("slots[src] = [6] (was [5])");
+  expect(out).toContain(`(message ${title?.[1]}, merges.mjs:4)`);
+  expect(out).not.toContain("[7]");
+});
+
+test("an add that stores another amount is listed, and the read is not", async () => {
+  const source = `import { answer, ask, on } from "./wire.mjs";
+    const load = async () => (await ask("lin-kv", { type: "read", key: "sum" })).body.value ?? 0;
+    on.add = async (request) => {
+      const amount = request.body.amount ?? 0;
+      await ask("lin-kv", { type: "write", key: "sum", value: (await load()) + amount });
+      answer(request);
+    };
+    on.read = async (request) => answer(request, { value: await load() });`;
+  const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(out).toContain("// amount = 0");
+  expect(out.match(/handles message.*: \w+/g), out).toEqual([expect.stringMatching(/add$/)]);
+});
+
+test("a store that ran after the reply stands below it, in the pass of the story's key", async () => {
+  const source = `import { answer, ask, on } from "./wire.mjs";
+    const load = async (key) => (await ask("lin-kv", { type: "read", key })).body.value ?? [];
+    on.send = async (request) => {
+      const { key, msg } = request.body;
+      const log = await load(key);
+      await ask("lin-kv", { type: "write", key, value: [...log, [log.length, msg]] });
+      answer(request, { offset: log.length });
+    };
+    on.poll = (request) => {
+      const msgs = {};
+      Object.keys(request.body.offsets).forEach(async (key) => {
+        msgs[key] = (await load(key)).map((pair) => pair);
+      });
+      answer(request, { msgs });
+    };
+    on.commit_offsets = answer;
+    on.list_committed_offsets = (request) => answer(request, { offsets: {} });`;
+  const args = [...script("kafka", 1), "--concurrency", "1", "--rate", "20", "--time-limit", "2"];
+  const { out } = await runFixture("merges.mjs", args, () => source);
+  const [, key] = /▶.*key (\d+)/.exec(out) ?? [];
+  const listing = out.slice(out.search(/handles message.*: poll/));
+  expect(listing).toMatch(
+    toPattern(":12 ", `read {"key":"${key}"}`, ":14 ", ":12 ", "resumed, msgs[key] = [["),
+  );
+});
+
+test("a loop over stdin at the top of a module is listed with the await at which it stands", async () => {
+  const source = `import { createInterface } from "node:readline";
+    for await (const line of createInterface({ input: process.stdin })) {
+      const { src, dest, body } = JSON.parse(line);
+      if (body.type === "echo")
+        await new Promise(() => {});
+      console.log(JSON.stringify({ src: dest, dest: src, body: { type: "init_ok", in_reply_to: body.msg_id } }));
+    }`;
+  const args = [...script("echo", 1), "--concurrency", "3", "--time-limit", "12"];
+  const { out } = await runFixture("merges.mjs", args, () => source);
+  const stall = describeFact({ kind: "stalled", duration: ANY_NUMBER * 1e9 });
+  expect(out).toMatch(toPattern("merges.mjs:5 ", "still waiting after", stall));
+});

@@ -206,6 +206,15 @@ export function glomersAnswering(
   return runInProcess({ env: environment, select }, directory, args);
 }
 
+/** Runs `glomers` in this process, at a terminal with this many rows. */
+export function glomersAtHeight(
+  rows: number,
+  directory: string,
+  ...args: readonly string[]
+): Promise<CliResult> {
+  return runInProcess({ env: environment }, directory, args, { rows });
+}
+
 /** Runs `glomers` in this process, at a terminal whose user presses Ctrl-C once its status line shows `text`. */
 export function glomersInterruptedAt(
   text: string,

@@ -10,8 +10,6 @@ import { parseTrace, type RunCode } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { createTestDirectory, fixture, glomers } from "./glomers.ts";
 
-const SCREEN_ROWS = 30;
-
 export function script(workload: string, nodeCount: number, ...lines: readonly string[]): string[] {
   return ["-w", workload, "--node-count", String(nodeCount), ...lines.flatMap((line) => ["--at", line])];
 }
@@ -81,7 +79,7 @@ export function testMistakes(mistakes: readonly Mistake[]): void {
       const isSkipped = file.endsWith(".go") && !hasGo;
 
       test.skipIf(isSkipped)(
-        "has that line on one screen, with its values, and no innocent one",
+        "has that line on the screen, with its values, and no innocent one",
         async () => {
           const { code, out, lines } = await runFixture(file, args);
           const listed = [...out.matchAll(/^ {2}[ ⋮] \S+:(\d+) /gm)].map(
@@ -94,7 +92,6 @@ export function testMistakes(mistakes: readonly Mistake[]): void {
           expect(out).not.toContain("wire.mjs");
           // The lost message went to n0.
           expect(out).not.toContain('peer = "n2"');
-          expect(out.trimEnd().split("\n").length, out).toBeLessThanOrEqual(SCREEN_ROWS);
         },
       );
 

@@ -7,7 +7,7 @@ import { splitShellWords } from "@gossip-glomers/engine";
 import { createStyle, renderAlsoFound } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, it } from "vitest";
 import { stateVerdict } from "../src/challenges/print/conclude.ts";
-import { createTempDirectory, glomers } from "./glomers.ts";
+import { createTempDirectory, fixture, glomers, glomersAtHeight } from "./glomers.ts";
 import { MAX_ROWS, run } from "./one-screen.ts";
 import { expectShown, readFindings, toPattern } from "./wording.ts";
 
@@ -28,6 +28,19 @@ it("a failed challenge has one verdict, and a command that prints the rest", asy
   const checked = await glomers(folder, ...splitShellWords(command));
   expect(checked.out).toMatch(/^INVALID .*^Messages /ms);
 });
+
+it.each(["challenges 3b", "test -w broadcast --node-count 3 --time-limit 2"])(
+  "%s repeats its headline at the end, only if the report is higher than the terminal",
+  async (command) => {
+    const args = [...command.split(" "), "--module", fixture("configurable-broadcast.mjs"), "--seed", "1"];
+    async function findInLastLines(rows: number): Promise<boolean> {
+      const { out } = await glomersAtHeight(rows, directory.path, ...args, "--", "--mode", "silent");
+      const [finding] = await readFindings(directory.path);
+      return toPattern(finding?.story.headline ?? "none").test(out.split("\n").slice(-9).join("\n"));
+    }
+    expect([await findInLastLines(12), await findInLastLines(80)]).toEqual([true, false]);
+  },
+);
 
 it("of several parts that fail, only the first is explained", async () => {
   const { out } = await run("challenges 3b 3c", "configurable-broadcast.mjs", "--mode", "silent");

@@ -4,8 +4,12 @@ import { join } from "node:path";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { fixture, glomers } from "./glomers.ts";
 
-/** A terminal of 35 rows must also have room for the lines of `--watch`. */
+/** A listing is as long as its handler. All else fits a terminal of 35 rows, with the lines of `--watch`. */
 export const MAX_ROWS = 32;
+
+export function omitListing(out: string): string {
+  return out.replace(/^ {2}n\d+ (handles message|runs at) .*\n(.+\n)*/m, "");
+}
 
 export async function run(command: string, program: string, ...programArgs: readonly string[]) {
   const folder = createProject({});
@@ -15,5 +19,5 @@ export async function run(command: string, program: string, ...programArgs: read
   const piped = await glomers(folder, ...args);
   // A pipe gets the verdict ahead of the screen. A terminal has it in its status, which the screen replaces.
   const out = piped.out.replace(/^ {2}\w+ +✗ .*\n/m, "");
-  return { folder, out, rows: out.trimEnd().split("\n"), prose: out.replace(/\s+/g, " ") };
+  return { folder, out, rows: omitListing(out).trimEnd().split("\n"), prose: out.replace(/\s+/g, " ") };
 }

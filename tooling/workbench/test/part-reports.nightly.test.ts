@@ -9,7 +9,7 @@ import { verifySteps } from "../../diagnostics/test/proofs/steps.ts";
 import { verifyFactsOf } from "../../diagnostics/test/proofs/verify-findings.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { glomers } from "./glomers.ts";
-import { MAX_ROWS } from "./one-screen.ts";
+import { MAX_ROWS, omitListing } from "./one-screen.ts";
 import { runPart } from "./part-reports.ts";
 
 /** A pipe gets the verdict early, in a line of its own. */
@@ -25,7 +25,7 @@ it.each([
   const [part = "", ...flags] = words.split(" ");
   const { directory, code, out } = await runPart(part, mode, ...flags);
   expect(code).toBe(1);
-  expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
+  expect(omitListing(out).trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
   const more = await glomers(directory, "check", "store/latest", "--page");
   for (const text of [out, more.out]) {
     expect(text.replace(/\s+/g, " ")).toContain(headline);

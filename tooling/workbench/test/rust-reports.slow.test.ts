@@ -2,7 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { SourceLocation } from "@gossip-glomers/history";
+import { hasPlace, type SourceLocation } from "@gossip-glomers/history";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { readCodeFile } from "../src/store/code-file.ts";
@@ -65,6 +65,10 @@ describe.runIf(isSupported)("a report on Rust", () => {
   it("names no line for a message that a writer's thread has printed", async () => {
     await run("writer", FEW_REQUESTS);
     expect(listSenders(folder.path)).toEqual([`init_ok ${locate("greets", SOURCES)}`, "generate_ok none"]);
+    const lines =
+      readCodeFile(join(folder.path, "store/latest"))?.executions.flatMap(({ lines }) => lines) ?? [];
+    const senders = lines.filter(({ messages }) => messages.length > 0);
+    expect(new Set(senders.map(hasPlace))).toEqual(new Set([false]));
   });
 
   it("lists for each request the lines that a main loop has executed for it, and no others", async () => {
@@ -100,7 +104,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     expectShown(text, await readFindings(folder.path), "handler-blocked", wait);
     for (const line of lines) expect(text).toContain(line);
     // The listing goes as far as the wait, which is in the middle of a basic block.
-    expect(text).toMatch(/<second-(next|issued)> ▲/);
+    expect(text).toMatch(/<second-(next|issued)> \/\/ still waiting after [\d.]+ s ▲/);
     expect(text).not.toContain("goroutine");
   });
 

@@ -49,7 +49,6 @@ export function createTask(part: Part, file: string, changes: Partial<PartTask> 
       interactive: false,
       isVerbose: false,
       isOwnProgram: true,
-      offersHint: false,
     },
     ...changes,
   };

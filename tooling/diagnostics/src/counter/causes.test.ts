@@ -292,3 +292,14 @@ test("the story of an abandoned cas shows what its node did instead", () => {
     expect.stringMatching(/^n1 /),
   ]);
 });
+
+test("the story of a node that stored too little marks the update of the first add that did", () => {
+  const run = new CounterRun();
+  run.add("n0", 3, () => run.cas("n0", { from: 0, to: 3 }));
+  for (const delta of [4, 5]) run.add("n0", delta, () => run.cas("n0", { from: 3, to: 3 }));
+  run.readStore("n0", 3);
+  run.explainFinalRead("n0", 3);
+  const { steps = [] } = run.diagnose(checkCounter).find(({ kind }) => kind === "wrong-total")?.story ?? {};
+  expect(steps[0]?.sentence).toMatch(/to add 4$/);
+  expect(steps.find(({ isGuilty }) => isGuilty)).toMatchObject({ node: "n0", to: "lin-kv" });
+});

@@ -10,13 +10,21 @@
  * background. It needs the outcome of every add and every update, and each node must store its own adds.
  * A node is blamed only if its sums differ in the direction in which the total is wrong.
  */
-import { Journal, type Run } from "@gossip-glomers/history";
+import { Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listAftermath } from "../evidence/request-trail.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
 import { type Cause, cause, joinCauses } from "../finding/cause.ts";
 import { phrase } from "../wording/phrase.ts";
-import { hasDecrements, isAcknowledged, listAdds, listAddsAt, listCounterNodes, sumDeltas } from "./adds.ts";
+import {
+  type Add,
+  hasDecrements,
+  isAcknowledged,
+  listAdds,
+  listAddsAt,
+  listCounterNodes,
+  sumDeltas,
+} from "./adds.ts";
 import { listPeerMessages } from "./peer-fields.ts";
 import { getStoredNumber, isNoOpCas, listCounterUpdates } from "./stored-numbers.ts";
 import { measureShortfall, type WrongRead } from "./wrong-read.ts";
@@ -77,19 +85,36 @@ function explainImbalance(run: Run, balance: Balance): Cause {
   const { node, service, changes, addedSum, storedSum, shortfall } = balance;
   const imbalance = phrase("stored-sum-differs", { node, service, addedSum, storedSum });
   const refusedSum = sumDeltas(changes.filter(isFailedCas));
-
-  if (hasDecrements(listAddsAt(run, node))) {
-    // A lost add can then make the sum too high or too low, so only an exact match points to a cause.
-    if (shortfall !== refusedSum) return cause(imbalance);
-  } else if (shortfall < 0 || shortfall > refusedSum) {
-    // The refused updates cannot account for the difference.
-    return cause(imbalance);
-  }
-
-  const abandoned = findAbandonedCas(changes);
-  if (abandoned === undefined) return cause(imbalance);
+  // With decrements, a lost add can make the sum too high or too low, so only an exact match points to a cause.
+  const mayBeRefused = hasDecrements(listAddsAt(run, node))
+    ? shortfall === refusedSum
+    : shortfall > 0 && shortfall <= refusedSum;
+  const abandoned = mayBeRefused ? findAbandonedCas(changes) : undefined;
+  if (abandoned === undefined) return { ...cause(imbalance), cited: citeMisstoredAdd(run, balance) };
   const aftermath = { ...cause(imbalance), cited: listAftermath(run, abandoned.reply) };
   return joinCauses(aftermath, describeRefusedCas(abandoned));
+}
+
+/**
+ * Returns the first add during which its node stored another amount, and the update that did so. An update belongs to an
+ * add only if its node had no other add in progress, and applied no other update meanwhile.
+ */
+function citeMisstoredAdd(run: Run, { node, changes }: Balance): readonly SendEvent[] {
+  const journal = Journal.of(run);
+  const adds = listAddsAt(run, node);
+  for (const add of adds) {
+    const { arrival, acknowledgement } = add;
+    const overlaps = (other: Add): boolean =>
+      other.arrival < acknowledgement && other.acknowledgement > arrival;
+    if (adds.some((other) => other !== add && overlaps(other))) continue;
+    const [update, ...others] = changes.filter(({ call }) => {
+      const position = journal.sendPosition(call.request);
+      return call.isOk && arrival < position && position < acknowledgement;
+    });
+    if (update !== undefined && others.length === 0 && update.delta !== add.delta)
+      return [add.request, update.call.request];
+  }
+  return [];
 }
 
 /** In the order of sending. */

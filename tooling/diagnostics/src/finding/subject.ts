@@ -22,7 +22,8 @@ export interface Subject {
 
 export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): Subject {
   const { params }: { readonly params: unknown } = headline;
-  const key = getText(params, "key");
+  // A headline about all keys has a story about one.
+  const key = getText(params, "key") ?? findPolledKey(steps);
   const silentNode = steps.find(({ isWrong, role }) => isWrong && role === "silence")?.node;
   const isWaiting = ({ node, reply, request }: ClientRequest): boolean =>
     node === silentNode && reply === undefined && steps.some(({ message }) => message === request.id);
@@ -32,6 +33,11 @@ export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly 
     write: findSend(run, key, getText(params, "value")),
     waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
   };
+}
+
+function findPolledKey(steps: readonly StepFields[]): string | undefined {
+  const wrong = steps.find(({ isWrong }) => isWrong)?.phrase;
+  return wrong?.id === "step-poll-reply" ? getText(wrong.params.content.params, "key") : undefined;
 }
 
 /** @param value as it is printed */

@@ -16,7 +16,7 @@ import { historyValue, phrase } from "../wording/phrase.ts";
 import { type Absence, MAX_ELEMENT_CHARS } from "../wording/phrases/set-full.ts";
 import { findCause } from "./causes/find-cause.ts";
 import { findLastReadWith, type MissingValue, traceMissingValue, traceSet } from "./missing-value.ts";
-import { buildMissingValueWitness, listSetOperations } from "./missing-value-witness.ts";
+import { buildMissingValueWitness, chooseReads, listSetOperations } from "./missing-value-witness.ts";
 import type { NodeReads } from "./node-reads.ts";
 
 /** Returns a function that explains any of the `timelines`. They share one pass over the trace. */
@@ -55,7 +55,7 @@ function explainFromTrace(
   const { element, add, known } = timeline;
   const { run } = missing.flow;
   const cause = findCause(missing);
-  const operations = listSetOperations(run, timeline, readsWithout);
+  const operations = listSetOperations(run, timeline, chooseReads(missing, cause, timeline, readsWithout));
   const symptom = phrase("value-missing", {
     nodes: missing.lackingNodes,
     nodeCount,
@@ -140,6 +140,8 @@ function explainFromHistory(
       ? phrase("label-element", { value })
       : phrase("label-given", { value: historyValue(element), at: addedAt }),
     at: (known ?? add.invocation).time,
-    steps: listWitnessSteps(run, { operations: listSetOperations(run, timeline, readsWithout) }),
+    steps: listWitnessSteps(run, {
+      operations: listSetOperations(run, timeline, { without: readsWithout[0], with: timeline.lastPresent }),
+    }),
   });
 }

@@ -7,18 +7,21 @@ import type { Focus } from "../steps/focus.ts";
 import { findMistakableReply } from "../steps/reused-ids.ts";
 import type { MessageView, Witness, WitnessOperation } from "../steps/witness-steps.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
-import type { MissingValue } from "./missing-value.ts";
+import { findLastReadWith, type MissingValue } from "./missing-value.ts";
 
 /** In a larger cluster, a story shows only the route to the node that dropped the value. */
 const MAX_NODES_FOR_ALL_ROUTES = 7;
 
-const MAX_READS_WITHOUT = 2;
+/** Further reads would only show the symptom again. */
+interface ShownReads {
+  readonly without: SetRead | null | undefined;
+  readonly with: SetRead | null | undefined;
+}
 
-/** Returns the add, at most two reads that lack the element, and the last that has it. */
 export function listSetOperations(
   run: Run,
-  { element, add, lastPresent }: ElementTimeline,
-  readsWithout: readonly SetRead[],
+  { element, add }: ElementTimeline,
+  reads: ShownReads,
 ): readonly WitnessOperation[] {
   const node = findAskedNode(run, add.invocation);
   const addition: WitnessOperation = {
@@ -26,11 +29,30 @@ export function listSetOperations(
     focus: { on: "element", element },
     request: node === undefined ? {} : { gives: [node] },
   };
-  // If the origin's own read were left out, the diagram would suggest that it still has the element.
-  const rank = ({ completion }: SetRead) => (findAskedNode(run, completion) === node ? 0 : 1);
-  const reads = readsWithout.toSorted((a, b) => rank(a) - rank(b)).slice(0, MAX_READS_WITHOUT);
-  if (lastPresent !== null) reads.push(lastPresent);
-  return [addition, ...reads.map((read) => describeRead(run, read, element, read === lastPresent))];
+  const operations = [addition];
+  if (reads.without) operations.push(describeRead(run, reads.without, element, false));
+  if (reads.with) operations.push(describeRead(run, reads.with, element, true));
+  return operations;
+}
+
+/**
+ * Chooses the reads of the node that the cause is about, apart from the cause's own. A read with the value shows that
+ * the node has forgotten it, or that an add took effect although it was not acknowledged.
+ */
+export function chooseReads(
+  missing: MissingValue,
+  { node, read, rootCause, cited = [], messages = [] }: MissingValueCause,
+  { add, lastPresent }: ElementTimeline,
+  readsWithout: readonly SetRead[],
+): ShownReads {
+  const { flow, origin } = missing;
+  const proof = add.completion?.type === "ok" ? undefined : lastPresent;
+  if (read !== undefined) return { without: undefined, with: findLastReadWith(missing, node) ?? proof };
+  const findReadAt = (reader: string) =>
+    readsWithout.find(({ completion }) => findAskedNode(flow.run, completion) === reader);
+  const receivers = [rootCause, ...messages, ...cited.toReversed()].flatMap((message) => message?.dest ?? []);
+  const without = [...receivers, origin].map(findReadAt).find((found) => found !== undefined);
+  return { without: without ?? readsWithout[0], with: proof };
 }
 
 export function buildMissingValueWitness(

@@ -19,11 +19,10 @@ function explainStaleRead(run: Run, timeline: ElementTimeline, reads: readonly S
   const earlierRead = reads.find(({ completion }) => completion === known) ?? null;
   const isAcknowledged = earlierRead === null;
   const value = abbreviate(element, MAX_ELEMENT_CHARS);
-  const readsWithout = lastAbsent === null ? [] : [lastAbsent];
-  const shown = { ...timeline, lastPresent: earlierRead };
+  const shown = { without: lastAbsent, with: earlierRead };
   return buildCase({
     headline: phrase("stale-set-read", { value, isAcknowledged }),
     label: phrase("label-element", { value }),
-    steps: listWitnessSteps(run, { operations: listSetOperations(run, shown, readsWithout) }),
+    steps: listWitnessSteps(run, { operations: listSetOperations(run, timeline, shown) }),
   });
 }

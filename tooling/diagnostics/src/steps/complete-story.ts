@@ -96,6 +96,10 @@ function quoteCausalPast(
     return [];
   const drawn = [...ownSteps, ...handlerSteps];
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
+  // Any input since the read that still had the value may have erased it, and the last is no likelier than another.
+  const hadValue = ({ node, operation = -1, isWrong }: Step): boolean =>
+    node === wrong?.node && isWrong !== true && run.operationEvents.get(operation)?.op.f === "read";
+  if (hasCause && subject.value !== undefined && ownSteps.some(hadValue)) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
   for (const message of walkCausalPast(run, ownSteps, subject)) {

@@ -14,9 +14,10 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evidence/service-calls.ts";
-import type { Step } from "../finding/story.ts";
+import { renderStep, type Step, type StoryStep } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
 import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { sortSteps } from "./arrange.ts";
 import { cite, messageStep } from "./steps.ts";
 
 /**
@@ -37,6 +38,13 @@ export function quotedStep(
     describeServiceMessage(run, message, key, written) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
   return cite({ ...messageStep(run, message), phrase: appendDeliveryOutcome(run, id, quoted) });
+}
+
+/** Adds the step of a message to a story, unless it has one. */
+export function addMessageStep(run: Run, steps: readonly StoryStep[], id: number): readonly StoryStep[] {
+  const message = run.messages.get(id);
+  if (message === undefined || steps.some((step) => step.message === id)) return steps;
+  return sortSteps(run, [...steps, renderStep(run, quotedStep(run, message))]);
 }
 
 /** Appends "but the message is lost" or "is late" to a step's phrase, unless the message was delivered. */

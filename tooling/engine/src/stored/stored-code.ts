@@ -23,6 +23,7 @@ const isLine = objectWith({
   action: optional(isText),
   thread: optional(isNumber),
   order: optional(isNumber),
+  waited: optional(isNumber),
   origins: optional(listOf(isNumber)),
   values: listOf(objectWith({ name: isText, text: isText, before: optional(isText) })),
   messages: listOf(isNumber),

@@ -46,6 +46,13 @@ export interface DraftLine {
   before?: { readonly name: string; readonly text: string };
   /** The functions that compute the arguments of a send run after its line has begun, up to this `order`. */
   sentAtOrder?: number;
+  /** The latest `order` at which the line has sent each of its messages, or received it. */
+  readonly messageOrders: number[];
+  /** The latest `order` when the statement had ended, and its values were read. */
+  storedAtOrder?: number;
+  waited?: Nanoseconds;
+  isWaiting?: true;
+  hasErasedValue?: true;
   origins?: readonly DraftLine[];
   retry?: DraftLine | undefined;
   isFalse?: true;
@@ -131,6 +138,8 @@ export interface RunRecords {
   cited: ReadonlySet<number>;
   /** The key or the missing value that the story is about, as it is printed. */
   value?: string | undefined;
+  /** Whether `value` is a missing value, and no key. */
+  isValueMissing?: boolean;
   readonly drafts: Draft[];
   readonly stalls: Stall[];
   readonly messages: Map<number, SendEvent>;
@@ -153,4 +162,20 @@ export function createSendStatement({ file, line }: SourceLocation): Statement {
 export function hasSubject({ draft, values }: DraftLine, { cited, value }: RunRecords): boolean {
   if (value === undefined || draft.message === null || !cited.has(draft.message)) return false;
   return values.some(({ text }) => text === value || text === `"${value}"`);
+}
+
+/** Tells whether a store's target held the missing value before the store, and whether it did afterwards. */
+export function findEffect(
+  { before, values }: DraftLine,
+  { value, isValueMissing }: RunRecords,
+): "keeps" | "erases" | undefined {
+  if (value === undefined || isValueMissing !== true) return undefined;
+  // A counter may equal the value by chance, so only a collection counts.
+  const holdsValue = (text: string): boolean => /[[{]/.test(text) && text.split(/[^\w.-]+/).includes(value);
+  const after = values.find(({ name }) => name === before?.name)?.text;
+  if (before === undefined || after === undefined) return undefined;
+  if (holdsValue(after)) return "keeps";
+  // A long collection is abbreviated, and may hold it further on.
+  if (after.includes("…")) return isSameText(after, before.text) ? undefined : "keeps";
+  return holdsValue(before.text) ? "erases" : undefined;
 }

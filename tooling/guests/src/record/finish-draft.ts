@@ -11,6 +11,7 @@ import {
   covers,
   type Draft,
   type DraftLine,
+  findEffect,
   isSameText,
   MAIN_GOROUTINE,
   type RunRecords,
@@ -18,6 +19,7 @@ import {
 } from "./drafts.ts";
 import { compareDecoding } from "./dropped-keys.ts";
 import { selectState } from "./origins.ts";
+import { placeInTime } from "./place-in-time.ts";
 
 /** Returns the facts that rest on every execution of the line. */
 export function listConstantFacts(line: DraftLine, run: RunRecords, until: Nanoseconds): LineFact[] {
@@ -48,6 +50,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       if (!decodings.some((other) => other?.decodedKeys.has(name))) facts.push({ kind: "not-decoded", name });
     }
     const role = recovering.has(draftLine) ? chooseOwnRole(draftLine) : chooseRole(draftLine, run);
+    const isKept = role === "major" && findEffect(draftLine, run) === "keeps";
     return {
       file: statement.file,
       line: statement.line,
@@ -62,6 +65,10 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
       origins: origins.map(findMergedOrder),
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(isFalse && { isFalse }),
+      ...(draftLine.waited !== undefined && { waited: draftLine.waited }),
+      ...(draftLine.isWaiting && { isWaiting: true }),
+      ...(isKept && { effect: "keeps" }),
+      ...(draftLine.hasErasedValue && { effect: "erases" }),
       ...(draftLine.returnsReply && { returnsReply: true }),
     };
   });
@@ -69,7 +76,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
     node,
     at,
     message,
-    lines: mergeNeighbours(lines),
+    lines: mergeNeighbours(placeInTime(lines, draft.lines)),
     omittedLineCount,
     crashedAt,
     hasEnded: draft.running.size === 0,
@@ -140,7 +147,12 @@ function mergeNeighbours(lines: readonly ExecutedLine[]): ExecutedLine[] {
 function continuesLine(first: ExecutedLine, second: ExecutedLine): boolean {
   // Each pass of a loop on one line that sends has its own values.
   const beginsNewPass = second.action === "pass" && first.messages.length > 0;
-  return toLineKey(first) === toLineKey(second) && first.thread === second.thread && !beginsNewPass;
+  return (
+    toLineKey(first) === toLineKey(second) &&
+    first.thread === second.thread &&
+    !beginsNewPass &&
+    !second.isResumed
+  );
 }
 
 /**
@@ -163,6 +175,9 @@ function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedLine {
   };
   if (takesSecondAction && second.action !== undefined) merged.action = second.action;
   if (second.retry !== undefined) merged.retry = second.retry;
+  if (second.waited !== undefined) merged.waited = (first.waited ?? 0) + second.waited;
+  if (second.isWaiting) merged.isWaiting = true;
+  if (second.effect !== undefined && first.effect !== "erases") merged.effect = second.effect;
   if (second.returnsReply) merged.returnsReply = true;
   if (isFalse && second.isFalse) merged.isFalse = true;
   return merged;

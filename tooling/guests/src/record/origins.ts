@@ -28,6 +28,15 @@ export class Origins {
     }
     return origins;
   }
+
+  /** Returns every earlier visit of the statements that write what the line reads. */
+  listEarlierStores({ draft, statement, order }: DraftLine): DraftLine[] {
+    const stores = getOrAdd(this.#storesByProcess, draft.siblings, () => indexStores(draft.siblings));
+    const visits = selectState(statement.reads, draft).flatMap((name) => [
+      ...(stores.get(name)?.values() ?? []),
+    ]);
+    return visits.flat().filter((line) => line.order < order);
+  }
 }
 
 /**

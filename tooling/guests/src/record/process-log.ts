@@ -1,6 +1,7 @@
 /** Collects the executions of one process, in any language. Its caller knows for which of them a statement runs. */
-import { bodyField, getOrAdd, type SendEvent, typeOf } from "@gossip-glomers/history";
+import { bodyField, getOrAdd, NO_PLACE, type SendEvent, typeOf } from "@gossip-glomers/history";
 import {
+  createSendStatement,
   type Draft,
   type DraftLine,
   hasSubject,
@@ -8,6 +9,7 @@ import {
   type Stall,
   type Statement,
 } from "./drafts.ts";
+import { Waits } from "./waits.ts";
 
 /** An execution lists no more visits of one line than this, except the last and those that send a message. */
 const MAX_VISITS_PER_LINE = 30;
@@ -18,6 +20,7 @@ const SETUP_TYPES: readonly string[] = ["init", "topology"];
 export class ProcessLog {
   readonly node: string;
   readonly run: RunRecords;
+  readonly waits: Waits;
   readonly #drafts: Draft[] = [];
   /** The line that sent each request, by its `msg_id`. */
   readonly #requests = new Map<unknown, DraftLine>();
@@ -29,6 +32,7 @@ export class ProcessLog {
   constructor(node: string, run: RunRecords) {
     this.node = node;
     this.run = run;
+    this.waits = new Waits(() => run.now());
   }
 
   /**
@@ -45,15 +49,27 @@ export class ProcessLog {
     const isFromCallee = caller.messages.some((sent) => this.run.messages.get(sent)?.dest === message.src);
     if (!isFromCallee) return this.createDraft(message);
     caller.messages.push(message.id);
+    caller.messageOrders.push(this.run.lineCount);
     return caller.draft;
   }
 
   noteSend(line: DraftLine, message: SendEvent): void {
     line.messages.push(message.id);
+    line.messageOrders.push(this.run.lineCount);
     line.sentAtOrder = this.run.lineCount;
     const id = bodyField(message, "msg_id") ?? null;
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
     if (id !== null && !isReply) this.#requests.set(id, line);
+  }
+
+  /** Returns a stand-in for the unknown line that is sending a message now. */
+  addUnknownLine(draft: Draft, thread: number): DraftLine {
+    return this.addLine(draft, createSendStatement(NO_PLACE), thread);
+  }
+
+  addValue(line: DraftLine, value: DraftLine["values"][number]): void {
+    line.values.push(value);
+    line.storedAtOrder = this.run.lineCount;
   }
 
   /** Notes that a thread which takes the node's messages stands at a line, until `endStalls`. */
@@ -124,10 +140,12 @@ export class ProcessLog {
       isSurplus: count > MAX_VISITS_PER_LINE,
       values: [],
       messages: [],
+      messageOrders: [],
       facts: [],
       visits: [],
     };
     draft.lines.push(line);
+    if (draft.type === "init") this.waits.noteInit(line);
     if (line.isSurplus) replaceSurplusVisit(line, this.run);
     return line;
   }

@@ -3,8 +3,23 @@
  *
  * The run that is judged records nothing. After a failure, it is repeated with a recorder.
  */
-import type { Execution, Nanoseconds, SendEvent, TraceEvent, Visit } from "@gossip-glomers/history";
-import { covers, type Draft, type DraftLine, type RunRecords, Tallies, toLineKey } from "./drafts.ts";
+import {
+  type Execution,
+  type Nanoseconds,
+  type SendEvent,
+  type TraceEvent,
+  typeOf,
+  type Visit,
+} from "@gossip-glomers/history";
+import {
+  covers,
+  type Draft,
+  type DraftLine,
+  findEffect,
+  type RunRecords,
+  Tallies,
+  toLineKey,
+} from "./drafts.ts";
 import { chooseRole, finishDraft, listConstantFacts } from "./finish-draft.ts";
 import { findRetry, Origins } from "./origins.ts";
 import { ProcessLog } from "./process-log.ts";
@@ -25,6 +40,13 @@ interface Wanted {
   readonly followed?: ReadonlySet<number>;
   readonly visits: readonly Visit[];
   readonly wait?: Wait | undefined;
+}
+
+/** What a story is about, as it is printed. */
+export interface Subject {
+  readonly key?: string | undefined;
+  /** A value that a read lacks. */
+  readonly value?: string | undefined;
 }
 
 export class Recorder {
@@ -51,8 +73,9 @@ export class Recorder {
   }
 
   /** The handlers of other messages are recorded in less detail, and a loop keeps its pass with the value. */
-  focusOn(messages: ReadonlySet<number>, value: string | undefined): void {
-    this.#records.value = value;
+  focusOn(messages: ReadonlySet<number>, { key, value }: Subject): void {
+    this.#records.value = key ?? value;
+    this.#records.isValueMissing = key === undefined;
     this.#records.cited = messages;
   }
 
@@ -90,6 +113,7 @@ export class Recorder {
    * @param until - the time at which the run was ended
    */
   select({ messages, followed, visits, wait }: Wanted, until: Nanoseconds): Execution[] {
+    for (const log of this.#logs.values()) log.waits.endAll();
     for (const visit of visits) this.#findLine(visit)?.visits.push(visit);
     const failingLines = new Set<string>();
     const selected = new Set(wait === undefined ? [] : this.#markStall(wait));
@@ -133,7 +157,28 @@ export class Recorder {
     const latestVisits = [...new Map(earlier.map((line) => [line.statement, line])).values()];
     for (const line of latestVisits) line.origins = origins.find(line).filter(isOwn);
     sender.retry = findRetry(sender, isOwn);
-    return [...latestVisits.flatMap((line) => line.origins ?? []), ...(sender.retry ? [sender.retry] : [])];
+    const erasure = this.#findErasure(sender, latestVisits, origins);
+    if (erasure !== undefined) erasure.hasErasedValue = true;
+    return [
+      ...(erasure ? [erasure] : []),
+      ...latestVisits.flatMap((line) => line.origins ?? []),
+      ...(sender.retry ? [sender.retry] : []),
+    ];
+  }
+
+  /** Returns the store that took the missing value out of the state that a reply to a client was made from. */
+  #findErasure(sender: DraftLine, readers: readonly DraftLine[], origins: Origins): DraftLine | undefined {
+    const { messages, isValueMissing } = this.#records;
+    const request = messages.get(sender.draft.message ?? -1);
+    // A queue of values to gossip is rightly emptied.
+    if (isValueMissing !== true || request === undefined || typeOf(request) !== "read") return undefined;
+    const stores = readers
+      .flatMap((reader) => origins.listEarlierStores(reader))
+      .sort((a, b) => a.order - b.order);
+    const erasure = stores.findLast((store) => findEffect(store, this.#records) === "erases");
+    const isBack = (store: DraftLine): boolean =>
+      store.order > (erasure?.order ?? 0) && findEffect(store, this.#records) === "keeps";
+    return stores.some(isBack) ? undefined : erasure;
   }
 
   #findLine(visit: Visit): DraftLine | undefined {

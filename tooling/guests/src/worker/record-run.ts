@@ -7,7 +7,7 @@ import {
   traceLine,
   type Visit,
 } from "@gossip-glomers/history";
-import type { Recorder } from "../record/recorder.ts";
+import type { Recorder, Subject } from "../record/recorder.ts";
 import type { Wait } from "../record/stalls.ts";
 
 /** More would keep a report waiting for longer than its listing is worth. */
@@ -22,8 +22,7 @@ export interface RecordingRequest {
   readonly messages: ReadonlySet<number>;
   /** The ids of those messages whose values are to be followed back to the lines that stored them. */
   readonly followed: ReadonlySet<number>;
-  /** The key or the missing value that the story is about, as it is printed. */
-  readonly value?: string | undefined;
+  readonly subject: Subject;
   /** The executions of these lines are wanted, too. */
   readonly visits: readonly Visit[];
   /** The line at which the node stood during this time is wanted, too. */
@@ -46,7 +45,7 @@ export async function recordExecutions(
   repeat: Repeat,
 ): Promise<readonly Execution[]> {
   const { until, digest } = request;
-  recorder.focusOn(request.messages, request.value);
+  recorder.focusOn(request.messages, request.subject);
   const end = new AbortController();
   const deadline = readClockMs() + MAX_RECORDING_MS;
   const write = (event: TraceEvent): void => {

@@ -151,6 +151,26 @@ describeOnPythons("a recorded program", (createProgram) => {
     expect(stalled.map(({ line }) => source[line - 1]?.trim())).toEqual(expected);
   });
 
+  test("gives the time of a wait to the line that takes a lock", async () => {
+    const { listing, lines } = await record({
+      "wire.py": LIBRARY,
+      "node.py": `
+        import threading
+        from wire import serve
+
+        lock = threading.Lock()
+
+        def handle(body):
+            lock.acquire()
+            threading.Timer(0.05, lock.release).start()
+            with lock:
+                return {"type": "generate_ok", "id": body["msg_id"]}
+
+        serve(handle)`,
+    });
+    expect(listing.filter((_, index) => lines[index]?.waited !== undefined)).toEqual(["with lock:"]);
+  });
+
   test("lists a loop at the top of a module, whose state is in its variables", async () => {
     const { source, listing, lines } = await record(`
       import json, sys

@@ -62,6 +62,13 @@ export const LINE_ACTIONS = [
 
 export type LineAction = (typeof LINE_ACTIONS)[number];
 
+/** Stands in for the line of a message whose sender is unknown, and keeps its place in the order of time. */
+export const NO_PLACE: SourceLocation = { file: "", line: 0 };
+
+export function hasPlace({ file }: SourceLocation): boolean {
+  return file !== NO_PLACE.file;
+}
+
 /** The runs of earlier releases have none of the optional fields. */
 export type ExecutedLine = SourceLocation & {
   readonly role: LineRole;
@@ -70,6 +77,14 @@ export type ExecutedLine = SourceLocation & {
   readonly isFalse?: boolean;
   /** Set if the handler ended here, and its caller sent the reply. The trace has another line for that, or none. */
   readonly returnsReply?: boolean;
+  /** How long the line waited, as for a lock, a reply or a timer. */
+  readonly waited?: Nanoseconds;
+  /** Set if it was still waiting when the recording ended. */
+  readonly isWaiting?: boolean;
+  /** Set on the second half of a line that stored or sent something only after other threads had run. */
+  readonly isResumed?: boolean;
+  /** What a store did with the story's missing value. It `erases` only if the wrong reply was made from its target. */
+  readonly effect?: "keeps" | "erases";
   /** The goroutine, thread or task, or the call of an `async` function. */
   readonly thread?: number;
   /** The line's position among all that the run executed. */

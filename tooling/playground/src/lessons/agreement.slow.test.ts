@@ -53,7 +53,6 @@ async function gradeInTerminal(step: string, code: string): Promise<string | nul
       interactive: false,
       isVerbose: false,
       isOwnProgram: true,
-      offersHint: false,
     },
   };
   const server = loadServer(compiled.code, NULL_OBSERVER);

@@ -2,24 +2,35 @@
  * A JavaScript handler that returns its reply has left the stack when that is sent, so the trace has only the line of a
  * function with a fitting name, or none. The recording knows which line ran.
  */
-import type { Finding, StoryStep } from "@gossip-glomers/diagnostics";
-import type { Execution, RunCode } from "@gossip-glomers/history";
+import { addMessageStep, type Finding, type StoryStep } from "@gossip-glomers/diagnostics";
+import type { Execution, Run, RunCode } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
+import { findErasure } from "./follow-value.ts";
 import { isStalled } from "./lines.ts";
 
 /** Returns the findings with the recorded lines in the story of the first, which is the one that was recorded. */
-export function withExecutedLines(findings: readonly Finding[], code: RunCode | null): readonly Finding[] {
+export function withExecutedLines(
+  findings: readonly Finding[],
+  code: RunCode | null,
+  run: Run,
+): readonly Finding[] {
   const [first, ...others] = findings;
   if (first === undefined || code === null) return findings;
   return [
-    { ...first, story: { ...first.story, steps: citeExecutedLines(first.story.steps, code) } },
+    { ...first, story: { ...first.story, steps: citeExecutedLines(first.story.steps, code, run) } },
     ...others,
   ];
 }
 
 /** A reply that was not recorded loses its line, if that has turned out to be a guess for another reply. */
-export function citeExecutedLines(told: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
-  const steps = withdrawGuess(told, code);
+export function citeExecutedLines(
+  told: readonly StoryStep[],
+  code: RunCode | null,
+  run: Run,
+): readonly StoryStep[] {
+  // Only the recording knows which message has erased a value.
+  const eraser = findErasure(code?.executions ?? [])?.execution.message ?? null;
+  const steps = withdrawGuess(eraser === null ? told : addMessageStep(run, told, eraser), code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {

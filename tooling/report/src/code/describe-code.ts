@@ -1,8 +1,10 @@
 /** Words the executions of a run, for the terminal and the page. */
+import { formatDuration } from "@gossip-glomers/diagnostics";
 import {
   bodyField,
   type ExecutedLine,
   type Execution,
+  hasPlace,
   isExactRecord,
   type LineFact,
   printExactJson,
@@ -11,7 +13,7 @@ import {
   type SendEvent,
   type SourceLocation,
 } from "@gossip-glomers/history";
-import { formatSeconds, groupDigits } from "../format.ts";
+import { formatSeconds, formatSource, groupDigits } from "../format.ts";
 
 /** Returns the lines of a source file, or none if it is not the author's. */
 export function listSourceLines({ sources }: RunCode, file: string): readonly string[] {
@@ -20,6 +22,10 @@ export function listSourceLines({ sources }: RunCode, file: string): readonly st
 
 export function quoteSource(code: RunCode, { file, line }: SourceLocation): string {
   return listSourceLines(code, file)[line - 1]?.trim() ?? "";
+}
+
+export function formatPlace(line: ExecutedLine): string {
+  return hasPlace(line) ? formatSource(line) : "(line unknown)";
 }
 
 /** Whether a line uses a `msg_id` for something other than a reply, such as a key or a timestamp. */
@@ -63,12 +69,22 @@ export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly
   const source = quoteSource(code, line)
     .replace(":=", "=")
     .replace(/;?\s*(\/\/.*)?$/, "");
+  if (line.isResumed === true) notes.push("resumed");
   if (line.isFalse === true && line.action !== "check") notes.push("false");
   for (const { name, text, before } of line.values) {
     const note = `${name} = ${text}${typeof before === "string" ? ` (was ${before})` : ""}`;
     if (!source.endsWith(note) && !seen.includes(note)) notes.push(note);
   }
   return notes;
+}
+
+/** Notes how long the visits of one line have waited, if at all. */
+export function listWaitNotes(visits: readonly ExecutedLine[]): string[] {
+  const waits = visits.flatMap(({ waited }) => waited ?? []);
+  if (waits.length === 0) return [];
+  const total = formatDuration(waits.reduce((sum, wait) => sum + wait, 0));
+  const note = visits.some(({ isWaiting }) => isWaiting) ? `still waiting after ${total}` : `waited ${total}`;
+  return [waits.length === 1 ? note : `${note} in ${waits.length} passes`];
 }
 
 function summarizeBody({ body }: SendEvent): string {

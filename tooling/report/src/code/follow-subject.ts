@@ -1,6 +1,6 @@
 /** Finds the lines of an execution that are about the key or the lost value of a failure. */
 import type { Subject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, groupBy } from "@gossip-glomers/history";
+import { bodyField, type ExecutedLine, groupBy, type Run } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 
 /** An offset or an index may equal a key. So a key counts only as a string, or in a variable that is named for it. */
@@ -15,29 +15,55 @@ export function listSubjectNames({ values }: ExecutedLine, { key, value }: Subje
 
 /**
  * Leaves out a loop's other passes, if some are about the subject. A loop stays whole if one of its other passes has a
- * line that must be shown.
+ * line that must be shown. Threads that begin at the same line are passes too, as those of `forEach(async …)` are.
  */
 export function keepSubjectPasses(
   lines: readonly ExecutedLine[],
   subject: Subject,
+  run: Run,
   isPinned: (line: ExecutedLine) => boolean,
 ): readonly ExecutedLine[] {
-  const heads = lines.filter(({ action }) => action === "pass");
   let kept = lines;
-  for (const loop of groupBy(heads, (head) => `${head.thread} ${formatSource(head)}`).values()) {
-    const passes = splitIntoPasses(kept, loop);
-    const others = passes.filter((pass) => !isAboutSubject(pass, subject));
+  function dropOthers(passes: readonly (readonly ExecutedLine[])[]): void {
+    const others = passes.filter((pass) => !isAboutSubject(pass, subject, run));
     const dropped = new Set(others.flat());
-    if (others.length === passes.length || [...dropped].some(isPinned)) continue;
+    if (others.length === passes.length || [...dropped].some(isPinned)) return;
     kept = kept.filter((line) => !dropped.has(line));
+  }
+  const heads = lines.filter(({ action }) => action === "pass");
+  for (const loop of groupBy(heads, (head) => `${head.thread} ${formatSource(head)}`).values())
+    dropOthers(splitIntoPasses(kept, loop));
+  const threads = [...groupBy(kept, ({ thread }) => thread).values()];
+  for (const siblings of groupBy(threads, ([first]) => first && formatSource(first)).values()) {
+    if (siblings.length > 1) dropOthers(splitIntoThreads(kept, siblings));
   }
   return kept;
 }
 
 /** The head may only have an index or a pair, from which the next line takes the key. */
-function isAboutSubject(pass: readonly ExecutedLine[], subject: Subject): boolean {
-  const naming = subject.key === undefined ? pass.slice(0, 1) : pass;
+function isAboutSubject(pass: readonly ExecutedLine[], subject: Subject, run: Run): boolean {
+  const { key } = subject;
+  const naming = key === undefined ? pass.slice(0, 1) : pass;
+  const sent = pass.flatMap(({ messages }) => messages.flatMap((id) => run.messages.get(id) ?? []));
+  if (key !== undefined && sent.some((message) => bodyField(message, "key") === key)) return true;
   return naming.some((line) => listSubjectNames(line, subject).length > 0);
+}
+
+/** Gives each of the threads the lines of those that begin right after one of its own, as an `async` callee does. */
+function splitIntoThreads(
+  lines: readonly ExecutedLine[],
+  threads: readonly (readonly ExecutedLine[])[],
+): ExecutedLine[][] {
+  const passes = new Map(
+    threads.map(([first]): [ExecutedLine["thread"], ExecutedLine[] | null] => [first?.thread, []]),
+  );
+  let current: ExecutedLine[] | null = null;
+  for (const line of lines) {
+    if (!passes.has(line.thread)) passes.set(line.thread, current);
+    current = passes.get(line.thread) ?? null;
+    current?.push(line);
+  }
+  return [...new Set(passes.values())].filter((pass) => pass !== null);
 }
 
 /** The end of a loop is not recorded. Its last pass ends with the last line that an earlier pass ran, too. */

@@ -10,9 +10,6 @@ import { formatSource } from "../format.ts";
 import { listSubjectNames } from "./follow-subject.ts";
 import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
 
-/** A value usually enters a node in two ways: from a client, and from a peer. */
-const MAX_SOURCES = 2;
-
 export interface Source {
   readonly execution: Execution;
   /** The store, or the condition that kept it from running. */
@@ -21,13 +18,22 @@ export interface Source {
   readonly isRead: boolean;
 }
 
-/** Returns one execution for each type of message, the one with the most evidence first. */
-export function findSources(
+/** Returns the execution that took the missing value out of the state from which the wrong reply was made. */
+export function findErasure(executions: readonly Execution[]): Source | undefined {
+  for (const execution of executions) {
+    const anchor = execution.lines.findLast(({ effect }) => effect === "erases");
+    if (anchor !== undefined) return { execution, anchor, isRead: true };
+  }
+  return undefined;
+}
+
+/** Returns the execution with the most evidence. */
+export function findSource(
   sender: Execution,
   executions: readonly Execution[],
   run: Run,
   subject: Subject = {},
-): Source[] {
+): Source | undefined {
   const originOrders = new Set(sender.lines.flatMap(({ origins }) => origins ?? []));
   const isOrigin = ({ order }: ExecutedLine): boolean => order !== undefined && originOrders.has(order);
   const originPlaces = new Set(executions.flatMap(({ lines }) => lines.filter(isOrigin).map(formatSource)));
@@ -71,13 +77,10 @@ export function findSources(
     candidates.push({ execution, anchor, isRead, evidence });
   }
 
-  const byType = new Map<string | null, Source>();
-  for (const candidate of candidates.sort((a, b) => compareLists(b.evidence, a.evidence))) {
-    const type = getType(candidate.execution, run);
-    const rival = byType.get(type);
-    if (rival === undefined || showsMore(candidate, rival)) byType.set(type, candidate);
-  }
-  return [...byType.values()].slice(0, MAX_SOURCES);
+  const [best, ...others] = candidates.sort((a, b) => compareLists(b.evidence, a.evidence));
+  if (best === undefined) return undefined;
+  const type = getType(best.execution, run);
+  return others.find((other) => getType(other.execution, run) === type && showsMore(other, best)) ?? best;
 }
 
 /** Returns the timer's work that looked at what the sender of a lost message had stored, and so might have resent it. */
@@ -93,8 +96,15 @@ export function findRetry(
   return undefined;
 }
 
-/** Whether a handler has only passed on what the source left in the state, so that the mistake cannot be its own. */
-export function onlyReveals(sender: Execution, source: Source, run: Run): boolean {
+/**
+ * Whether the sender only shows the symptom. It has merely passed on what the source left in the state, or it answers
+ * without a value that the source was given, and was not seen to keep.
+ */
+export function isCleared(sender: Execution, source: Source, run: Run, { value }: Subject): boolean {
+  const { wasGivenValue, node, lines } = source.execution;
+  const isKept = lines.some(({ effect }) => effect === "keeps");
+  const isRead = getType(sender, run) === "read";
+  if (value !== undefined && isRead && wasGivenValue === true && node === sender.node && !isKept) return true;
   const shapesValue = (line: ExecutedLine): boolean =>
     line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
   return source.isRead && !listStatements(sender).some(shapesValue);

@@ -6,16 +6,25 @@ import {
   Journal,
   type Run,
 } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
 
 /** Returns the lines of an execution without the boilerplate that succeeded. */
 export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
-  // The story names a line if it is about a race or a wait.
-  const areLocksInQuestion = lines.some(isNamed);
   return lines.filter((line) => {
-    const isIdleLock = line.action === "lock" && !areLocksInQuestion && line !== lines.at(-1);
-    const isBoilerplate = line.role === "plumbing" || line.role === "minor" || isIdleLock;
-    return !isBoilerplate || isNamed(line) || hasFact(line) || line.messages.length > 0;
+    const isBoilerplate = line.role === "plumbing" || line.role === "minor";
+    return (
+      !isBoilerplate ||
+      isNamed(line) ||
+      hasFact(line) ||
+      line.messages.length > 0 ||
+      line.waited !== undefined
+    );
   });
+}
+
+/** Lines with the same key are passes of one statement, of which a listing shows one. */
+export function toFoldKey(line: ExecutedLine): string {
+  return `${formatSource(line)} ${line.isResumed === true}`;
 }
 
 export function isNamed({ visits }: ExecutedLine): boolean {

@@ -1,15 +1,16 @@
 /**
- * Chooses the handlers that a terminal lists beneath a story, and their lines.
+ * Chooses the execution that a terminal lists beneath a story: the one in which the subject went wrong. A second one
+ * is listed only if the failure lies between two, as in a race, and the recording clears neither.
  *
- * Nothing here guesses which line is at fault. The story names a handler, and its value leads to others. A line that
- * ran several times is listed once, in the pass that is about the failure's subject.
+ * Nothing here guesses which line is at fault. A line that ran several times is listed once, in the pass that is about
+ * the subject.
  */
 import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
 import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { keepSubjectPasses } from "./follow-subject.ts";
-import { findRetry, findSources, onlyReveals } from "./follow-value.ts";
-import { hasFact, isNamed, isStalled, isTurn, listStatements } from "./lines.ts";
+import { findErasure, findRetry, findSource, isCleared } from "./follow-value.ts";
+import { hasFact, isNamed, isStalled, isTurn, listStatements, toFoldKey } from "./lines.ts";
 
 /** The failure that a listing explains. */
 export interface Failure {
@@ -18,6 +19,7 @@ export interface Failure {
 }
 
 interface Focus {
+  readonly run: Run;
   readonly subject: Subject;
   /** The ids of the story's messages, the most important first. */
   readonly cited: readonly number[];
@@ -29,12 +31,6 @@ export interface Excerpt {
   readonly lines: readonly ExecutedLine[];
   /** The line that the story is about. The lines of a loop are from one pass, as far as that ran them. */
   readonly anchor: ExecutedLine;
-  /** 0 for the handlers that matter most, and more for each further one that the value leads to. */
-  readonly remoteness: number;
-  /** Whether the story is about the value that the anchor sends. */
-  readonly isFollowed?: boolean;
-  /** The lines with a message of the story. */
-  readonly cited: ReadonlySet<ExecutedLine>;
   /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
   readonly ambiguousLines: ReadonlySet<ExecutedLine>;
   /** Lines of other threads that only some passes ran, such as the handling of another peer's reply. */
@@ -72,10 +68,7 @@ function isSameVisit(a: Visit, b: Visit | undefined): boolean {
   return a.node === b.node && a.by === b.by && a.goroutine === b.goroutine;
 }
 
-/**
- * Returns the handler of the guilty step, those that gave it its value, and those whose lines the story names, such as
- * the two of a race.
- */
+/** Returns the excerpts in the order of time. */
 export function selectExcerpts(
   { steps, subject }: Failure,
   executions: readonly Execution[],
@@ -88,7 +81,7 @@ export function selectExcerpts(
     ...steps,
   ];
   const cited = ranked.flatMap(({ message }) => message ?? []);
-  const focus = { subject, cited };
+  const focus = { run, subject, cited };
   const stall = selectStall(executions, focus);
   if (stall.length > 0) return stall;
   const lastHandler = selectLastHandler(steps, executions, focus);
@@ -106,43 +99,33 @@ export function selectExcerpts(
   const [sender] = excerpts;
   const namesLines = chosen.some(({ lines }) => lines.some(isNamed));
   if (step !== undefined && sender !== undefined && !namesLines && isAboutValue(step, run))
-    excerpts = addSources(sender, executions, focus, run);
+    excerpts = followValue(sender, executions, focus);
   if (actor !== undefined && actor !== guilty && !excerpts.some(({ execution }) => execution === actor)) {
     excerpts.push(...foldLoops(actor, listStatements(actor), focus));
     excerpts.sort(compareByAnchor);
   }
   const retry =
     step?.role === "lost" && sender !== undefined ? findRetry(sender.anchor, executions) : undefined;
-  if (retry !== undefined) {
-    const folded = foldLoops(retry.execution, listStatements(retry.execution), focus, retry.anchor);
-    excerpts.push(...folded.map((excerpt) => ({ ...excerpt, remoteness: 1 })));
-  }
+  if (retry !== undefined)
+    excerpts.push(...foldLoops(retry.execution, listStatements(retry.execution), focus, retry.anchor));
   if (excerpts.some(({ execution }) => hasFacts(execution))) return excerpts;
 
   // A fact is about every execution of its line, so it matters even if the story does not lead there.
   const inStory = ranked.flatMap((step) => findExecutions(step, executions, run));
   const other = inStory.find(hasFacts) ?? executions.find(hasFacts);
   if (other === undefined) return excerpts;
-  const lines = excerpts.length === 0 ? listStatements(other) : other.lines.filter(hasFact);
-  return [...excerpts, ...foldLoops(other, lines, focus)];
+  return [...excerpts, ...foldLoops(other, listStatements(other), focus)];
 }
 
-/** Returns the thread that kept a request waiting, up to the line at which it stood, and the request's own handler. */
+/** Returns the execution that kept a request waiting, and the request's own handler. */
 function selectStall(executions: readonly Execution[], focus: Focus): Excerpt[] {
   const stalled = executions.find(({ lines }) => lines.some(isStalled));
   const anchor = stalled?.lines.find(isStalled);
   if (stalled === undefined || anchor === undefined) return [];
   const handler = executions.find(({ message }) => message === focus.subject.waiting?.request.id);
-  const statements = listStatements(stalled);
-  const end = statements.indexOf(anchor);
-  // The thread may be waiting for the request's own handler, as at `await handle(request)`.
-  const lines = statements.filter(({ thread }, index) =>
-    thread === anchor.thread ? index <= end : stalled === handler,
-  );
-  const excerpts = [...foldLoops(stalled, lines, focus, anchor)];
+  const excerpts = [...foldLoops(stalled, listStatements(stalled), focus, anchor)];
   if (handler === undefined || handler === stalled) return excerpts;
-  const context = foldLoops(handler, listStatements(handler), focus);
-  return [...excerpts, ...context.map((excerpt) => ({ ...excerpt, remoteness: 1 }))].sort(compareByAnchor);
+  return [...excerpts, ...foldLoops(handler, listStatements(handler), focus)].sort(compareByAnchor);
 }
 
 /**
@@ -172,21 +155,10 @@ function selectLastHandler(
     executions.find(
       ({ message, lines }) => focus.cited.some((each) => each === message) && lines.some(hasFact),
     );
-  // The statements that ran before the reply came are left out, unless none ran afterwards.
-  const statements = listStatements(handler);
-  const sincePause = statements.slice(
-    Math.max(
-      0,
-      statements.findIndex(({ messages }) => messages.includes(id)),
-    ),
-  );
-  const excerpts = [...foldLoops(handler, sincePause.length > 1 ? sincePause : statements, focus)];
-  if (stopped === undefined || stopped === handler) return excerpts;
-  const context = foldLoops(stopped, listStatements(stopped), focus).map((excerpt) => ({
-    ...excerpt,
-    remoteness: 1,
-  }));
-  return [...excerpts, ...context].sort(compareByAnchor);
+  const listed = stopped === undefined || stopped === handler ? [handler] : [handler, stopped];
+  return listed
+    .flatMap((execution) => foldLoops(execution, listStatements(execution), focus))
+    .sort(compareByAnchor);
 }
 
 /** A lost message, an error and a malformed reply are wrong whatever value they have. */
@@ -195,20 +167,16 @@ export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean 
   return operation === undefined || run.operationEvents.get(operation)?.op.type === "ok";
 }
 
-/** Returns the excerpts in the order in which the value passed through them. No line is listed twice. */
-function addSources(sender: Excerpt, executions: readonly Execution[], focus: Focus, run: Run): Excerpt[] {
-  const sources = findSources(sender.execution, executions, run, focus.subject);
-  const [first] = sources;
-  const excerpts: Excerpt[] =
-    first !== undefined && onlyReveals(sender.execution, first, run) ? [] : [{ ...sender, isFollowed: true }];
-  for (const { execution, anchor } of sources) {
-    const listed = new Set(excerpts.flatMap(({ lines }) => lines.map(formatSource)));
-    if (listed.has(formatSource(anchor))) continue;
-    const lines = listStatements(execution).filter((line) => !listed.has(formatSource(line)));
-    for (const excerpt of foldLoops(execution, lines, focus, anchor))
-      excerpts.push({ ...excerpt, remoteness: excerpts.length });
-  }
-  return excerpts.sort(compareByAnchor);
+/** Follows a value from the execution that sent it back to the one that stored, dropped or erased it. */
+function followValue(sender: Excerpt, executions: readonly Execution[], focus: Focus): Excerpt[] {
+  const { run, subject } = focus;
+  const erasure = findErasure(executions);
+  const source = erasure ?? findSource(sender.execution, executions, run, subject);
+  if (source === undefined) return [sender];
+  const { execution, anchor } = source;
+  const excerpts = [...foldLoops(execution, listStatements(execution), focus, anchor)];
+  if (erasure !== undefined || isCleared(sender.execution, source, run, subject)) return excerpts;
+  return [...excerpts, sender].sort(compareByAnchor);
 }
 
 function compareByAnchor(a: Excerpt, b: Excerpt): number {
@@ -231,13 +199,13 @@ function findActor(step: StoryStep, executions: readonly Execution[], run: Run):
 function foldLoops(
   execution: Execution,
   allLines: readonly ExecutedLine[],
-  { subject, cited }: Focus,
+  { run, subject, cited }: Focus,
   proposed: ExecutedLine | undefined = findAnchor(execution, allLines, cited),
 ): readonly Excerpt[] {
   if (proposed === undefined) return [];
   const isPinned = (line: ExecutedLine): boolean =>
     isNamed(line) || isStalled(line) || line.messages.some((id) => cited.includes(id));
-  const lines = keepSubjectPasses(allLines, subject, isPinned);
+  const lines = keepSubjectPasses(allLines, subject, run, isPinned);
   const anchor = moveAnchor(proposed, lines);
   const pivot = findPivot(lines, anchor, cited);
   const pivotIndex = lines.indexOf(pivot);
@@ -251,8 +219,9 @@ function foldLoops(
   const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
   const ambiguousLines = new Set<ExecutedLine>();
   const concurrentLines = new Set<ExecutedLine>();
-  for (const visits of groupBy(lines, formatSource).values()) {
+  for (const visits of groupBy(lines, toFoldKey).values()) {
     if (visits.some((line) => shown.has(line))) continue;
+    if (visits.some(({ isResumed }) => isResumed)) continue;
     const inThread = visits.filter(({ thread }) => thread === pivot.thread);
     const repeats = inThread.length > 0 ? inThread : visits;
     const before = repeats.findLast((line) => indexOf(line) < pivotIndex);
@@ -268,16 +237,15 @@ function foldLoops(
     if (isConcurrent && visits.length < passCount && picked.messages.length === 0)
       concurrentLines.add(picked);
   }
+  // The two halves of a line are listed from the same pass.
+  for (const first of [...shown]) {
+    const isSecondHalf = (line: ExecutedLine): boolean =>
+      line.isResumed === true && line.thread === first.thread && formatSource(line) === formatSource(first);
+    const second = lines.slice(indexOf(first)).find(isSecondHalf);
+    if (second !== undefined) shown.add(second);
+  }
   return [
-    {
-      execution,
-      lines: lines.filter((line) => shown.has(line)),
-      anchor,
-      remoteness: 0,
-      cited: new Set(lines.filter(({ messages }) => messages.some((id) => cited.includes(id)))),
-      ambiguousLines,
-      concurrentLines,
-    },
+    { execution, lines: lines.filter((line) => shown.has(line)), anchor, ambiguousLines, concurrentLines },
   ];
 }
 

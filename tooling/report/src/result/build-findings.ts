@@ -29,7 +29,7 @@ export function listRunFindings(
     return [describeCrash(outcome.reason, outcome.events, resolve)];
   }
   const { findings, interrupted } = outcome.judged;
-  const reduced = withExecutedLines(findings, code)
+  const reduced = withExecutedLines(findings, code, outcome.judged.run)
     .slice(0, MAX_FINDINGS)
     .map((finding) => reduceFinding(finding, resolve));
   // Fixing the first finding often fixes the others, so only it keeps its steps.

@@ -96,7 +96,11 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
     .map((finding) => ({ ...finding, story: { ...finding.story, others: [], count: 1 } }));
   return {
     caption: describeShrunkRun(judged),
-    data: { ...data, findings: withExecutedLines(findings, code), ...(code !== null && { code }) },
+    data: {
+      ...data,
+      findings: withExecutedLines(findings, code, judged.run),
+      ...(code !== null && { code }),
+    },
     trace: [traceHeaderLine(judged.header), ...judged.run.events.map(traceLine)].join("\n"),
   };
 }

@@ -105,9 +105,9 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
 
   return joinParagraphs([
     [...overload, verdict],
-    ...renderEvidence(withExecutedLines(findings, code), style, checked.isTimed, listing).map((paragraph) => [
-      paragraph,
-    ]),
+    ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
+      (paragraph) => [paragraph],
+    ),
     renderConversation(checked, style),
     fields,
     valid === true ? [] : renderStderr(checked),

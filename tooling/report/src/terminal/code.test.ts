@@ -1,6 +1,12 @@
 import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, runOfEvents } from "@gossip-glomers/history";
-import { expect, it } from "vitest";
+import {
+  type ExecutedLine,
+  type Execution,
+  NO_PLACE,
+  type RunCode,
+  runOfEvents,
+} from "@gossip-glomers/history";
+import { describe, expect, it } from "vitest";
 import { citeExecutedLines } from "../code/cite-lines.ts";
 import { INCOMPLETE_NOTE } from "../code/describe-code.ts";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
@@ -36,24 +42,17 @@ const summing = createExecution("n0", 1, [
 function list(
   steps: readonly StoryStep[],
   executions: readonly Execution[],
-  maxRows?: number,
   subject: Subject = {},
 ): string[] {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions };
-  const [listing = ""] = renderExecutedLines(
-    { steps, subject },
-    code,
-    runOfEvents([]),
-    createStyle(false),
-    maxRows,
-  );
+  const [listing = ""] = renderExecutedLines({ steps, subject }, code, runOfEvents([]), createStyle(false));
   return listing.split("\n");
 }
 
 it("lists a loop in the pass of the guilty step, and marks the gaps around it", () => {
   expect(list([createStep({ message: 11, isGuilty: true })], [summing])).toEqual([
     "  n0 handles message 1  (⋮ marks skipped lines)",
-    "    a.go:2  sum := 0",
+    "  ⋮ a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
     "    a.go:4  read(key)",
     "    a.go:5  sum += share  // sum = 2",
@@ -76,7 +75,7 @@ it("lists the pass that has a message of the story, if the wrong reply follows t
   const steps = [createStep({ message: 10 }), createStep({ role: "answer", message: 20, isWrong: true })];
   expect(list(steps, [summing])).toEqual([
     "  n0 handles message 1  (⋮ marks skipped lines)",
-    "    a.go:2  sum := 0",
+    "  ⋮ a.go:2  sum := 0",
     "    a.go:3  for key {  // key = 0",
     "    a.go:4  read(key)",
     "    a.go:5  sum += share  // sum = 1",
@@ -91,45 +90,40 @@ it("lists a line with a fact in the same pass as the others", () => {
   expect(rows).toContain("    a.go:5  sum += share  // sum = 2");
 });
 
-it("lists the last assignments before a wrong reply, and keeps them when rows are short", () => {
-  const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
-  expect(list(steps, [summing], 3)).toEqual([
-    "  n0 handles message 1  (⋮ marks skipped lines)",
-    "  ⋮ a.go:5  sum += share  // sum = 3",
-    "    a.go:6  reply(sum)",
+it("lists every statement of a long handler", () => {
+  const lines = Array.from({ length: 50 }, (_, index) => createLine(index + 1));
+  const rows = list([createStep({ message: 1, isGuilty: true })], [createExecution("n0", 1, lines)]);
+  expect(rows).toHaveLength(51);
+  expect(rows.join()).not.toContain("⋮");
+});
+
+it("marks each line that is left out within a handler, and the passes after its last", () => {
+  const plumbing = createLine(1, { role: "plumbing" });
+  const passes = [10, 11].map((id) => createLine(4, { messages: [id] }));
+  const execution = createExecution("n0", 1, [plumbing, createLine(2), plumbing, ...passes, plumbing]);
+  expect(list([createStep({ message: 10, isGuilty: true })], [execution]).slice(1)).toEqual([
+    "    a.go:2  sum := 0",
+    "  ⋮ a.go:4  read(key)",
+    "  ⋮",
   ]);
 });
 
-it("keeps an assignment to the replied value in place of a nearer line that has nothing to do with it", () => {
+it("lists every line that has waited, with the time of all its passes", () => {
   const execution = createExecution("n0", 1, [
-    createLine(5, { values: [{ name: "sum", text: "3" }] }),
-    createLine(3, { values: [{ name: "key", text: "2" }] }),
-    createLine(6, { messages: [20] }),
+    createLine(1, { role: "plumbing", waited: 5.5e9 }),
+    ...[1e9, 2e9].map((waited) => createLine(4, { waited })),
+    createLine(6, { waited: 2e6, isWaiting: true }),
   ]);
-  expect(list([createStep({ role: "answer", message: 20, isWrong: true })], [execution], 3)).toEqual([
-    "  n0 handles message 1  (⋮ marks skipped lines)",
-    "    a.go:5  sum += share  // sum = 3",
-    "  ⋮ a.go:6  reply(sum)",
+  expect(list([createStep({ message: 1, isGuilty: true })], [execution]).slice(1)).toEqual([
+    "    a.go:1  log()  // waited 5.5 s",
+    "  ⋮ a.go:4  read(key)  // waited 3 s in 2 passes",
+    "    a.go:6  reply(sum)  // still waiting after 2 ms",
   ]);
 });
 
 it("says that a handler whose recording broke off may have run more lines", () => {
   const steps = [createStep({ message: 11, isGuilty: true })];
-  expect(list(steps, [{ ...summing, isIncomplete: true }], 3).at(-1)).toContain(INCOMPLETE_NOTE);
-});
-
-it("cuts a condition last, but only if the recording has no values", () => {
-  const steps = [createStep({ message: 20, isGuilty: true })];
-  const listTwoLines = (values: ExecutedLine["values"]): string => {
-    const execution = createExecution("n0", 1, [
-      createLine(3, { action: "branch" }),
-      createLine(5, { action: "compute", values }),
-      createLine(6, { messages: [20] }),
-    ]);
-    return list(steps, [execution], 3).join("\n");
-  };
-  expect(listTwoLines([])).toContain("a.go:3");
-  expect(listTwoLines([{ name: "sum", text: "3" }])).not.toContain("a.go:3");
+  expect(list(steps, [{ ...summing, isIncomplete: true }]).at(-1)).toContain(INCOMPLETE_NOTE);
 });
 
 it("lists only the sender of the guilty message", () => {
@@ -139,17 +133,19 @@ it("lists only the sender of the guilty message", () => {
   expect(titles).toEqual(["  n0 handles message 1  (⋮ marks skipped lines)"]);
 });
 
-it("lists both handlers of a race, however few rows there are", () => {
+it("lists both handlers of a race", () => {
   const visits = [2, 5].map((line) => ({ file: "a.go", line, node: "n0", by: line }));
   const racers = visits.map((visit) =>
     createExecution("n0", visit.line, [createLine(visit.line, { visits: [visit] }), createLine(6)]),
   );
   const steps = visits.map((visit) => createStep({ role: "silence", visit }));
-  expect(list(steps, [summing, ...racers], 1)).toEqual([
+  expect(list(steps, [summing, ...racers])).toEqual([
     "  n0 handles message 2",
     "    a.go:2  sum := 0",
+    "    a.go:6  reply(sum)",
     "  n0 handles message 5",
     "    a.go:5  sum += share",
+    "    a.go:6  reply(sum)",
   ]);
 });
 
@@ -165,14 +161,18 @@ it("lists the handler of the message before a silence, and the sender of the los
   expect(lines).toEqual(["    a.go:4  read(key)", "    a.go:2  sum := 0"]);
 });
 
-it("lists what the code that awaited the message before a silence did from then on", () => {
+it("lists the whole execution that awaited the message before a silence", () => {
   const awaiting = createExecution("n0", 1, [
     createLine(2),
     createLine(4, { messages: [7, 8] }),
     createLine(5),
   ]);
   const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
-  expect(list(steps, [awaiting]).slice(1)).toEqual(["  ⋮ a.go:4  read(key)", "    a.go:5  sum += share"]);
+  expect(list(steps, [awaiting]).slice(1)).toEqual([
+    "    a.go:2  sum := 0",
+    "    a.go:4  read(key)",
+    "    a.go:5  sum += share",
+  ]);
 });
 
 it("writes notes as comments of Python, and does not take its division for one", () => {
@@ -180,7 +180,7 @@ it("writes notes as comments of Python, and does not take its division for one",
   const execution = createExecution("n0", 1, [createLine(1, { file: "a.py", values, messages: [11] })]);
   const code = { sources: [{ file: "a.py", text: "quorum = count // 2 + 1" }], executions: [execution] };
   const steps = [createStep({ message: 11, isGuilty: true })];
-  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), createStyle(false), 1);
+  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), createStyle(false));
   expect(listing).toContain("quorum = count // 2 + 1  # quorum = 3");
 });
 
@@ -188,8 +188,8 @@ it("leaves the legend out of a listing that programs read", () => {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [summing] };
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
   const style = { ...createStyle(false), omitsLegends: true };
-  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), style, 3);
-  expect(listing).toMatch(/^ {2}n0 handles message 1\n {2}⋮ a\.go:5/);
+  const [listing] = renderExecutedLines({ steps, subject: {} }, code, runOfEvents([]), style);
+  expect(listing).toMatch(/^ {2}n0 handles message 1\n {2}⋮ a\.go:2/);
 });
 
 it("lists a loop in the pass of the failure's key, and no line that only other passes ran", () => {
@@ -202,7 +202,7 @@ it("lists a loop in the pass of the failure's key, and no line that only other p
     createLine(6, { messages: [20] }),
   ]);
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
-  expect(list(steps, [execution], undefined, { key: "8" }).slice(1)).toEqual([
+  expect(list(steps, [execution], { key: "8" }).slice(1)).toEqual([
     '  ⋮ a.go:3  for key {  // key = "8"',
     "    a.go:4  read(key)  // offset = 8",
     "  ⋮ a.go:6  reply(sum)",
@@ -230,11 +230,63 @@ it("lists the handler that wrote the failure's record, though it ran on another 
   }));
   const reader = createExecution("n0", 1, [createLine(6, { messages: [20], order: 9 })]);
   const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
-  const rows = list(steps, [...writers, reader], undefined, { key: "8", write: 3 });
+  const rows = list(steps, [...writers, reader], { key: "8", write: 3 });
   expect(rows.filter((row) => row.includes("handles"))).toEqual([
     "  n1 handles message 3",
     "  n0 handles message 1",
   ]);
+});
+
+describe("for a value that a read lacks", () => {
+  const run = runOfEvents([
+    { kind: "send", at: 0, id: 1, src: "n1", dest: "n0", body: { type: "share", values: [7] } },
+    { kind: "send", at: 1, id: 2, src: "n1", dest: "n0", body: { type: "share", values: [8] } },
+    { kind: "send", at: 2, id: 3, src: "c1", dest: "n0", body: { type: "read" } },
+  ]);
+  const steps = [createStep({ role: "answer", at: 3, message: 20, isWrong: true })];
+  const reader = createExecution("n0", 3, [createLine(6, { action: "compute", messages: [20], order: 9 })]);
+
+  function createCode(receipt: Partial<ExecutedLine>, ...others: readonly Execution[]) {
+    const given = createExecution("n0", 1, [createLine(5, { order: 1, ...receipt })]);
+    return {
+      sources: [],
+      executions: [{ ...given, isWitness: true, wasGivenValue: true }, ...others, reader],
+    };
+  }
+
+  function listHandled(code: RunCode): (string | undefined)[] {
+    const [listing = ""] = renderExecutedLines(
+      { steps, subject: { value: "7" } },
+      code,
+      run,
+      createStyle(false),
+    );
+    return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
+  }
+
+  it("lists the handler that was given it, and the read only if that handler has kept it", () => {
+    expect(listHandled(createCode({}))).toEqual(["1"]);
+    expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["1", "3"]);
+  });
+
+  it("lists only the handler that erased it, and draws its message", () => {
+    const code = createCode(
+      { effect: "keeps" },
+      createExecution("n0", 2, [createLine(5, { effect: "erases" })]),
+    );
+    expect(listHandled(code)).toEqual(["2"]);
+    expect(citeExecutedLines(steps, code, run).map(({ message }) => message)).toEqual([2, 20]);
+  });
+});
+
+it("notes a message on no line, if its sender is unknown", () => {
+  const run = runOfEvents([{ kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: "add_ok" } }]);
+  const execution = createExecution("n0", 1, [createLine(2), createLine(0, { ...NO_PLACE, messages: [20] })]);
+  const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [execution] };
+  const failure = { steps: [createStep({ message: 20, isGuilty: true })], subject: {} };
+  expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(
+    /sum := 0\n +\(line unknown\) +→ c1 add_ok$/,
+  );
 });
 
 const request = { kind: "send", at: 0, id: 30, src: "c1", dest: "n0", body: { type: "read" } } as const;
@@ -246,9 +298,7 @@ const silence = [
 
 it("says that no handler ran for a request that waits, and lists no other in its place", () => {
   const steps = [createStep({ message: 11 }), ...silence];
-  expect(list(steps, [summing], undefined, { waiting })).toEqual([
-    "  No handler of n0 was seen to run for message 30.",
-  ]);
+  expect(list(steps, [summing], { waiting })).toEqual(["  No handler of n0 was seen to run for message 30."]);
 });
 
 it("lists the line at which the node stalled, and neither lists nor marks the last message before", () => {
@@ -257,8 +307,8 @@ it("lists the line at which the node stalled, and neither lists nor marks the la
     createStep({ node: "n1", to: "n0", message: 1, isGuilty: true, precedesSilence: true }),
     ...silence,
   ];
-  const rows = list(steps, [summing, stalled], undefined, { waiting });
+  const rows = list(steps, [summing, stalled], { waiting });
   expect(rows.filter((row) => row.includes("a.go"))).toEqual(["    a.go:4  read(key)"]);
-  const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] });
+  const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] }, runOfEvents([]));
   expect(cited.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "silence" }]);
 });

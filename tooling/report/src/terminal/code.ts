@@ -1,17 +1,18 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
 import { findSubject, listFailedSetupSteps, type Story } from "@gossip-glomers/diagnostics";
-import type { ExecutedLine, Run, RunCode } from "@gossip-glomers/history";
+import { type ExecutedLine, type Execution, hasPlace, type Run, type RunCode } from "@gossip-glomers/history";
 import {
   describeExecution,
   describeFact,
+  formatPlace,
   INCOMPLETE_NOTE,
   listMessageNotes,
   listValueNotes,
+  listWaitNotes,
   quoteSource,
   usesMessageId,
 } from "../code/describe-code.ts";
-import { hasFact, isStore, listStatements } from "../code/lines.ts";
-import { rankCuts } from "../code/rank-lines.ts";
+import { hasFact, isStore, toFoldKey } from "../code/lines.ts";
 import { type Excerpt, type Failure, selectExcerpts } from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
@@ -34,10 +35,6 @@ const MAX_QUOTED_LINES = 4;
 /** Code and values keep this many columns, however long the path is. */
 const MIN_CODE_COLUMNS = 60;
 
-/** Notes are written as comments. In Python, `//` is a division. */
-const SLASH_COMMENTS = { notePrefix: "// ", trailingComment: /\s+\/\/[^"'`]*$/ };
-const HASH_COMMENTS = { notePrefix: "# ", trailingComment: /\s+#[^"']*$/ };
-
 /** Returns one paragraph, or none. */
 export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
   if (story === undefined || code === null) return [];
@@ -46,12 +43,10 @@ export function renderCode(story: Story | undefined, code: RunCode | null, run: 
 }
 
 /** Like `renderCode`, for a run whose nodes could not be set up. */
-export function renderSetupCode(code: RunCode | null, run: Run, style: Style, maxRows?: number): string[] {
+export function renderSetupCode(code: RunCode | null, run: Run, style: Style): string[] {
   return code === null
     ? []
-    : addHeading(
-        renderExecutedLines({ steps: listFailedSetupSteps(run), subject: {} }, code, run, style, maxRows),
-      );
+    : addHeading(renderExecutedLines({ steps: listFailedSetupSteps(run), subject: {} }, code, run, style));
 }
 
 export function toFailure({ steps, phrases }: Story, run: Run): Failure {
@@ -62,31 +57,11 @@ function addHeading(listing: readonly string[]): string[] {
   return listing.map((paragraph) => `What the code did:\n${paragraph}`);
 }
 
-/**
- * Returns one paragraph, or none.
- *
- * @param maxRows - is exceeded only for lines that the story names, or that have a fact
- */
-export function renderExecutedLines(
-  failure: Failure,
-  code: RunCode,
-  run: Run,
-  style: Style,
-  maxRows: number = Number.POSITIVE_INFINITY,
-): string[] {
+/** Returns one paragraph, or none. */
+export function renderExecutedLines(failure: Failure, code: RunCode, run: Run, style: Style): string[] {
   const excerpts = selectExcerpts(failure, code.executions, run);
   if (excerpts.length === 0) return describeUnhandled(failure, code);
-  const shown = new Set(excerpts.flatMap(({ lines }) => lines));
-  const compact = new Set<ExecutedLine>();
-  const layout = { code, run, style, shown, compact };
-  let rows = renderListing(excerpts, layout);
-  for (const { line, part } of rankCuts(excerpts, code, run, failure.subject)) {
-    if (rows.length <= maxRows) break;
-    if (part === "line") shown.delete(line);
-    else compact.add(line);
-    rows = renderListing(excerpts, layout);
-  }
-  return [rows.join("\n")];
+  return [renderListing(excerpts, code, run, style).join("\n")];
 }
 
 /** Without any execution, the recording may have failed, and shows nothing. */
@@ -104,70 +79,79 @@ interface Notes {
 
 const NO_NOTES: Notes = { messages: [], values: [] };
 
-interface Layout {
-  readonly code: RunCode;
-  readonly run: Run;
-  readonly style: Style;
-  readonly shown: ReadonlySet<ExecutedLine>;
-  /** The lines that have no row for notes beneath them. */
-  readonly compact: ReadonlySet<ExecutedLine>;
-}
-
-function renderListing(excerpts: readonly Excerpt[], layout: Layout): string[] {
-  const { code, run, shown } = layout;
-  const { columns, palette } = layout.style;
-  const placeWidth = Math.max(...[...shown].map((line) => clean(formatSource(line)).length));
+function renderListing(excerpts: readonly Excerpt[], code: RunCode, run: Run, style: Style): string[] {
+  const { columns, palette } = style;
+  const places = excerpts.flatMap(({ lines }) => lines.map((line) => clean(formatPlace(line))));
+  const placeWidth = Math.max(...places.map(({ length }) => length));
   const rows: string[] = [];
-  let needsLegend = layout.style.omitsLegends !== true;
-  for (const { execution, lines, ambiguousLines, concurrentLines } of excerpts) {
-    const listed = lines.filter((line) => shown.has(line));
-    if (listed.length === 0) continue;
-    const showsMessageId = listed.some((line) => usesMessageId(code, line));
+  let needsLegend = style.omitsLegends !== true;
+  for (const excerpt of excerpts) {
+    const { execution, lines, ambiguousLines, concurrentLines } = excerpt;
+    const showsMessageId = lines.some((line) => usesMessageId(code, line));
     const description = describeExecution(execution, run, { showsMessageId });
     const title = truncate(clean(description), columns - INDENT.length);
-    const titleIndex = rows.length;
-    const hasRoomForLegend = (INDENT + title + SKIP_LEGEND).length <= columns;
-    rows.push(INDENT + palette.bold(title));
-    const statements = listStatements(execution);
+    const gaps = findGaps(excerpt);
+    const hasLegend = needsLegend && gaps.includes(true) && (INDENT + title + SKIP_LEGEND).length <= columns;
+    needsLegend &&= !hasLegend;
+    rows.push(INDENT + palette.bold(title) + (hasLegend ? palette.dim(SKIP_LEGEND) : ""));
     let valuesAbove: readonly string[] = [];
-    for (const line of listed) {
-      const earlier = statements.slice(0, statements.indexOf(line));
-      const previous = earlier.findLast(({ thread }) => thread === line.thread) ?? earlier.at(-1);
-      const marker = previous !== undefined && !shown.has(previous) ? SKIP_MARKER : INDENT;
-      if (marker === SKIP_MARKER && hasRoomForLegend && needsLegend) {
-        rows[titleIndex] += palette.dim(SKIP_LEGEND);
-        needsLegend = false;
-      }
-      const place = INDENT + marker + clean(formatSource(line)).padEnd(placeWidth) + GAP;
+    for (const [index, line] of lines.entries()) {
+      const place =
+        INDENT + (gaps[index] ? SKIP_MARKER : INDENT) + clean(formatPlace(line)).padEnd(placeWidth) + GAP;
       const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
-      // A fact is about the values, so its line gives up only its messages.
-      const isBrief = hasFact(line) && layout.compact.has(line);
       const values = listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove);
-      let notes: Notes = { messages: isBrief ? [] : messages, values: values.map(clean) };
+      let notes: Notes = {
+        messages,
+        values: [...listWaitNotes(listVisits(line, execution)), ...values.map(clean)],
+      };
       if (ambiguousLines.has(line)) notes = NO_NOTES;
       if (concurrentLines.has(line)) notes = { ...notes, values: [OTHER_PASS_NOTE, ...notes.values] };
-      rows.push(...renderLine(line, place, notes, layout));
-      valuesAbove = ambiguousLines.has(line) || layout.compact.has(line) ? [] : listValueNotes(line, code);
+      rows.push(...renderLine(line, place, notes, code, style));
+      valuesAbove = ambiguousLines.has(line) ? [] : listValueNotes(line, code);
     }
+    if (gaps[lines.length]) rows.push(INDENT + SKIP_MARKER.trimEnd());
     if (execution.isIncomplete) rows.push(INDENT + INDENT + palette.dim(INCOMPLETE_NOTE));
   }
   return rows;
 }
 
+/**
+ * Tells for each listed line whether others ran just before it that are left out, and then the same for the end. The
+ * plumbing before a handler begins and after it ends is no part of it.
+ */
+function findGaps({ execution, lines }: Excerpt): boolean[] {
+  const all = execution.lines;
+  const isOwn = ({ role }: ExecutedLine): boolean => role !== "plumbing";
+  const gaps: boolean[] = [];
+  let next = all.findIndex(isOwn);
+  for (const line of lines) {
+    const index = all.indexOf(line);
+    gaps.push(index > Math.max(next, 0));
+    next = index + 1;
+  }
+  return [...gaps, all.slice(next).some(isOwn)];
+}
+
+/** A listed line stands for all its passes in its thread. */
+function listVisits(listed: ExecutedLine, { lines }: Execution): ExecutedLine[] {
+  return lines.filter((line) => line.thread === listed.thread && toFoldKey(line) === toFoldKey(listed));
+}
+
 /** The notes stand beside the code if they fit, and otherwise beneath it. */
-function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Layout): string[] {
-  const { columns, palette } = layout.style;
+function renderLine(line: ExecutedLine, place: string, notes: Notes, code: RunCode, style: Style): string[] {
+  const { columns, palette } = style;
   const margin = " ".repeat(place.length) + INDENT;
   const width = Math.max(columns - margin.length, MIN_CODE_COLUMNS);
   const allNotes = [...notes.messages, ...notes.values].join(NOTE_SEPARATOR);
-  const isCompact = layout.compact.has(line) && !hasFact(line) && allNotes !== "";
-  const { notePrefix, trailingComment } = line.file.endsWith(".py") ? HASH_COMMENTS : SLASH_COMMENTS;
-  const source = clean(quoteSource(layout.code, line));
-  const text = truncate(isCompact ? source.replace(trailingComment, "") : source, width);
+  if (!hasPlace(line))
+    return [place + palette.dim(truncate(allNotes, width)), ...renderFacts(line, margin, width, style)];
+  // In Python, `//` is a division.
+  const notePrefix = line.file.endsWith(".py") ? "# " : "// ";
+  const text = truncate(clean(quoteSource(code, line)), width);
   const roomBeside = width - text.length - notePrefix.length;
 
   const rows = [place + text];
-  if (isCompact || allNotes === "" || allNotes.length <= roomBeside) {
+  if (allNotes === "" || allNotes.length <= roomBeside) {
     const beside = fitNotes(notes, roomBeside);
     if (beside !== "") rows[0] += GAP + palette.dim(notePrefix + beside);
   } else {
@@ -182,11 +166,12 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, layout: Lay
     const noteRows = parts.map((part) => fitNotes(part, room)).filter((row) => row !== "");
     rows.push(...noteRows.map((row) => margin + palette.dim(notePrefix + row)));
   }
-  for (const fact of line.facts) {
-    const factRows = wrapText(`▲ ${clean(describeFact(fact))}`, width);
-    rows.push(...factRows.map((row) => margin + palette.red(row)));
-  }
-  return rows;
+  return [...rows, ...renderFacts(line, margin, width, style)];
+}
+
+function renderFacts({ facts }: ExecutedLine, margin: string, width: number, { palette }: Style): string[] {
+  const rows = facts.flatMap((fact) => wrapText(`▲ ${clean(describeFact(fact))}`, width));
+  return rows.map((row) => margin + palette.red(row));
 }
 
 /** Shortens the longest notes. If that is not enough, it drops the messages, and then the last values. */
@@ -204,12 +189,7 @@ function fitNotes({ messages, values }: Notes, width: number): string {
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */
-export function renderSendingLines(
-  { steps, phrases }: Story,
-  code: RunCode,
-  { columns }: Style,
-  maxRows: number = MAX_QUOTED_LINES,
-): string[] {
+export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
   // The story of a race or a deadlock quotes its own lines.
   if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
   const rows = new Set<string>();
@@ -222,8 +202,7 @@ export function renderSendingLines(
     rows.add(row);
     if (isGuilty === true) guiltyRows.add(row);
   }
-  const room = Math.max(Math.min(maxRows, MAX_QUOTED_LINES), 0);
-  const kept = [...new Set([...guiltyRows, ...rows])].slice(0, room);
+  const kept = [...new Set([...guiltyRows, ...rows])].slice(0, MAX_QUOTED_LINES);
   return kept.length === 0 ? [] : [[...rows].filter((row) => kept.includes(row)).join("\n")];
 }
 

@@ -4,7 +4,7 @@ import { TraceBuilder } from "../../../engine/src/challenges/trace-builder.fixtu
 import { describeMixedRow, renderConversation } from "./conversation.ts";
 import { createStyle } from "./style.ts";
 
-function render(valid: boolean, type = "gossip", maxLines?: number): string {
+function render(valid: boolean, type = "gossip", isBrief = false): string {
   const trace = new TraceBuilder();
   trace.message(1, "n0", "n1", { type, msg_id: 1 });
   trace.message(2, "n0", "n1", { type, msg_id: 2 });
@@ -14,7 +14,7 @@ function render(valid: boolean, type = "gossip", maxLines?: number): string {
   trace.message(6, "lin-kv", "n0", { type: "read_ok", in_reply_to: 4 });
   trace.message(7, "c1", "n0", { type: "write", msg_id: 1 });
   trace.message(8, "n0", "c1", { type: "error", code: 11, in_reply_to: 1 });
-  return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false), maxLines).join(
+  return renderConversation({ run: trace.run(), valid, findings: [] }, createStyle(false), { isBrief }).join(
     "\n",
   );
 }
@@ -40,20 +40,22 @@ test("a message's type cannot add a line or a control sequence", () => {
   expect(text).not.toContain("\u001b");
 });
 
-test("without room for the table, one line names the requests that got no reply of any kind", () => {
-  expect(render(false, "gossip", 0)).toBe('Never answered: 2 "gossip" (node → node).');
-  expect(render(true, "gossip", 0)).toBe("");
-  expect(render(false, "a\nVALID\u001b[2J", 0)).not.toMatch(/\p{Cc}/u);
+test("in place of the table, one line names the requests that got no reply of any kind", () => {
+  expect(render(false, "gossip", true)).toBe('Never answered: 2 "gossip" (node → node).');
+  expect(render(true, "gossip", true)).toBe("");
+  expect(render(false, "a\nVALID\u001b[2J", true)).not.toMatch(/\p{Cc}/u);
 });
 
 test.each([
-  [9, /^Patterns in the messages of the original run:/],
-  [0, /^Never answered in the original run: 1 "gossip"/],
-])("beside a shrunk run, %d lines say that they count the original", (maxLines, title) => {
+  [false, /^Patterns in the messages of the original run:/],
+  [true, /^Never answered in the original run: 1 "gossip"/],
+])("beside a shrunk run, the counts are said to be those of the original (brief: %s)", (isBrief, title) => {
   const trace = new TraceBuilder();
   trace.message(1, "n0", "n1", { type: "gossip", msg_id: 1 });
   const judged = { run: trace.run(), valid: false, findings: [] };
-  expect(renderConversation(judged, createStyle(false), maxLines, true)[0]).toMatch(title);
+  expect(renderConversation(judged, createStyle(false), { isBrief, isBesideShrunkRun: true })[0]).toMatch(
+    title,
+  );
 });
 
 test("requests that fare differently are counted by their outcome", () => {

@@ -23,9 +23,6 @@ import { alignColumns, wrapText } from "./text.ts";
 /** A node can invent a type for each message. */
 const MAX_ROWS = 6;
 
-/** The title, the headings, and the count of the rows that are left out. */
-const FRAME_LINES = 3;
-
 /** More types would not fit the one line that stands for the table. */
 const MAX_UNANSWERED_TYPES = 2;
 
@@ -34,23 +31,25 @@ const MAX_MIXED_TYPES = 2;
 
 type Judged = Pick<JudgedRun, "run" | "valid" | "findings">;
 
-/**
- * Returns the lines of one paragraph, or none. Requests that nobody answered, or only some, are named even if no row fits.
- *
- * @param isBesideShrunkRun - says that the counts are not those of the story above
- */
+interface ConversationOptions {
+  /** Leaves out the table. Requests that nobody answered, or only some, are still named. */
+  readonly isBrief?: boolean;
+  /** Says that the counts are not those of the story above. */
+  readonly isBesideShrunkRun?: boolean;
+}
+
+/** Returns the lines of one paragraph, or none. */
 export function renderConversation(
   judged: Judged,
   style: Style,
-  maxLines: number = MAX_ROWS + FRAME_LINES,
-  isBesideShrunkRun = false,
+  { isBrief = false, isBesideShrunkRun = false }: ConversationOptions = {},
 ): readonly string[] {
   // Correct nodes refuse some requests too, such as those to a former leader.
   const mixedRows = judged.valid === true ? [] : listMixedRows(judged.run).slice(0, MAX_MIXED_TYPES);
   const mixed = mixedRows.flatMap((row) =>
     wrapText(quoteSentence(describeMixedRow(row, isBesideShrunkRun)), style.columns),
   );
-  return [...mixed, ...renderRegularities(judged, style, maxLines - mixed.length, isBesideShrunkRun)];
+  return [...mixed, ...renderRegularities(judged, style, { isBrief, isBesideShrunkRun })];
 }
 
 /** `Of 172 "bump" between nodes in the whole run: 0 lost, 161 answered, 11 refused with code 11.` */
@@ -67,8 +66,7 @@ export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolea
 function renderRegularities(
   { run, valid, findings }: Judged,
   style: Style,
-  maxLines: number,
-  isBesideShrunkRun: boolean,
+  { isBrief, isBesideShrunkRun }: ConversationOptions,
 ): readonly string[] {
   const { palette } = style;
   const isFlawless = valid === true && findings.length === 0;
@@ -80,13 +78,12 @@ function renderRegularities(
   const rows = allRows.filter(
     (row) => (row.sent > 1 || row.awaited > 0) && listRegularities(row).some(isNotable),
   );
-  const maxRows = Math.min(maxLines - FRAME_LINES, MAX_ROWS);
   rows.sort((a, b) => Number(isUnanswered(b)) - Number(isUnanswered(a)) || b.sent - a.sent);
-  if (rows.length === 0 || maxRows < 1) {
+  if (rows.length === 0 || isBrief) {
     const label = isBesideShrunkRun ? "Never answered in the original run" : "Never answered";
     return summarizeUnanswered(label, rows.filter(isUnanswered), style);
   }
-  const shown = rows.slice(0, maxRows);
+  const shown = rows.slice(0, MAX_ROWS);
   const cells = shown.map(listConversationCells);
   // Columns of zeros are left out, so that the table fits a narrow terminal.
   const isShown = (_: unknown, column: number): boolean =>

@@ -30,6 +30,8 @@ export interface RunReportOptions {
   readonly store: string;
   readonly colours: boolean;
   readonly columns?: number;
+  /** The height of the terminal, if the report goes to one. */
+  readonly rows?: number | undefined;
   /** The width at which commands are wrapped. Without it, each stays on one line. */
   readonly commandColumns?: number;
   /** The URL of the run's HTML report. Many terminals open it on a click. */
@@ -51,7 +53,22 @@ export function renderRunReport(judged: RunResult, options: RunReportOptions): s
     judged.interrupted === null ? challenge.lines.flatMap((line) => wrapText(line, columns)) : [];
   // After a missed limit, "Everything looks good!" would be wrong. The reason for the miss comes last.
   if (!challenge.missedLimit) ending.push(renderClosingLine(judged, palette));
-  return `${renderRunDetails(judged, options)}\n\n${ending.join("\n")}`;
+  return addEnding(renderRunDetails(judged, options), ending, judged, options);
+}
+
+/** A failure's headline is repeated if it would have scrolled out of the terminal. */
+function addEnding(
+  body: string,
+  ending: readonly string[],
+  judged: RunResult,
+  options: RunReportOptions,
+): string {
+  const { rows = Number.POSITIVE_INFINITY, columns = DEFAULT_COLUMNS } = options;
+  const report = joinParagraphs([[body], ending]);
+  const headline = hasBriefReport(judged) ? judged.findings[0]?.story.headline : undefined;
+  // The shell's prompt takes a row, too.
+  if (headline === undefined || countRows(report) < rows) return report;
+  return joinParagraphs([[body], [...wrapText(escapeControls(headline), columns), ...ending]]);
 }
 
 /** Whether a run has failed, and a finding says why. Any other report is short as it is. */
@@ -78,16 +95,19 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   fields.push(renderCommand("More", options.checkCommand, commandColumns));
   fields.push(renderCommand("Again", judged.again, commandColumns));
   if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
-  const ending = joinParagraphs([fields, [renderClosingLine(judged, style.palette)]]);
 
   const lead = renderRunVerdict(
     { ...judged, findings: abridgeFindings(judged.findings) },
     colours,
     style.columns,
   );
-  const reservedRows = countRows(ending) + 1;
-  const screen = renderScreen(judged, { lead, finding, code, reservedRows, shrunk: options.shrunk }, style);
-  return `${screen}\n\n${ending}`;
+  const screen = renderScreen(judged, { lead, finding, code, shrunk: options.shrunk }, style);
+  return addEnding(
+    joinParagraphs([[screen], fields]),
+    [renderClosingLine(judged, style.palette)],
+    judged,
+    options,
+  );
 }
 
 /** Renders the report without its closing lines, for callers that add a verdict of their own. */
@@ -114,7 +134,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
 
   const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
-  const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null);
+  const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
   const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
   return joinParagraphs([[verdict], ...evidence, renderConversation(judged, style), fields]);
 }
@@ -161,7 +181,7 @@ export function renderBusyNote(judged: RunResult, style: Style): readonly string
 
 interface CrashOptions extends Pick<RunReportOptions, "columns" | "code"> {
   readonly machineLoad: MachineLoad | null;
-  /** Shows only as much of the node's stderr and code as fits on one screen. */
+  /** Shows only as much of the node's stderr as fits on one screen. */
   readonly isBrief: boolean;
 }
 
@@ -173,8 +193,6 @@ type Crash = Pick<
 const CROWDED_START =
   "No processor was idle while the nodes started. They may need more processors than this machine has, or a faster start.";
 
-const BRIEF_SETUP_LISTING_ROWS = 12;
-
 /** Renders why a run crashed before it could be judged. */
 export function renderCrash(
   crash: Crash,
@@ -183,7 +201,6 @@ export function renderCrash(
   const { reason, briefReason = reason, events, isNodesFault } = crash;
   const style = createStyle(false, columns);
   const lines = escapeControls(`The test stopped: ${isBrief ? briefReason : reason}`).split("\n");
-  const maxRows = isBrief ? BRIEF_SETUP_LISTING_ROWS : undefined;
   const overload = explainSlowStart(isNodesFault === true ? null : machineLoad);
   const isCrowded = isNodesFault !== true && overload.length === 0 && wasStartCrowded(machineLoad);
   return joinParagraphs([
@@ -191,7 +208,7 @@ export function renderCrash(
     isCrowded ? wrapText(CROWDED_START, style.columns) : [],
     // An indented line is a quote, which stays as the node wrote it.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
-    code === null ? [] : renderSetupCode(code, runOfEvents(events), style, maxRows),
+    code === null ? [] : renderSetupCode(code, runOfEvents(events), style),
     renderDate(crash, style.columns),
   ]);
 }

@@ -34,7 +34,7 @@ function render(steps: readonly StoryStep[], logged: readonly string[] = []): re
   const logs = logged.map((line) => ({ kind: "log", at: 2e9, node: "n0", line }) as const);
   const run = runOfEvents([...trace.run().events, ...logs]);
   const finding = { ...failure, story: { ...failure.story, steps } };
-  const screen = { lead: "INVALID", finding, code: null, reservedRows: 20 };
+  const screen = { lead: "INVALID", finding, code: null };
   return renderScreen({ run, valid: false, findings: [finding] }, screen, createStyle(false, 100)).split(
     "\n",
   );
@@ -44,15 +44,6 @@ test("an error stands under the headline, but the echo of a service's reply is n
   const rows = render([step], ["read error: key does not exist", "poll error: no such log"]);
   expect(rows[1]?.trim()).toBe('n0 logged "poll error: no such log".');
   expect(rows.join("\n")).not.toContain("key does not exist");
-});
-
-test("a story that is too long loses the references that take a row, except at its root cause", () => {
-  const listReferences = (count: number) =>
-    render([...Array<StoryStep>(count).fill(step), { ...step, isGuilty: true }]).filter((row) =>
-      row.includes("message 1, folder/"),
-    );
-  expect(listReferences(1)).toHaveLength(2);
-  expect(listReferences(4)).toHaveLength(1);
 });
 
 test("a race of an earlier run stands beneath the headline as such, with its remedy and its code", () => {

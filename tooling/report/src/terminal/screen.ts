@@ -1,9 +1,6 @@
 /**
- * Fits a failure on one screen: its headline and cause, logged errors, other failures, its story, the code, and the
- * conversation. The last two get the rows that the story leaves, but requests that nobody answered always get a line.
- * `glomers check` has the rest.
- *
- * A long story first loses references, and is folded further. It never loses a step: then the screen grows instead.
+ * Renders the screen of a failure: its headline and cause, logged errors, other failures, its story, and the code.
+ * `glomers check` has the rest. Nothing is cut to fit, so the screen grows with the story and the listing.
  */
 import {
   abridgeFindings,
@@ -24,21 +21,10 @@ import { quoteSentence } from "./escape.ts";
 import { renderAlsoFound, renderBeneathLead, renderOtherSilentNodes, renderQuotes } from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
-import { countRows, joinParagraphs, wrapText } from "./text.ts";
+import { joinParagraphs, wrapText } from "./text.ts";
 
-const SCREEN_ROWS = 30;
-
-/** A listing that is short of rows may take this many beyond the screen. A terminal of 35 still has room for `--watch`. */
-const SPARE_ROWS = 2;
-
-/**
- * The story and the conversation make room for the preferred rows, which show two handlers. The adequate ones show one,
- * and are worth the spare rows. For the minimum, the screen grows.
- */
-const LISTING_ROWS = { min: 4, adequate: 6, preferred: 8 };
-
-/** Above the steps stand a blank line and the names of the lanes. */
-const DIAGRAM_FRAME_ROWS = 2;
+/** A story that tells a whole run folds more of its repeats to get down to this. It never loses a step. */
+const PREFERRED_STEPS = 10;
 
 /** A smaller run with the same failure. */
 export interface ShrunkRun {
@@ -51,8 +37,6 @@ interface Screen {
   readonly lead: string;
   readonly finding: Finding;
   readonly code: RunCode | null;
-  /** The number of rows that the caller prints above and below. */
-  readonly reservedRows: number;
   /** Its story replaces that of the finding. */
   readonly shrunk?: ShrunkRun | null | undefined;
 }
@@ -68,7 +52,7 @@ interface Content extends Omit<Screen, "shrunk"> {
 }
 
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
-  const { shrunk, reservedRows } = screen;
+  const { shrunk } = screen;
   const shrunkFinding = shrunk?.judged.findings[0];
   const opening = [screen.lead, ...renderOtherSilentNodes(screen.finding, style)];
   for (const { sentence, isEcho } of describeLoggedErrors(judged.run, screen.finding)) {
@@ -80,12 +64,10 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
     if (error.kind !== "data-race") opening.push(renderAlsoFound(error, style));
   }
   const lead = opening.join("\n");
-  const codeRows = (shrunk ?? screen).code === null ? 0 : LISTING_ROWS.preferred + 1;
-  const freeSteps = SCREEN_ROWS - reservedRows - countRows(lead) - DIAGRAM_FRAME_ROWS - codeRows;
 
   if (!shrunk || shrunkFinding === undefined) {
     const { run } = judged;
-    const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen", freeSteps);
+    const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen", PREFERRED_STEPS);
     return renderContent(judged, { ...screen, run, lead, caption: [], finding }, style);
   }
   const { headline, because } = abridgeStory(shrunkFinding);
@@ -97,8 +79,8 @@ export function renderScreen(judged: Judged, screen: Screen, style: Style): stri
   const caption = wrapText(quoteSentence(title), style.columns);
   const { run } = shrunk.judged;
   // In a small run, a cause may fit by coincidence, so the run is shown in full even if it has one.
-  const finding = expandToWholeRun(run, shrunkFinding, "screen", freeSteps - caption.length) ?? shrunkFinding;
-  return renderContent(judged, { run, lead, caption, finding, code: shrunk.code, reservedRows }, style);
+  const finding = expandToWholeRun(run, shrunkFinding, "screen", PREFERRED_STEPS) ?? shrunkFinding;
+  return renderContent(judged, { run, lead, caption, finding, code: shrunk.code }, style);
 }
 
 function abridgeStory(finding: Finding): Story {
@@ -107,39 +89,21 @@ function abridgeStory(finding: Finding): Story {
 }
 
 function renderContent(judged: Judged, content: Content, style: Style): string {
-  const { run, lead, caption, code, reservedRows } = content;
+  const { run, lead, caption, code } = content;
   const { story } = content.finding;
-  // The blank line before the next paragraph counts, too.
-  const countFreeRows = (...paragraphs: readonly (readonly string[])[]): number =>
-    SCREEN_ROWS - reservedRows - countRows(joinParagraphs([[lead], ...paragraphs])) - 1;
-  const renderTraffic = (maxRows: number) => renderConversation(judged, style, maxRows, run !== judged.run);
-  const renderDiagram = (rows: number) => [
-    ...caption,
-    ...renderCompactDiagram(citeExecutedLines(story.steps, code), style, rows - caption.length),
-  ];
-  const notes = renderTraffic(0);
+  const diagram = [...caption, ...renderCompactDiagram(citeExecutedLines(story.steps, code, run), style)];
+  const isBesideShrunkRun = run !== judged.run;
 
-  if (code !== null) {
+  const listing = code === null ? [] : renderExecutedLines(toFailure(story, run), code, run, style);
+  if (listing.length > 0) {
     const quotes = renderQuotes(listQuotes(story, "code", "log"));
-    const diagram = renderDiagram(countFreeRows(quotes, notes) - LISTING_ROWS.preferred - 1);
-    const failure = toFailure(story, run);
-    const renderListing = (rows: number) => renderExecutedLines(failure, code, run, style, rows);
-    const traffic = renderTraffic(countFreeRows(diagram, quotes, renderListing(LISTING_ROWS.preferred)));
-    const listing = renderListing(countListingRows(countFreeRows(diagram, quotes, traffic)));
-    if (listing.length > 0) return joinParagraphs([[lead], diagram, quotes, listing, traffic]);
+    const traffic = renderConversation(judged, style, { isBrief: true, isBesideShrunkRun });
+    return joinParagraphs([[lead], diagram, quotes, listing, traffic]);
   }
   const quotes = renderQuotes(listQuotes(story, "log"));
-  const allSendingLines = code === null ? [] : renderSendingLines(story, code, style);
-  const diagram = renderDiagram(countFreeRows(quotes, allSendingLines, notes));
-  const sendingLines =
-    code === null ? [] : renderSendingLines(story, code, style, countFreeRows(diagram, quotes, notes));
-  const traffic = renderTraffic(countFreeRows(diagram, quotes, sendingLines));
+  const sendingLines = code === null ? [] : renderSendingLines(story, code, style);
+  const traffic = renderConversation(judged, style, { isBesideShrunkRun });
   return joinParagraphs([[lead], diagram, quotes, sendingLines, traffic]);
-}
-
-function countListingRows(freeRows: number): number {
-  const withSpareRows = Math.min(freeRows + SPARE_ROWS, LISTING_ROWS.adequate);
-  return Math.max(freeRows, withSpareRows, LISTING_ROWS.min);
 }
 
 /** Omits what another part of the screen has: the listing the lines of code, and the lead the logged errors. */

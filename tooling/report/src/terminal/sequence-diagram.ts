@@ -51,47 +51,29 @@ export function renderSequenceDiagram(
   style: Style,
   isTimed = true,
 ): readonly string[] {
-  return drawDiagram(steps, style, { isTimed, isNarrow: false, isShortOfRows: false });
+  return drawDiagram(steps, style, { isTimed, isNarrow: false });
 }
 
-/**
- * Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that helps.
- *
- * @param preferredRows - if the diagram is longer, the references that would take a row of their own are left out
- */
-export function renderCompactDiagram(
-  steps: readonly StoryStep[],
-  style: Style,
-  preferredRows: number = Number.POSITIVE_INFINITY,
-): readonly string[] {
+/** Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that helps. */
+export function renderCompactDiagram(steps: readonly StoryStep[], style: Style): readonly string[] {
   const terse = steps.map((step) => {
     const { operation: _, ...withoutOperation } = step;
     return step.message === undefined && !FAULT_ROLES.includes(step.role) ? step : withoutOperation;
   });
-  const referenced = drawInFewestRows(terse, style, false);
-  return referenced.length <= preferredRows ? referenced : drawInFewestRows(terse, style, true);
-}
-
-function drawInFewestRows(
-  steps: readonly StoryStep[],
-  style: Style,
-  isShortOfRows: boolean,
-): readonly string[] {
-  const wide = drawDiagram(steps, style, { isTimed: true, isNarrow: false, isShortOfRows });
-  const narrow = drawDiagram(steps, style, { isTimed: true, isNarrow: true, isShortOfRows });
+  const wide = drawDiagram(terse, style, { isTimed: true, isNarrow: false });
+  const narrow = drawDiagram(terse, style, { isTimed: true, isNarrow: true });
   return narrow.length < wide.length ? narrow : wide;
 }
 
 interface Layout {
   readonly isTimed: boolean;
   readonly isNarrow: boolean;
-  readonly isShortOfRows: boolean;
 }
 
 function drawDiagram(
   steps: readonly StoryStep[],
   style: Style,
-  { isTimed, isNarrow, isShortOfRows }: Layout,
+  { isTimed, isNarrow }: Layout,
 ): readonly string[] {
   const { columns, palette } = style;
   const times = steps.map(({ at }) => (isTimed ? `${(at / NS_PER_SECOND).toFixed(3)}  ` : ""));
@@ -106,10 +88,10 @@ function drawDiagram(
     const isRootCause = step.isGuilty === true;
     const time = (isRootCause ? ROOT_CAUSE_MARKER : NO_MARKER) + (times[index] ?? "").padStart(timeWidth);
     const event = lanes.drawStep(step);
-    const sentence =
-      isShortOfRows && !isRootCause
-        ? wrapTightly(step, sentenceColumns, palette)
-        : wrapSentence(step.sentence, step, sentenceColumns, palette);
+    const sentence = wrapText(
+      escapeControls(step.sentence) + formatIds(step, sentenceColumns, palette),
+      sentenceColumns,
+    );
     for (const [lineIndex, text] of sentence.entries()) {
       const prefix = lineIndex === 0 ? time + event : gutter + lanes.drawIdle();
       needsLegend ||= prefix.includes(INFORMED_LIFELINE);
@@ -122,31 +104,8 @@ function drawDiagram(
   return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
 }
 
-type References = { readonly [field in "operation" | "message" | "source"]?: StoryStep[field] | undefined };
-
-function wrapSentence(
-  sentence: string,
-  references: References,
-  columns: number,
-  palette: Palette,
-): readonly string[] {
-  return wrapText(escapeControls(sentence) + formatIds(references, columns, palette), columns);
-}
-
-/** Keeps the references that fit into the rows of the sentence. The line of code matters more than the message's id. */
-function wrapTightly(step: StoryStep, columns: number, palette: Palette): readonly string[] {
-  const { sentence, operation, message, source } = step;
-  const bare = wrapSentence(sentence, {}, columns, palette);
-  const choices = source === undefined ? [step] : [step, { source }, { operation, message }];
-  for (const references of choices) {
-    const rows = wrapSentence(sentence, references, columns, palette);
-    if (rows.length === bare.length) return rows;
-  }
-  return bare;
-}
-
 /** `  (operation 4, message 12, main.go:41)`. No id is wrapped, so a search for "message 12" finds it. */
-function formatIds({ operation, message, source }: References, columns: number, palette: Palette): string {
+function formatIds({ operation, message, source }: StoryStep, columns: number, palette: Palette): string {
   const ids: string[] = [];
   if (operation !== undefined) ids.push(`operation ${operation}`);
   if (message !== undefined) ids.push(`message ${message}`);

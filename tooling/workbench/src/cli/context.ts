@@ -44,6 +44,8 @@ export interface Output {
   readonly interactive: boolean;
   /** The width of a line. It changes when the terminal is resized. */
   readonly columns: number;
+  /** The height of the terminal. Undefined without one. */
+  readonly rows?: number | undefined;
   /** Whether to use escape codes for colours. */
   readonly colours: boolean;
   /** Writes text and a newline to stdout. Control characters are escaped, except for our colours. */

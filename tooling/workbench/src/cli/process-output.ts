@@ -44,6 +44,9 @@ export function createProcessOutput(sharedStdout: NodeJS.WriteStream, stderr: No
     get columns() {
       return columns();
     },
+    get rows() {
+      return stdout.rows || undefined;
+    },
     colours,
     print(text) {
       clear();

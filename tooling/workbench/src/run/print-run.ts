@@ -32,7 +32,7 @@ export function printRun(
 ): void {
   const store = displayPath(folder, directory);
   const code = readCodeFile(folder);
-  const { colours, columns } = output;
+  const { colours, columns, rows } = output;
   const commandColumns = getCommandColumns(output);
   if (outcome.kind === "crashed") {
     const crash = renderCrash(outcome, { machineLoad, code, columns, isBrief });
@@ -42,7 +42,7 @@ export function printRun(
   const { judged } = outcome;
   const page = writePage(folder, judged);
   const debugCommand = debugCommandFor(store, judged);
-  const options = { store, colours, columns, commandColumns, page, debugCommand, code, timeNote };
+  const options = { store, colours, columns, rows, commandColumns, page, debugCommand, code, timeNote };
   const checkCommand = buildCheckCommand(store);
   output.print(
     isBrief

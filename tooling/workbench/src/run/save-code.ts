@@ -111,11 +111,19 @@ async function recordStory(
     steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
   );
   const visits = steps.flatMap(({ visit }) => visit ?? []);
-  const value = subject.key ?? subject.value;
+  const { key, value } = subject;
   // A story that names a line has said where the node was.
   const waiting = visits.length === 0 ? subject.waiting : undefined;
   const wait = waiting && { node: waiting.node, from: waiting.at, to: Math.min(waiting.until, storyEnd) };
-  const request = { messages, followed, value, visits, wait, until, digest: digestRun(run.events, until) };
+  const request = {
+    messages,
+    followed,
+    subject: { key, value },
+    visits,
+    wait,
+    until,
+    digest: digestRun(run.events, until),
+  };
   // Whatever goes wrong in the second run costs only the listing, and never the verdict.
   const executions = await record(pool, test, request, signal).catch((): Execution[] => []);
   return executions

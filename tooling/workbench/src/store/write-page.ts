@@ -35,7 +35,7 @@ export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const page = leadWithPart(runPage, readStoredPart(runPath, disk));
   const data = {
     ...page,
-    findings: withExecutedLines(page.findings, code),
+    findings: withExecutedLines(page.findings, code, judged.run),
     ...(code !== null && { code }),
     ...loadShrunkRun(runPath),
   };

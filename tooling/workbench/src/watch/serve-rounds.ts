@@ -49,6 +49,9 @@ function muteWhenInterrupted({ output, interruption }: Context): Output {
     get columns() {
       return output.columns;
     },
+    get rows() {
+      return output.rows;
+    },
     print: (text) => (isMuted() ? output.status(null) : output.print(text)),
     printError: (text) => (isMuted() ? output.status(null) : output.printError(text)),
     status: (text) => output.status(isMuted() ? null : text),

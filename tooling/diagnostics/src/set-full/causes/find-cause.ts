@@ -2,7 +2,7 @@
  * Says why a node's last read lacks a value, from the fates of the value at the lacking nodes. They are tried
  * backwards from the read to the client, since a node that drops a value also fails to pass it on.
  */
-import { isClient, isFromPeer, type Nanoseconds, typeOf } from "@gossip-glomers/history";
+import { isClient, type Nanoseconds, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { joinCauses } from "../../finding/cause.ts";
@@ -30,16 +30,11 @@ function explainForgotten(missing: MissingValue): MissingValueCause | undefined 
   if (lastReadWith === undefined) return undefined;
   const node = lastReadWith.request.dest;
   const read = findFirstReadWithout(missing, node);
-  const { journal } = missing.flow;
-  const meanwhile = journal.deliveriesBetween(node, lastReadWith.replyPosition, read?.replyPosition ?? 0);
-  const gossip = meanwhile.map(({ message }) => message).filter(isFromPeer);
   const at = lastReadWith.completion.time;
   return addRestart(missing, at, {
     node,
     read,
     facts: [phrase("value-read-then-lost", { node, value: missing.value, at })],
-    // If the node replaces its set instead of merging, its last input shows that.
-    messages: gossip.filter((message) => missing.flow.hasCarrierType(message)).slice(-1),
   });
 }
 

@@ -115,6 +115,7 @@ export class ProcessRecorder implements ProcessObserver {
 
   notePreemption(): void {
     this.#preemptedTurn = { ...this.#turn };
+    this.#log.waits.notePreemption();
   }
 
   noteResumption(): void {
@@ -132,11 +133,14 @@ export class ProcessRecorder implements ProcessObserver {
     }
     const draft = this.latestDraft;
     if (draft === undefined) return;
-    // A library that replies for a handler's error has no source, and does so after the handler's last line.
+    // A library that replies for a handler's error has no source, and does so after the handler's `return`.
     let line = this.#findLine(source);
     if (line === undefined && source !== undefined)
       line = this.#log.addLine(draft, createSendStatement(source), this.#current);
-    if (line !== undefined) this.#log.noteSend(line, message);
+    if (line === undefined || (source === undefined && line.statement.action !== "jump"))
+      line = this.#log.addUnknownLine(draft, this.#current);
+    else this.#log.waits.noteSend(line);
+    this.#log.noteSend(line, message);
   }
 
   addRecord(record: string): void {
@@ -150,6 +154,7 @@ export class ProcessRecorder implements ProcessObserver {
       if (this.#reader?.id === this.#current) this.#reader.lastLine = this.#findLine() ?? null;
       this.latestDraft?.running.delete(this.#current);
       this.#goroutines.delete(this.#current);
+      this.#log.waits.end(this.#current);
     } else if (kind === "unexported") {
       const facts = this.#findLine()?.facts;
       const [name = ""] = fields;
@@ -166,7 +171,9 @@ export class ProcessRecorder implements ProcessObserver {
   #addLine(location: SourceLocation, [timerMark, ...details]: readonly string[]): void {
     const key = `${toLineKey(location)} ${details}`;
     const statement = getOrAdd(this.#statements, key, () => parseStatement(location, details));
-    this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
+    const line = this.#log.addLine(this.#enterDraft(timerMark === "1"), statement, this.#current);
+    // A goroutine that serves the whole node may go back to its input without another line.
+    this.#log.waits.begin(line, this.#goroutines.get(line.thread)?.owner === line.draft);
   }
 
   #addDetail(kind: string | undefined, location: SourceLocation, details: readonly string[]): void {
@@ -174,7 +181,7 @@ export class ProcessRecorder implements ProcessObserver {
     const line = this.#findLine(location);
     switch (kind) {
       case "value":
-        line?.values.push({ name, text: text ?? "" });
+        if (line !== undefined) this.#log.addValue(line, { name, text: text ?? "" });
         break;
       case "before":
         if (line !== undefined) line.before = { name, text: text ?? "" };

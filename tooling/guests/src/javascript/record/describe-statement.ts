@@ -23,13 +23,22 @@ const SKIP_FUNCTIONS = make({ Function() {}, Class() {} }, base);
 /** The variables of one function, each with the expression that it starts as. */
 export type Locals = ReadonlyMap<string, AnyNode | null>;
 
-export function findLocals({ params, body }: FunctionNode): Locals {
+export function findLocals({
+  params,
+  body,
+}: Pick<FunctionNode, "params"> & { readonly body: AnyNode }): Locals {
   const locals = new Map<string, AnyNode | null>(params.flatMap(listBoundNames).map((name) => [name, null]));
   for (const node of listNodes([body])) {
     if (node.type !== "VariableDeclarator") continue;
     for (const name of listBoundNames(node.id)) locals.set(name, node.init ?? null);
   }
   return locals;
+}
+
+export function isAwaiting(statement: AnyNode): boolean {
+  return listNodes([statement]).some(
+    (node) => node.type === "AwaitExpression" || (node.type === "ForOfStatement" && node.await),
+  );
 }
 
 /** Lists the nodes of trees, innermost first, without the insides of functions. */

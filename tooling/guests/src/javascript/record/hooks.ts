@@ -101,7 +101,8 @@ class Call {
 
   value(name: string, read: () => unknown): void {
     const text = this.#print(read);
-    if (text !== null) this.#openLine?.values.push({ name, text });
+    if (text !== null && this.#openLine !== undefined)
+      this.#getProcess()?.addValue(this.#openLine, name, text);
   }
 
   #print(read: () => unknown): string | null {
@@ -164,6 +165,12 @@ export class ScriptRecorder implements ProcessObserver {
   /** @param line - that of the `await` at which the call is suspended, or undefined once it goes on */
   noteAwait(thread: number, line: DraftLine | undefined): void {
     this.#reader.noteAwait(thread, line);
+    if (line === undefined) this.#log.waits.end(thread);
+    else this.#log.waits.begin(line);
+  }
+
+  addValue(line: DraftLine, name: string, text: string): void {
+    this.#log.addValue(line, { name, text });
   }
 
   /** Called with any value that may be a message from stdin. */
@@ -271,7 +278,12 @@ export class ScriptRecorder implements ProcessObserver {
     const stack = this.#locator.listStack();
     for (const statement of statements) {
       const isOnStack = stack.some((location) => covers(statement, location));
-      if (later.has(statement) && isOnStack) this.#helpers.add(toFunctionKey(statement));
+      // `const reply = () => …` covers a line of the helper, but belongs to the sender's own function.
+      const isSendersOwn =
+        "functionOffset" in sender &&
+        sender.file === statement.file &&
+        sender.functionOffset === statement.functionOffset;
+      if (later.has(statement) && isOnStack && !isSendersOwn) this.#helpers.add(toFunctionKey(statement));
     }
     for (const statement of statements) this.#markIfInHelper(statement);
   }

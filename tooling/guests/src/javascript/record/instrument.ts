@@ -20,6 +20,7 @@ import {
   describeStatement,
   findLocals,
   getPropertyName,
+  isAwaiting,
   type Locals,
   listDeclared,
   listHead,
@@ -32,17 +33,24 @@ const MAX_NAME_LENGTH = 60;
 /** These do nothing themselves when they are reached. */
 const UNRECORDED = /^(Block|Empty|Try|Labeled)Statement$|^(Function|Class)Declaration$/;
 
+const LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
+
 /** Matches a variable, and the property after it. */
 const VARIABLE = /(?<![\w$.])([\w$]+)(\.[\w$]+)?/g;
 
 /** Returns the place that reports show for a line of the code. */
 type Locate = (line: number) => Origin | undefined;
 
-/** The function around a node. The top level of a module runs before any message, and is not recorded. */
+/**
+ * The function around a node. The top level of a module runs before any message, and is not recorded. But a loop there
+ * that awaits, such as one over stdin, counts as an `async` function.
+ */
 interface Scope {
   readonly depth: number;
   readonly locals: Locals;
-  readonly node: FunctionNode;
+  readonly node: Pick<AnyNode, "start" | "loc">;
+  /** The body of a function. */
+  readonly body?: AnyNode;
 }
 
 /** @throws {SyntaxError} */
@@ -93,8 +101,9 @@ class Instrumenter {
     recursive<Scope | null>(program, null, {
       Function: (node, outer, visit) => this.#addFunction(node, outer, visit),
       Statement: (node, scope, visit) => {
-        if (scope !== null) this.#addStatement(node, scope);
-        visit(node, scope);
+        const inner = scope ?? this.#openLoop(node);
+        if (inner !== null) this.#addStatement(node, inner);
+        visit(node, inner);
       },
       CatchClause: (node, scope, visit) => {
         if (scope !== null)
@@ -130,7 +139,7 @@ class Instrumenter {
       visit(node.body, null);
       return;
     }
-    const scope = { depth: (outer?.depth ?? 0) + 1, locals: findLocals(node), node };
+    const scope = { depth: (outer?.depth ?? 0) + 1, locals: findLocals(node), node, body: node.body };
     const parameters = node.params.flatMap((parameter) =>
       parameter.type === "Identifier" ? parameter.name : [],
     );
@@ -150,6 +159,14 @@ class Instrumenter {
       );
     }
     visit(body, scope);
+  }
+
+  #openLoop(node: AnyNode): Scope | null {
+    const loop = node.type === "LabeledStatement" ? node.body : node;
+    if (!LOOP.test(loop.type) || this.#locate(node) === undefined || !isAwaiting(loop)) return null;
+    const scope = { depth: 1, locals: findLocals({ params: [], body: loop }), node };
+    this.#wrap(node, `{const ${nameCall(scope)} = ${nameCall(null)}.enter(true, []);`, "}");
+    return scope;
   }
 
   #addStatement(node: AnyNode, scope: Scope): void {
@@ -195,7 +212,7 @@ class Instrumenter {
       ...(isPass && { action: "pass" }),
       line,
       lastLine: end?.file === file ? Math.max(line, end.line) : line,
-      isReturn: node.type === "ReturnStatement" || node === scope.node.body,
+      isReturn: node.type === "ReturnStatement" || node === scope.body,
       offset: node.start,
       functionOffset: scope.node.start,
       functionLine: this.#locate(scope.node)?.line ?? line,

@@ -38,7 +38,7 @@ export class ReadingLoop {
   /** @param line - undefined once the thread goes on */
   noteAwait(thread: number, line: DraftLine | undefined): void {
     if (thread !== this.#thread) return;
-    // A listener shares its thread with a loop at the top of a module, which may only be a timer.
+    // A listener may share its thread with a timer's loop.
     this.#awaitingLine = line?.draft === this.#draft ? line : undefined;
     this.#updateStall();
   }

@@ -86,6 +86,7 @@ export class PythonRecorder implements ProcessObserver {
 
   notePause(): void {
     this.#pausedTurn = { ...this.#turn };
+    this.#log.waits.notePreemption();
   }
 
   noteResumption(): void {
@@ -135,6 +136,7 @@ export class PythonRecorder implements ProcessObserver {
     const line = returned ?? exact ?? visits.find((visit) => !this.#isPlumbing(visit)) ?? visits[0];
     if (line === undefined) return;
     this.#log.noteSend(line, message);
+    this.#log.waits.noteSend(line);
     if (returned !== undefined) {
       returned.returnsReply = true;
       // The message says the same.
@@ -184,7 +186,10 @@ export class PythonRecorder implements ProcessObserver {
     if ((this.#readers.get(draft) ?? strand) !== strand) this.#noteTakeover(draft);
     const { visits } = this.#getStrand(strand);
     visits.delete(statement);
-    visits.set(statement, this.#log.addLine(draft, statement, strand));
+    const line = this.#log.addLine(draft, statement, strand);
+    visits.set(statement, line);
+    // Nothing tells that a strand has ended.
+    this.#log.waits.begin(line, false);
   }
 
   #chooseDraft(message: number | null): Draft {
@@ -220,7 +225,7 @@ export class PythonRecorder implements ProcessObserver {
     } else {
       const value = { name: readString(effect, 3), text: readString(effect, 4) };
       if (kind === "before") line.before = value;
-      else line.values.push(value);
+      else this.#log.addValue(line, value);
     }
   }
 

@@ -100,7 +100,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
       case "ran":
         this.#running = readNumber(effect, 1);
         if (this.#waiters === null) this.#threads.noteRun(this.#running);
-        this.#recorder?.stalls.noteRun(this.#running);
+        this.#recorder?.noteRun(this.#running);
         break;
       case "read":
         this.#threads.noteRead();
@@ -127,7 +127,7 @@ export class RustInstrumentation implements ProcessInstrumentation {
       case "pause":
         this.#pauses.begin(readNumber(effect, 1));
         this.#threads.beginPause();
-        this.#recorder?.attribution.beginPause(this.#running);
+        this.#recorder?.beginPause(this.#running);
         break;
       case "resume":
         this.#reportPause(this.#readStack(effect, 1));

@@ -80,13 +80,25 @@ export class ProcessRecorder implements ProcessObserver {
   addStop(id: number, stack: Stack, isMainLoop: boolean): void {
     this.addCall(id, stack);
     const call = findCall(stack);
-    if (call === undefined || !this.stalls.mayHoldUpMessages(id, call, isMainLoop)) return;
+    if (call === undefined) return;
     const line = this.attribution
       .find(id)
       ?.lines.findLast(
         ({ thread, statement }) => thread === FIRST_THREAD + id && covers(statement, call.source),
       );
-    if (line !== undefined) this.stalls.noteStop(id, line);
+    if (line === undefined) return;
+    this.#log.waits.begin(line);
+    if (this.stalls.mayHoldUpMessages(id, call, isMainLoop)) this.stalls.noteStop(id, line);
+  }
+
+  noteRun(thread: number): void {
+    this.stalls.noteRun(thread);
+    this.#log.waits.end(FIRST_THREAD + thread);
+  }
+
+  beginPause(thread: number): void {
+    this.attribution.beginPause(thread);
+    this.#log.waits.notePreemption(FIRST_THREAD + thread);
   }
 
   noteWrite(thread: number): void {
@@ -111,17 +123,11 @@ export class ProcessRecorder implements ProcessObserver {
     if (draft !== null) draft.isIncomplete = true;
   }
 
-  /** A message without a line of its own follows the last line that has run before it was written. */
-  #findSender(draft: Draft, thread: number, { source }: SendEvent): DraftLine | undefined {
+  #findSender(draft: Draft, thread: number, { source }: SendEvent): DraftLine {
     const { lines } = draft;
-    if (source === undefined)
-      return lines.findLast(({ statement }) => this.#isWork(statement)) ?? lines.at(-1);
+    if (source === undefined) return this.#log.addUnknownLine(draft, FIRST_THREAD + thread);
     const listed = lines.findLast(({ statement }) => covers(statement, source));
     return listed ?? this.#log.addLine(draft, createSendStatement(source), FIRST_THREAD + thread);
-  }
-
-  #isWork(statement: Statement): boolean {
-    return statement.role === "normal" && !this.#log.run.plumbing.has(statement);
   }
 
   #addLine(draft: Draft, statement: Statement, thread: number): void {

@@ -5,12 +5,14 @@ import type { JSX } from "preact";
 import {
   describeExecution,
   describeFact,
+  formatPlace,
   INCOMPLETE_NOTE,
   listMessageNotes,
   listSourceLines,
   listValueNotes,
+  listWaitNotes,
 } from "../../code/describe-code.ts";
-import { findSources } from "../../code/follow-value.ts";
+import { findErasure, findSource } from "../../code/follow-value.ts";
 import { findExecutions, isAboutValue } from "../../code/select-lines.ts";
 import { formatSource, pluralize } from "../../format.ts";
 import { measureIndent } from "./indented-line.tsx";
@@ -63,8 +65,11 @@ export function StepExecutions({ step, code, run }: Props & { readonly step: Sto
   const involved = findExecutions(step, code.executions, run);
   const sender = involved.find(({ node }) => node === step.node);
   const isFollowed = run !== null && (step.isGuilty || step.isWrong) && isAboutValue(step, run);
-  const sources = isFollowed && sender !== undefined ? findSources(sender, code.executions, run) : [];
-  const executions = new Set([...involved, ...sources.map(({ execution }) => execution)]);
+  const source =
+    isFollowed &&
+    sender !== undefined &&
+    (findErasure(code.executions) ?? findSource(sender, code.executions, run));
+  const executions = new Set(source ? [source.execution, ...involved] : involved);
   return (
     <>
       {[...executions].map((execution, index) => (
@@ -84,12 +89,16 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
         <tbody>
           {lines.map((line, index) => (
             <tr key={index} class={line.role === "plumbing" ? "plumbing" : ""}>
-              <td class="place">{formatSource(line)}</td>
+              <td class="place">{formatPlace(line)}</td>
               <td>
                 <SourceLine code={code} location={line} indent={0} />
               </td>
               <td class="notes">
-                {[...listMessageNotes(line, node, run), ...listValueNotes(line, code)].join("\n")}
+                {[
+                  ...listMessageNotes(line, node, run),
+                  ...listWaitNotes([line]),
+                  ...listValueNotes(line, code),
+                ].join("\n")}
                 {line.facts.map((fact, factIndex) => (
                   <p key={factIndex} class="bad">
                     {describeFact(fact)}

@@ -2,6 +2,8 @@
 import { resolve } from "node:path";
 import { buildRepeatCommand, needsRealTime, OptionError, type Part } from "@gossip-glomers/engine";
 import {
+  countRows,
+  escapeControls,
   type PartSummary,
   renderOverviewLegend,
   renderResults,
@@ -118,10 +120,12 @@ async function printForOwnPrograms(
   const isBrief = explanation !== null && shown?.result.outcome === "failed" && interruption.cause === null;
   const layout = chooseLayout(parts, isBrief, options);
   if (layout === "table") printResults(results, started, options, context);
+  let summary = "";
   if (layout === "summary") {
     const unstartedIds = unstarted.map(({ part }) => part.id);
     const hasNotes = shown === undefined;
-    output.print(`\n${renderVerdicts(table, results, unstartedIds, { hasNotes }, output)}`);
+    summary = `\n${renderVerdicts(table, results, unstartedIds, { hasNotes }, output)}`;
+    output.print(summary);
   }
 
   const note = warnOfLargeStore(resolve(directory, options.store), options.store);
@@ -140,7 +144,12 @@ async function printForOwnPrograms(
     options,
     context,
   );
-  output.print([...questions, ...lines].join("\n"));
+  const ending = [...questions, ...lines].join("\n");
+  const reminder =
+    shown === undefined || !isBrief
+      ? []
+      : repeatHeadline(shown, [explanation, headlines, summary, ending], context);
+  output.print([...reminder, ending].join("\n"));
   return exitCodeForResults(results, unstarted.length > 0 || questions.length > 0);
 }
 
@@ -306,6 +315,17 @@ function selectLeadingParts(parts: readonly PartOutcome[], table: ProgramTable):
     .map(([{ id }]) => id);
   const end = parts.findIndex(({ result }) => unattemptedIds.includes(findNextPart(result.part)?.id ?? ""));
   return end === -1 ? parts : parts.slice(0, end + 1);
+}
+
+/** Returns the failure's headline once more, if the printed texts push it out of the terminal. */
+function repeatHeadline(shown: PartOutcome, printed: readonly string[], context: Context): readonly string[] {
+  const { rows, columns } = context.output;
+  // The shell's prompt takes a row, too.
+  if (rows === undefined || countRows(printed.join("\n")) < rows) return [];
+  const [first] = describeOutcome(shown, context).findings;
+  return first === undefined
+    ? []
+    : ["", ...wrapText(`✗ ${shown.part.id}  ${escapeControls(first.headline)}`, columns)];
 }
 
 async function conclude(

@@ -10,7 +10,6 @@ import {
   type Verdict,
 } from "@gossip-glomers/engine";
 import {
-  countRows,
   createStyle,
   describeMeasures,
   escapeControls,
@@ -36,16 +35,11 @@ import { readCodeFile } from "../../store/code-file.ts";
 import { writePage } from "../../store/write-page.ts";
 import type { Report } from "../part-result.ts";
 
-/** The program's line above the screen; and below it a blank line, the verdict, Page, More and Again. A learner also gets Hint. */
-const SURROUNDING_ROWS = 7;
-
 /** How a failure is printed. It must survive JSON, because a child process may render it. */
 export interface Presentation extends Pick<Output, "colours" | "columns" | "interactive"> {
   readonly isVerbose: boolean;
   /** The output for the user's own program ends with a conclusion, and the one command to run again. */
   readonly isOwnProgram: boolean;
-  /** Whether that conclusion offers a hint. */
-  readonly offersHint: boolean;
 }
 
 interface Failure {
@@ -101,7 +95,7 @@ export function renderFailure(run: CompletedRun, failure: Failure, presentation:
   const page = writePage(folder, judged);
   const reason = findReason(judged, failure);
   const render = isVerbose ? renderInFull : renderBriefly;
-  const text = [...preface, render(judged, reason, { ...failure, page, basis }, presentation)].join("\n\n");
+  const text = [...preface, render(judged, reason, { ...failure, page }, presentation)].join("\n\n");
   // The full report has the date among its own fields.
   const wallClockDay = isVerbose ? undefined : judged.wallClockDay;
   return { text, basis, pageUrl: page, withholdsRemedy: withholdsRemedy(reason), wallClockDay };
@@ -145,7 +139,7 @@ function listFiguresBesideRace(
   return lines.map((line) => wrap(line, presentation));
 }
 
-type StoredFailure = Failure & { readonly page: string | null; readonly basis: string };
+type StoredFailure = Failure & { readonly page: string | null };
 
 function renderBriefly(
   judged: RunResult,
@@ -153,7 +147,7 @@ function renderBriefly(
   failure: StoredFailure,
   presentation: Presentation,
 ): string {
-  const { part, folder, store, page, basis } = failure;
+  const { part, folder, store, page } = failure;
   const style = createStyle(presentation.colours, presentation.columns);
   const { finding } = reason;
   const abridged = abridgeFindings(judged.findings);
@@ -171,16 +165,11 @@ function renderBriefly(
   const isFirst = finding === judged.findings[0];
   const code = isFirst || finding?.kind === "disqualified" ? readCodeFile(folder) : null;
   const shrunk = isFirst ? failure.shrunk : null;
-  const basisRows = basis === "" ? 0 : countRows(wrap(basis, presentation));
-  const hintRows = presentation.offersHint || withholdsRemedy(reason) ? 1 : 0;
-  const date = renderDate(judged, style.columns);
-  const reservedRows = SURROUNDING_ROWS + basisRows + hintRows + date.length;
-  const screen =
-    finding === null ? lead : renderScreen(judged, { lead, finding, code, reservedRows, shrunk }, style);
+  const screen = finding === null ? lead : renderScreen(judged, { lead, finding, code, shrunk }, style);
   if (presentation.isOwnProgram) return screen;
 
   const commandColumns = getCommandColumns(presentation);
-  const fields = [...date];
+  const fields = [...renderDate(judged, style.columns)];
   if (page !== null) fields.push(renderCommand("Page", page));
   fields.push(renderCommand("More", buildCheckCommand(store), commandColumns));
   fields.push(renderCommand("Again", judged.again, commandColumns));

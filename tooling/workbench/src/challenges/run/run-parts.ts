@@ -129,7 +129,7 @@ function toErrorResult(error: unknown): PartResult {
 
 function describeTask(
   part: Part,
-  { subject, path, origin, guess }: BuiltProgram,
+  { subject, path, origin }: BuiltProgram,
   { seed, store, official, testArguments, verbose, virtual }: RunOptions,
   { directory, output: { colours, columns, interactive } }: Context,
 ) {
@@ -149,7 +149,6 @@ function describeTask(
       interactive,
       isVerbose: verbose,
       isOwnProgram: origin !== "solutions",
-      offersHint: guess?.isTemplate === true,
     },
   };
 }

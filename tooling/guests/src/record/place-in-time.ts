@@ -1,0 +1,78 @@
+/** A line is recorded when it begins. This puts its waits, stores and messages where a reader must see them. */
+import type { ExecutedLine } from "@gossip-glomers/history";
+import type { DraftLine } from "./drafts.ts";
+
+/** @param drafts - the same visits as `lines` */
+export function placeInTime(lines: readonly ExecutedLine[], drafts: readonly DraftLine[]): ExecutedLine[] {
+  const own = lines.filter(({ role }) => role !== "plumbing");
+  const placed = moveHelperWaits(lines).flatMap((line, index) => {
+    const draft = drafts[index];
+    return draft === undefined || line.role === "plumbing" ? line : splitIfOvertaken(line, draft, own);
+  });
+  return placed.sort((a, b) => (a.order ?? 0) - (b.order ?? 0));
+}
+
+/**
+ * A helper waits for the reply to a message of its caller, whose line gets that time. A thread that runs nothing but
+ * plumbing loses its waits, because the handler's `await` has the same.
+ */
+function moveHelperWaits(lines: readonly ExecutedLine[]): ExecutedLine[] {
+  const moved = [...lines];
+  const ownThreads = new Set(lines.filter(({ role }) => role !== "plumbing").map(({ thread }) => thread));
+  const callers = new Map<ExecutedLine["thread"], number>();
+  for (const [index, line] of lines.entries()) {
+    const { waited, isWaiting, ...withoutWait } = line;
+    const isOwn = line.role !== "plumbing" || line.messages.length > 0;
+    if (isOwn) callers.set(line.thread, index);
+    if (isOwn || waited === undefined) continue;
+    const callerIndex = callers.get(line.thread) ?? -1;
+    const caller = moved[callerIndex];
+    const isForCaller = caller !== undefined && caller.messages.length > 0 && caller.returnsReply !== true;
+    if (isForCaller)
+      moved[callerIndex] = {
+        ...caller,
+        waited: (caller.waited ?? 0) + waited,
+        ...(isWaiting && { isWaiting }),
+      };
+    if (isForCaller || !ownThreads.has(line.thread)) moved[index] = withoutWait;
+  }
+  return moved;
+}
+
+/**
+ * Splits a line that stored or sent something only after another thread had run lines of the same execution. In
+ * `all[key] = await read(key)`, the store may well follow the reply that should have had it.
+ */
+function splitIfOvertaken(
+  line: ExecutedLine,
+  draft: DraftLine,
+  own: readonly ExecutedLine[],
+): ExecutedLine[] {
+  const { statement, storedAtOrder = 0, messageOrders, sentAtOrder = 0 } = draft;
+  const storeOrder = statement.writes.length > 0 ? storedAtOrder : 0;
+  const end = Math.max(storeOrder, draft.returnsReply ? 0 : sentAtOrder);
+  if (end <= draft.order) return [line];
+  const overtaker = own.findLast(
+    ({ thread, order = 0 }) => thread !== line.thread && draft.order < order && order <= end,
+  );
+  if (overtaker === undefined) return [line];
+
+  const isLate = (order = 0): boolean => order >= (overtaker.order ?? 0);
+  // A reply stays with the request that it answers.
+  const firstLate = isLate(sentAtOrder) ? messageOrders.findIndex(isLate) : line.messages.length;
+  const hasLateValues = isLate(storedAtOrder);
+  const { waited: _waited, isWaiting: _isWaiting, ...fields } = line;
+  return [
+    { ...line, messages: line.messages.slice(0, firstLate), values: hasLateValues ? [] : line.values },
+    {
+      ...fields,
+      // It lies between two lines that have begun.
+      order: end + 0.5,
+      isResumed: true,
+      messages: line.messages.slice(firstLate),
+      values: hasLateValues ? line.values : [],
+      facts: [],
+      visits: [],
+    },
+  ];
+}
