@@ -40,7 +40,7 @@ interface Mix {
   readonly hasRestarts: boolean;
   /**
    * If so, every cut leaves the same node hearing nobody. It still sends its promises, so in time the watermark
-   * passes messages that it lacks.
+   * passes messages that it lacks. `acks` then includes that node, so no poll may show them.
    */
   readonly hasDeafNode: boolean;
 }
@@ -62,7 +62,9 @@ export function drawKafkaScenario(strategy: KafkaOptions["strategy"]): fc.Arbitr
     const anyOptions = fc.record({
       strategy: fc.constant(strategy),
       batchInterval: fc.constantFrom(25, 60, 150, 400),
-      acks: fc.oneof(fc.nat(peerCount), fc.constantFrom(0, peerCount, peerCount)),
+      acks: mix.hasDeafNode
+        ? fc.constant(peerCount)
+        : fc.oneof(fc.nat(peerCount), fc.constantFrom(0, 0, peerCount)),
       pollLimit: fc.constantFrom(1, 3, 1_000, 1_000),
     });
     const scenario = drawScenario<Request>({
