@@ -2,13 +2,17 @@
 import { readFileSync } from "node:fs";
 
 /**
- * Node parses a whole file before it runs the first line, and a bin is one file. So all of it is written in the
- * syntax of this Node, which is that of Ubuntu 22.04.
+ * The oldest Node that runs any of the bins. In the syntax of Node 12, each private field would be a lookup in a
+ * `WeakMap`, and a request would take up to twice the CPU time.
  */
-export const SYNTAX_TARGET = "node12.22";
+export const SYNTAX_TARGET = "node16.11";
 
 /**
  * Returns the check for the package in the working directory.
+ *
+ * Node parses a whole file before it runs any of it, so a Node before `SYNTAX_TARGET` never gets to the check. Its
+ * syntax error quotes the first line that it cannot parse. That line is the one with the static block, which is new
+ * in Node 16.11, and it has the sentence too.
  *
  * @param attemptsFrom - the oldest Node on which the bin goes on after the sentence, such as "16.11"
  */
@@ -16,8 +20,10 @@ export function renderNodeCheck(attemptsFrom: string): string {
   const { bin, engines } = JSON.parse(readFileSync("package.json", "utf8"));
   const [name] = Object.keys(bin);
   const oldest = engines.node.replace(">=", "");
-  return `if (${renderIsOlderThan(oldest)}) {
-  console.error("${name} needs Node ${oldest} or newer, but this is Node " + process.versions.node + ".");
+  const requirement = `${name} needs Node ${oldest} or newer`;
+  return `/* ${requirement}. */ (class { static {} });
+if (${renderIsOlderThan(oldest)}) {
+  console.error("${requirement}, but this is Node " + process.versions.node + ".");
   if (${renderIsOlderThan(attemptsFrom)}) process.exit(1);
 }`;
 }

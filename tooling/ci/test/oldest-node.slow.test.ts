@@ -52,6 +52,17 @@ test.each(Object.keys(bins))("%s ends with one sentence on a Node that is too ol
   });
 });
 
+const solutions = Object.keys(bins).filter((name) => name !== "glomers");
+
+test.each(solutions)("%s begins with the line that an older Node's syntax error quotes", (name) => {
+  const [, firstLine] = read(bins[name]).split("\n", 2);
+  expect(firstLine).toBe(`/* ${name} needs Node ${major} or newer. */ (class { static {} });`);
+});
+
+test.each(solutions)("%s has real private fields, and not a slower imitation for old Nodes", (name) => {
+  expect(read(bins[name]).includes("__privateGet")).toBe(false);
+});
+
 test.each([
   ["glomers-echo", "16.11.0"],
   ["glomers-unique-ids", "16.11.0"],
