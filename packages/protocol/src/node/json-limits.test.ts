@@ -30,6 +30,10 @@ test("siblings do not count towards the depth", () => {
   ).toBeNull();
 });
 
+test("inherited properties are not part of the JSON", () => {
+  expect(checkJsonLimits(Object.create({ limit: Number.POSITIVE_INFINITY }), MAX_CLIENT_DEPTH)).toBeNull();
+});
+
 test("an extremely deep value does not overflow the stack", () => {
   expect(checkJsonLimits([JSON.parse("[".repeat(50_000) + "]".repeat(50_000))], MAX_CLIENT_DEPTH)).toContain(
     "levels",
