@@ -1,0 +1,137 @@
+/**
+ * Measures the solutions' built bins beside a bare loop: the time until `init_ok`, and the CPU time of a request.
+ *
+ *     node bench/bins.ts [echo kafka …] [--node EXECUTABLE] [--against CLONE]
+ *                        [--requests 500000] [--batch 500] [--starts 40]
+ *
+ * `--against` adds the bins of another built clone. Exits with 1 if echo misses a goal.
+ */
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { NodeProcess } from "./node-process.ts";
+
+/** The most that echo's bin should take, as a multiple of the bare loop's time. */
+const MAX_START_RATIO = 1.1;
+const MAX_CPU_RATIO = 1.3;
+
+const PRINT_CPU_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.cpuUsage())))`;
+
+type CreateRequest = (index: number) => object;
+
+interface Program {
+  readonly name: string;
+  readonly path: string;
+  readonly createRequest: CreateRequest;
+}
+
+const createEcho: CreateRequest = (index) => ({ type: "echo", echo: `Please echo ${index % 128}` });
+
+/** g-counter is missing, because it cannot reply without `seq-kv`. */
+const REQUESTS = new Map<string, CreateRequest>([
+  ["echo", createEcho],
+  ["unique-ids", () => ({ type: "generate" })],
+  ["broadcast", (index) => ({ type: "broadcast", message: index })],
+  ["kafka", (index) => ({ type: "send", key: String(index % 10), msg: index })],
+  ["txn", (index) => ({ type: "txn", txn: [["w", index % 10, index]] })],
+]);
+
+const { values: options, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    node: { type: "string", default: process.execPath },
+    against: { type: "string" },
+    requests: { type: "string", default: "500000" },
+    // About as many requests as fit in a pipe, so that the system calls cost little.
+    batch: { type: "string", default: "500" },
+    starts: { type: "string", default: "40" },
+  },
+});
+
+function listBins(name: string): Program[] {
+  const createRequest = REQUESTS.get(name);
+  if (createRequest === undefined) {
+    throw new Error(`${name} has no benchmark. Choose from ${[...REQUESTS.keys()].join(", ")}.`);
+  }
+  const bin = join("packages", name, "dist/bin.js");
+  const ours = { name, path: resolve(import.meta.dirname, "../../..", bin), createRequest };
+  if (options.against === undefined) return [ours];
+  return [ours, { name: `${name}, other clone`, path: resolve(options.against, bin), createRequest }];
+}
+
+/** Returns milliseconds. The programs take turns, so that a change of the machine's speed affects all alike. */
+async function measureStarts(programs: readonly Program[]): Promise<number[]> {
+  const runs = programs.map(({ path }) => ({ path, samples: [] as number[] }));
+  for (let round = 0; round < Number(options.starts); round++) {
+    for (const { path, samples } of runs) {
+      const startedAt = performance.now();
+      const node = new NodeProcess(options.node, [path]);
+      await node.initialise();
+      samples.push(performance.now() - startedAt);
+      await node.end();
+    }
+  }
+  return runs.map(({ samples }) => findLowerQuartile(samples));
+}
+
+/** Load only ever adds time, so the lower quartile is less noisy than the median. */
+function findLowerQuartile(samples: readonly number[]): number {
+  return samples.toSorted((a, b) => a - b)[Math.floor(samples.length / 4)] ?? Number.NaN;
+}
+
+/**
+ * Returns the microseconds of CPU time that each program takes to start, serve `requestCount` requests and exit. That
+ * includes the threads that compile and collect garbage. The programs take turns, batch by batch.
+ */
+async function measureCpuTimes(programs: readonly Program[], requestCount: number): Promise<number[]> {
+  const runs = programs.map(({ path, createRequest }) => ({
+    node: new NodeProcess(options.node, ["--import", PRINT_CPU_USAGE, path]),
+    createRequest,
+  }));
+  for (const { node } of runs) await node.initialise();
+  const batchSize = Number(options.batch);
+  for (let first = 0; first < requestCount; first += batchSize) {
+    const length = Math.min(batchSize, requestCount - first);
+    const indexes = Array.from({ length }, (_, offset) => first + offset);
+    for (const { node, createRequest } of runs) {
+      await node.exchange(indexes.map((index) => ({ ...createRequest(index), msg_id: index + 2 })));
+    }
+  }
+  const times: number[] = [];
+  for (const { node } of runs) {
+    const { user, system } = JSON.parse(await node.end());
+    times.push(user + system);
+  }
+  return times;
+}
+
+async function measureCpuPerRequest(programs: readonly Program[]): Promise<number[]> {
+  const requestCount = Number(options.requests);
+  const idleTimes = await measureCpuTimes(programs, 0);
+  const busyTimes = await measureCpuTimes(programs, requestCount);
+  return busyTimes.map((busy, index) => (busy - (idleTimes[index] ?? Number.NaN)) / requestCount);
+}
+
+/** Prints each program's figure and its ratio to the first, the bare loop's. */
+function report(title: string, programs: readonly Program[], figures: readonly number[], maxRatio: number) {
+  process.stdout.write(`${title}\n`);
+  const [bare = Number.NaN] = figures;
+  for (const [index, { name }] of programs.entries()) {
+    const figure = figures[index] ?? Number.NaN;
+    const ratio = figure / bare;
+    const cells = [name.padEnd(24), figure.toFixed(1).padStart(6), `× ${ratio.toFixed(2)}`];
+    if (name === "echo") {
+      const isMet = ratio <= maxRatio;
+      cells.push(`goal ${maxRatio}: ${isMet ? "met" : "MISSED"}`);
+      if (!isMet) process.exitCode = 1;
+    }
+    process.stdout.write(`  ${cells.join("  ")}\n`);
+  }
+}
+
+const names = positionals.length > 0 ? positionals : [...REQUESTS.keys()];
+const programs = [
+  { name: "bare loop", path: join(import.meta.dirname, "bare-loop.mjs"), createRequest: createEcho },
+  ...names.flatMap(listBins),
+];
+report("Start until init_ok, in ms", programs, await measureStarts(programs), MAX_START_RATIO);
+report("CPU time per request, in µs", programs, await measureCpuPerRequest(programs), MAX_CPU_RATIO);
