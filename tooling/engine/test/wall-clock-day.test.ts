@@ -1,12 +1,12 @@
-import { uniqueIds } from "@gossip-glomers/protocol";
+import { echo, uniqueIds } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { inVirtualTime, parseTestArguments, runAndJudge, type Server } from "../src/index.ts";
 
-const TEST = "-w unique-ids --module any --node-count 1 --time-limit 1 --start-date 2029-03-04";
+const TEST = "--module any --node-count 1 --time-limit 1 --start-date 2029-03-04";
 
-function run(server: Server) {
+function run(server: Server, workload = "unique-ids") {
   return runAndJudge({
-    options: parseTestArguments(TEST.split(" ")),
+    options: parseTestArguments(["-w", workload, ...TEST.split(" ")]),
     seed: 1,
     environment: inVirtualTime(server),
   });
@@ -27,4 +27,18 @@ test("so has a run whose node crashes as it starts", async () => {
     throw new RangeError(`${node.runtime.wallTime()} is too late`);
   });
   expect(outcome).toMatchObject({ kind: "crashed", wallClockDay: "2029-03-04" });
+});
+
+test.each([
+  [true, "2029-03-04"],
+  [false, undefined],
+])("a wrong result has its date only if the time may be in a message: %s", async (isSent, wallClockDay) => {
+  const server: Server = (node) =>
+    node.serve(echo, {
+      echo() {
+        const time = node.runtime.wallTime();
+        return { echo: isSent ? time : "wrong" };
+      },
+    });
+  expect(await run(server, "echo")).toMatchObject({ judged: { status: "invalid", wallClockDay } });
 });

@@ -64,7 +64,10 @@ export interface RunResult {
   readonly countServerBytes: () => number | null;
   /** Null in virtual time. */
   readonly machineLoad: MachineLoad | null;
-  /** The day on which the wall clock of virtual time started, as `YYYY-MM-DD`. Set only if a node has read that clock. */
+  /**
+   * The day on which the wall clock of virtual time started, as `YYYY-MM-DD`. Set only if a node has read that clock
+   * and, after a wrong result, may have sent the reading.
+   */
   readonly wallClockDay?: string | undefined;
   /** The time of the last event. */
   readonly duration: Nanoseconds;

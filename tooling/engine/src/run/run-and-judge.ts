@@ -27,6 +27,7 @@ import { buildSimulationConfig, getWorkload, type RunConfig } from "./simulation
 import { decideStatus, hasFailed } from "./status.ts";
 import { StormLimit } from "./storm-limit.ts";
 import { findUnsupportedCall } from "./unsupported-calls.ts";
+import { maySendWallTime } from "./wall-clock-day.ts";
 
 interface Crash {
   readonly reason: string;
@@ -222,9 +223,10 @@ function judgeEvents(
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
   const valid = interrupted === null ? verdict.valid : "unknown";
   const results = fatalMistake === undefined ? verdict.datum : markEndedEarly(verdict.datum, fatalMistake);
+  const status = decideStatus(valid, run);
   return {
     header,
-    status: decideStatus(valid, run),
+    status,
     valid,
     results: interrupted === null ? results : markInterrupted(results, interrupted),
     // Lazy, because explaining takes longer than judging, and most callers skip it for a valid run.
@@ -234,7 +236,7 @@ function judgeEvents(
     run,
     countServerBytes: verdict.verdict.countServerBytes,
     machineLoad: run.machineLoad,
-    wallClockDay,
+    wallClockDay: wallClockDay && status === "invalid" && !maySendWallTime(run) ? undefined : wallClockDay,
     duration: events.at(-1)?.at ?? 0,
     interrupted,
     ...(fatalMistake !== undefined && { fatalMistake }),

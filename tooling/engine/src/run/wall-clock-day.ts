@@ -1,0 +1,31 @@
+/** Decides whether the date of virtual time is worth a line in the report of a wrong result. */
+import {
+  isExactRecord,
+  isNode,
+  printExactJson,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+
+/** Matches a date, or a number as long as a timestamp, even one that has overflowed 32 bits. */
+const TIMESTAMP = /\d{7}|\d{4}-\d\d-\d\d/;
+
+/**
+ * Whether a reading of the wall clock may be in a node's message. Most nodes read the clock only for their log or their
+ * timeouts, which are the same on any day.
+ */
+export function maySendWallTime(run: Run): boolean {
+  for (const message of run.messages.values()) {
+    if (isNode(message.src) && mayCarryWallTime(message)) return true;
+  }
+  return false;
+}
+
+function mayCarryWallTime(message: SendEvent): boolean {
+  // An id can encode the time in any way.
+  if (typeOf(message) === "generate_ok") return true;
+  if (!isExactRecord(message.body)) return false;
+  const { msg_id: _id, in_reply_to: _requestId, ...fields } = message.body;
+  return TIMESTAMP.test(printExactJson(fields));
+}
