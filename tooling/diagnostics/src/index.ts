@@ -55,7 +55,7 @@ export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
-export { listIndependentErrors, triage } from "./triage/triage.ts";
+export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";

@@ -60,6 +60,35 @@ export function listIndependentErrors(lead: Finding, findings: readonly Finding[
   return independent;
 }
 
+/** The lead of a screen has the first five already. The others are about the test, and not about a node. */
+const UNLISTED_WARNINGS: readonly FindingKind[] = [
+  "data-race",
+  "linearizable-without-cas",
+  "repeated-error",
+  "uncaught-error",
+  "verdicts-differ",
+  "busy-machine",
+  "idle-partitions",
+  "unchecked-model",
+  "undecided",
+  "untold",
+];
+
+/** Lists one warning of each kind about the nodes, except those that correct nodes get, or that restate the lead. */
+export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Finding[]): readonly Finding[] {
+  const seenKinds = new Set([lead.kind, ...UNLISTED_WARNINGS]);
+  const warnings: Finding[] = [];
+  for (const finding of findings) {
+    const { absence, isAboutCheck, isRoutineWarning } = getTraits(finding);
+    if (finding.severity !== "warning" || seenKinds.has(finding.kind) || isAboutCheck) continue;
+    if (isRoutineWarning && hasFaults(run)) continue;
+    if (absence === "read" || (absence !== null && absence === getTraits(lead).absence)) continue;
+    seenKinds.add(finding.kind);
+    warnings.push(finding);
+  }
+  return warnings;
+}
+
 function accountsFor(first: Finding, second: Finding): boolean {
   if (classifyFailure(first) === classifyFailure(second)) return true;
   if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);

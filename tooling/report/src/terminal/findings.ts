@@ -110,6 +110,11 @@ export function renderWarning({ story }: Finding, style: Style): string {
   return renderStatusLine(style.palette.yellow("WARNING"), renderHeadline(story, style.palette), style);
 }
 
+/** Renders a warning beneath a failure, where there is room only for its headline. */
+export function renderWarningLine({ story }: Finding, style: Style): string {
+  return renderStatusLine(style.palette.yellow("WARNING"), quoteSentence(story.headline), style);
+}
+
 /** Whether the verdict shows an error's headline in place of the run's summary. */
 export function leadsWithError(valid: Validity, findings: readonly Finding[]): boolean {
   return valid !== true && findings[0]?.severity === "error";

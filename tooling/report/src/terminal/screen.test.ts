@@ -46,6 +46,26 @@ test("an error stands under the headline, but the echo of a service's reply is n
   expect(rows.join("\n")).not.toContain("key does not exist");
 });
 
+test("ends with one line for each kind of warning about the nodes", () => {
+  const kinds = [
+    "duplicate-reply",
+    "duplicate-reply",
+    "stale-element",
+    "never-read",
+    "undecided",
+    "vanished-write",
+  ] as const;
+  const warnings = kinds.map((kind): Finding => {
+    const story = { ...failure.story, headline: `${kind}.`, because: "A cause." };
+    return { ...failure, kind, severity: "warning", story };
+  });
+  const finding: Finding = { ...failure, kind: "lost-element" };
+  const judged = { run: runOfEvents([]), valid: false, findings: [finding, ...warnings] };
+  expect(renderScreen(judged, { lead: "INVALID", finding, code: null }, createStyle(false))).toBe(
+    "INVALID\n\nWARNING  duplicate-reply.\nWARNING  vanished-write.",
+  );
+});
+
 test("a race of an earlier run stands beneath the headline as such, with its remedy and its code", () => {
   const line = {
     id: "detail-source-line",

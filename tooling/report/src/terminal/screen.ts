@@ -1,6 +1,6 @@
 /**
- * Renders the screen of a failure: its headline and cause, logged errors, other failures, its story, and the code.
- * `glomers check` has the rest. Nothing is cut to fit, so the screen grows with the story and the listing.
+ * Renders the screen of a failure: its headline and cause, logged errors, other failures, its story, the code, and the
+ * nodes' warnings. `glomers check` has the rest. Nothing is cut to fit, so the screen grows with the story and the listing.
  */
 import {
   abridgeFindings,
@@ -8,6 +8,7 @@ import {
   expandToWholeRun,
   type Finding,
   listIndependentErrors,
+  listNodeWarnings,
   preferWholeRun,
   type Story,
 } from "@gossip-glomers/diagnostics";
@@ -18,7 +19,13 @@ import { describeShrunkRun } from "../summary/run-summary.ts";
 import { renderExecutedLines, renderSendingLines, toFailure } from "./code.ts";
 import { renderConversation } from "./conversation.ts";
 import { quoteSentence } from "./escape.ts";
-import { renderAlsoFound, renderBeneathLead, renderOtherSilentNodes, renderQuotes } from "./findings.ts";
+import {
+  renderAlsoFound,
+  renderBeneathLead,
+  renderOtherSilentNodes,
+  renderQuotes,
+  renderWarningLine,
+} from "./findings.ts";
 import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { joinParagraphs, wrapText } from "./text.ts";
@@ -52,6 +59,14 @@ interface Content extends Omit<Screen, "shrunk"> {
 }
 
 export function renderScreen(judged: Judged, screen: Screen, style: Style): string {
+  const warnings = listNodeWarnings(judged.run, screen.finding, judged.findings);
+  return joinParagraphs([
+    [renderFailure(judged, screen, style)],
+    warnings.map((warning) => renderWarningLine(warning, style)),
+  ]);
+}
+
+function renderFailure(judged: Judged, screen: Screen, style: Style): string {
   const { shrunk } = screen;
   const shrunkFinding = shrunk?.judged.findings[0];
   const opening = [screen.lead, ...renderOtherSilentNodes(screen.finding, style)];
