@@ -162,7 +162,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", () => {
     const recorded = await run(variant, BUSY, recorder);
     const plain = await run(variant, BUSY);
     expect(recorded.events.map(traceLine)).toEqual(plain.events.map(traceLine));
-    expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] }, 0)).not.toEqual([]);
+    expect(recorder.select({ messages: new Set([2, 3, 4]), visits: [] })).not.toEqual([]);
   });
 
   test.each([

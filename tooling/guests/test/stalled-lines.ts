@@ -6,7 +6,7 @@ import type { Recorder } from "../src/record/recorder.ts";
 /** Returns the text of each line at which n0 stood between the seconds 2 and 3, or after which its reader had ended. */
 export function listStalledLines(recorder: Recorder, root: string): string[] {
   const wait = { node: "n0", from: 2e9, to: 3e9 };
-  const executions = recorder.select({ messages: new Set(), visits: [], wait }, 0);
+  const executions = recorder.select({ messages: new Set(), visits: [], wait });
   const texts: string[] = [];
   for (const { file, line, facts } of executions.flatMap(({ lines }) => lines)) {
     const stall = facts.find((fact) => fact.kind === "stalled");

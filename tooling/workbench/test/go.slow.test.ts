@@ -99,13 +99,10 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const facts: readonly [note: string, fact: LineFact][] = [
       ["state = {NextID:0}", { kind: "not-decoded", name: "next_id" }],
       ["offset = 0", { kind: "assertion-fails", name: "step", actual: "float64", expected: "int" }],
-      [
-        'ignored error = "the disk is full"',
-        { kind: "call-always-fails", count: ANY_NUMBER, until: ANY_NUMBER * 1e9 },
-      ],
       ["", { kind: "not-encoded", name: "serial" }],
     ];
     for (const [note, fact] of facts) expect(out).toMatch(toPattern(`${note} ▲ ${describeFact(fact)}`));
+    expect(out).toMatch(/ignored error = "the disk is full" (?!▲)/);
     expect(out).not.toContain("maelstrom.Reply");
   });
 

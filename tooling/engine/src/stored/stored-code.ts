@@ -3,7 +3,6 @@ import type { LineFact, RunCode } from "@gossip-glomers/history";
 import { isNumber, isText, listOf, nullable, objectWith, optional, type Test } from "./shapes.ts";
 
 const FACT_FIELDS: { readonly [kind in LineFact["kind"]]: Test } = {
-  "call-always-fails": objectWith({ count: isNumber, until: isNumber }),
   "assertion-fails": objectWith({ name: isText, actual: isText, expected: isText }),
   "not-decoded": objectWith({ name: isText }),
   "not-encoded": objectWith({ name: isText }),

@@ -39,7 +39,7 @@ export interface DraftLine {
   readonly at: Nanoseconds;
   readonly values: ExecutedLine["values"][number][];
   readonly messages: number[];
-  /** The facts about a call or an assertion hold only if it never succeeds, which `Tallies` knows in the end. */
+  /** The facts about an assertion hold only if it never succeeds, which `Tallies` knows in the end. */
   readonly facts: LineFact[];
   readonly visits: Visit[];
   /** The value of a store's target when the statement began. */
@@ -57,7 +57,6 @@ export interface DraftLine {
   retry?: DraftLine | undefined;
   isFalse?: true;
   returnsReply?: boolean;
-  hasFailedCall?: boolean;
   decoding?: { readonly shape: string; readonly input: string };
 }
 
@@ -103,7 +102,7 @@ interface Tally {
   failures: number;
 }
 
-/** Counts how often the call, or the type assertion, of each line has failed. */
+/** Counts how often the type assertion of each line has failed. */
 export class Tallies {
   readonly #tallies = new Map<string, Tally>();
 
@@ -143,7 +142,6 @@ export interface RunRecords {
   readonly drafts: Draft[];
   readonly stalls: Stall[];
   readonly messages: Map<number, SendEvent>;
-  readonly calls: Tallies;
   readonly assertions: Tallies;
   /** The functions that have passed a message on for their caller, by `toLineKey`. */
   readonly helpers: Map<string, LineRange>;

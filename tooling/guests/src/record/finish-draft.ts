@@ -5,7 +5,6 @@ import {
   LINE_ROLES,
   type LineFact,
   type LineRole,
-  type Nanoseconds,
 } from "@gossip-glomers/history";
 import {
   covers,
@@ -22,16 +21,13 @@ import { selectState } from "./origins.ts";
 import { placeInTime } from "./place-in-time.ts";
 
 /** Returns the facts that rest on every execution of the line. */
-export function listConstantFacts(line: DraftLine, run: RunRecords, until: Nanoseconds): LineFact[] {
-  const facts = line.facts.filter(
+export function listConstantFacts(line: DraftLine, run: RunRecords): LineFact[] {
+  return line.facts.filter(
     ({ kind }) => kind === "assertion-fails" && run.assertions.countIfAllFailed(line.statement) > 0,
   );
-  const count = line.hasFailedCall ? run.calls.countIfAllFailed(line.statement) : 0;
-  if (count > 1) facts.push({ kind: "call-always-fails", count, until });
-  return facts;
 }
 
-export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): Execution {
+export function finishDraft(draft: Draft, run: RunRecords): Execution {
   const { node, at, message, omittedLineCount, crashedAt } = draft;
   const decodings = draft.lines.map(
     ({ decoding }) => decoding && compareDecoding(decoding.shape, decoding.input),
@@ -43,7 +39,7 @@ export function finishDraft(draft: Draft, run: RunRecords, until: Nanoseconds): 
   const recovering = findErrorHandling(draft, run);
   const lines = draft.lines.map((draftLine, index): ExecutedLine => {
     const { statement, thread, order, messages, visits, isFalse, origins = [] } = draftLine;
-    const facts = listConstantFacts(draftLine, run, until);
+    const facts = listConstantFacts(draftLine, run);
     facts.push(...draftLine.facts.filter(({ kind }) => kind === "not-encoded" || kind === "stalled"));
     for (const name of decodings[index]?.droppedKeys ?? []) {
       // Many programs decode a message twice: first its type, and then the rest.

@@ -55,7 +55,6 @@ export class Recorder {
     drafts: [],
     stalls: [],
     messages: new Map(),
-    calls: new Tallies(),
     assertions: new Tallies(),
     helpers: new Map(),
     plumbing: new Set(),
@@ -107,12 +106,10 @@ export class Recorder {
 
   /**
    * Returns the executions that handled, sent or awaited one of the messages, those that made one of the
-   * visits, those that crashed or stalled, and for each line that always fails, the first that ran it. The sender of a
+   * visits, those that crashed or stalled, and for each assertion that always fails, the first that ran it. The sender of a
    * followed message brings along the executions that stored what it read.
-   *
-   * @param until - the time at which the run was ended
    */
-  select({ messages, followed, visits, wait }: Wanted, until: Nanoseconds): Execution[] {
+  select({ messages, followed, visits, wait }: Wanted): Execution[] {
     for (const log of this.#logs.values()) log.waits.endAll();
     for (const visit of visits) this.#findLine(visit)?.visits.push(visit);
     const failingLines = new Set<string>();
@@ -122,8 +119,7 @@ export class Recorder {
       let isWanted = draft.crashedAt !== null || (draft.message !== null && messages.has(draft.message));
       for (const line of draft.lines) {
         isWanted ||= line.visits.length > 0 || line.messages.some((id) => messages.has(id));
-        // While a node starts, it is usual that a file or a key is missing.
-        if (draft.isSetup || listConstantFacts(line, this.#records, until).length === 0) continue;
+        if (draft.isSetup || listConstantFacts(line, this.#records).length === 0) continue;
         const key = toLineKey(line.statement);
         isWanted ||= !failingLines.has(key);
         failingLines.add(key);
@@ -136,7 +132,7 @@ export class Recorder {
     }
     return this.#records.drafts
       .filter((draft) => selected.has(draft))
-      .map((draft) => ({ ...finishDraft(draft, this.#records, until), at: this.#toTraceTime(draft.at) }));
+      .map((draft) => ({ ...finishDraft(draft, this.#records), at: this.#toTraceTime(draft.at) }));
   }
 
   /** Returns the execution in which the node stalled during the wait, if it did. */

@@ -54,7 +54,7 @@ export async function recordExecutions(
     if (event.at > until || isTooLong) end.abort();
   };
   const { events } = await repeat({ signal: end.signal, trace: { write } });
-  return digestRun(events, until) === digest ? recorder.select(request, events.at(-1)?.at ?? until) : [];
+  return digestRun(events, until) === digest ? recorder.select(request) : [];
 }
 
 /** Runs have the same digest only if they have the same messages and the same faults of nodes, at the same times. */

@@ -52,7 +52,7 @@ describeOnPythons("a recorded program", (createProgram) => {
       .filter((event) => event.kind === "send")
       .filter((sent) => typeOf(sent) === "generate_ok");
     const reply = replies[0] ?? expect.unreachable();
-    const [execution] = recorder.select({ messages: new Set([reply.id]), visits: [] }, 0);
+    const [execution] = recorder.select({ messages: new Set([reply.id]), visits: [] });
     const lines = (execution?.lines ?? []).filter(
       ({ role, messages }) => role !== "plumbing" || messages.length > 0,
     );
@@ -145,7 +145,7 @@ describeOnPythons("a recorded program", (createProgram) => {
     const recorder = new Recorder();
     await loadJudged(program)(FLAGS, 1, recorder);
     const wait = { node: "n0", from: 1e9, to: 2e9 };
-    const lines = recorder.select({ messages: new Set(), visits: [], wait }, 0).flatMap(({ lines }) => lines);
+    const lines = recorder.select({ messages: new Set(), visits: [], wait }).flatMap(({ lines }) => lines);
     const source = readFileSync(join(program.root, "node.py"), "utf8").split("\n");
     const stalled = lines.filter(({ facts }) => facts.some(({ kind }) => kind === "stalled"));
     expect(stalled.map(({ line }) => source[line - 1]?.trim())).toEqual(expected);

@@ -111,9 +111,7 @@ export type Visit = SourceLocation & {
   readonly message?: number;
 };
 
-/** A count is that of all nodes, up to the time `until` at which the recording ended. */
 export type LineFact =
-  | { readonly kind: "call-always-fails"; readonly count: number; readonly until: Nanoseconds }
   | {
       readonly kind: "assertion-fails";
       readonly name: string;

@@ -4,10 +4,6 @@ import { describeExecution, describeFact } from "./describe-code.ts";
 
 test.each<[LineFact, string]>([
   [
-    { kind: "call-always-fails", count: 3, until: 2e9 },
-    "Counting all nodes, this call failed all 3 times in the first 2.0 s.",
-  ],
-  [
     { kind: "assertion-fails", name: "step", actual: "[]interface {}", expected: "int" },
     "step is []any, not int.",
   ],

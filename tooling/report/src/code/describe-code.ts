@@ -13,7 +13,7 @@ import {
   type SendEvent,
   type SourceLocation,
 } from "@gossip-glomers/history";
-import { formatSeconds, formatSource, groupDigits } from "../format.ts";
+import { formatSeconds, formatSource } from "../format.ts";
 
 /** Returns the lines of a source file, or none if it is not the author's. */
 export function listSourceLines({ sources }: RunCode, file: string): readonly string[] {
@@ -96,11 +96,6 @@ function summarizeBody({ body }: SendEvent): string {
 
 export function describeFact(fact: LineFact): string {
   switch (fact.kind) {
-    case "call-always-fails": {
-      const period =
-        fact.until === 0 ? "at the start of the run" : `in the first ${formatSeconds(fact.until)}`;
-      return `Counting all nodes, this call failed all ${groupDigits(fact.count)} times ${period}.`;
-    }
     case "assertion-fails":
       return `${fact.name} is ${fact.actual.replaceAll("interface {}", "any")}, not ${fact.expected}.`;
     case "not-decoded":

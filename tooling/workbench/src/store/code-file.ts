@@ -14,10 +14,16 @@ export function writeCodeFile(folder: string, code: RunCode): void {
   }
 }
 
+/** Earlier releases marked a call that had failed every time. Their listings open without that mark. */
+function omitRetiredFacts(key: string, value: unknown): unknown {
+  if (key !== "facts" || !Array.isArray(value)) return value;
+  return value.filter((fact: unknown) => Object(fact).kind !== "call-always-fails");
+}
+
 /** Returns null if the file is missing or malformed. */
 export function readCodeFile(folder: string): RunCode | null {
   try {
-    const code: unknown = JSON.parse(readFileSync(join(folder, CODE_FILE), "utf8"));
+    const code: unknown = JSON.parse(readFileSync(join(folder, CODE_FILE), "utf8"), omitRetiredFacts);
     return isRunCode(code) ? code : null;
   } catch {
     return null;

@@ -190,10 +190,8 @@ export class ProcessRecorder implements ProcessObserver {
         if (line !== undefined) line.isFalse = true;
         break;
       case "outcome":
-        this.#log.run.calls.add(location, text !== undefined);
         if (line === undefined || text === undefined) break;
         line.values.unshift({ name: name === "" ? DROPPED_ERROR : name, text });
-        line.hasFailedCall = true;
         break;
       case "assertion":
         this.#log.run.assertions.add(location, actual !== undefined);

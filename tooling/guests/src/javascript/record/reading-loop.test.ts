@@ -44,7 +44,7 @@ async function listStalledLines(source: readonly string[]): Promise<(string | un
     await setImmediate();
   }
   const wait = { node: "n0", from: now, to: now + 5e9 };
-  const lines = recorder.select({ messages: new Set(), visits: [], wait }, 0).flatMap(({ lines }) => lines);
+  const lines = recorder.select({ messages: new Set(), visits: [], wait }).flatMap(({ lines }) => lines);
   const stalled = lines.filter(({ facts }) => facts.some(({ kind }) => kind === "stalled"));
   return stalled.map(({ line }) => source[line - 1]);
 }

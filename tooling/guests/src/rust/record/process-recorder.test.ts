@@ -42,7 +42,7 @@ function recordPause(idsDuringPause: readonly number[]) {
   recorder.addBlock(WORKER, createStack(3, "after();"));
 
   const draft = run?.drafts.find(({ message }) => message === 1);
-  return run && draft && finishDraft(draft, run, 0);
+  return run && draft && finishDraft(draft, run);
 }
 
 it("lists all lines of a paused worker that nothing has overtaken", () => {
