@@ -51,6 +51,13 @@ export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
+export {
+  describeFailedAnalysis,
+  describeLastError,
+  describeMaelstromCrash,
+  explainMaelstromCrash,
+  findSetupMistakes,
+} from "./stored/maelstrom-crash.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";

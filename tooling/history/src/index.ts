@@ -30,7 +30,9 @@ export {
   schemaView,
   withField,
 } from "./exact-json.ts";
+export { HistorySyntaxError } from "./history-file/errors.ts";
 export { operationDatum, toName } from "./history-file/operation-datum.ts";
+export { parseHistory } from "./history-file/parse-history.ts";
 export {
   classifyAddress,
   involvesClient,
@@ -119,9 +121,11 @@ export { flagValue, shellQuote, splitShellWords } from "./run-store/argv.ts";
 export { type Files, joinPath, readUtf8 } from "./run-store/files.ts";
 export { nodeFolderName, type SavedFile } from "./run-store/node-files.ts";
 export type { JournalEvent } from "./run-store/read-journal.ts";
-export { isRun, operationError, readStoredRun, type StoredRun } from "./run-store/read-run.ts";
+export { readLines } from "./run-store/read-lines.ts";
+export { isAbortedRun, isRun, operationError, readStoredRun, type StoredRun } from "./run-store/read-run.ts";
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
+export type { TestCrash } from "./run-store/test-crash.ts";
 export { decodeText, excerpt } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
 export type {

@@ -16,10 +16,12 @@ export { createRunStore, type RunDescription, type RunStore } from "./run-store/
 type OnDisk<Result> = (path: string) => Result;
 
 export const findHistoryFile: OnDisk<string> = (path) => reader.resolveHistoryFile(path, disk);
+export const isAbortedRun: OnDisk<boolean> = (path) => reader.isAbortedRun(path, disk);
 export const isFile: OnDisk<boolean> = disk.isFile;
 export const isRun: OnDisk<boolean> = (path) => reader.isRun(path, disk);
 export const readHistory: OnDisk<readonly Operation[]> = (path) => reader.readHistory(path, disk).history;
-export const readNodeLogs: OnDisk<reader.StoredRun["nodeLogs"]> = (path) => reader.readNodeLogs(path, disk);
+export const readNodeLogs: OnDisk<ReturnType<typeof reader.readNodeLogs>> = (path) =>
+  reader.readNodeLogs(path, disk);
 export const readResults: OnDisk<DatumRecord> = (path) => reader.readResults(path, disk);
 export const readStoredRun: OnDisk<reader.StoredRun> = (path) => reader.readStoredRun(path, disk);
 export const traceFile: OnDisk<string | null> = (path) => findTraceFile(path, disk);

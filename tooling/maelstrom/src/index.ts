@@ -22,5 +22,5 @@ export { type CommandLine, launcherArguments, parseDuration } from "./run/comman
 export { LaunchError, type LaunchExit, launch } from "./run/launch.ts";
 export { StageWatch } from "./run/stages.ts";
 export { prepareWorkingFolder } from "./run/working-folder.ts";
-export { type RunLog, readRunLog, type TestCrash } from "./run-store/log.ts";
+export { type RunLog, readRunLog } from "./run-store/log.ts";
 export { listRunFolders } from "./run-store/run-folders.ts";

@@ -177,8 +177,7 @@ describe.concurrent("a run without a verdict", () => {
     const { code, out } = await run(env, "-w", "echo", "--node-count", "1", "--bin", silent);
     expect(code).toBe(255);
     expect(out).toMatch(toPattern(phrase("maelstrom-crashed-on-init", { node: "n0" })));
-    // A run without operations gets one line in place of a report.
-    expect(out).toMatch(/^store\/echo\/\S+: /m);
+    expect(out).toMatch(/^Run +echo in store\/echo\/\S+: /m);
   });
 
   it("shows the stderr of a node that could not start", async () => {

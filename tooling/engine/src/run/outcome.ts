@@ -91,4 +91,6 @@ export interface JudgedRun
   readonly again: string | null;
   /** The lines of each node's stderr, if the trace does not contain them. */
   readonly nodeLogs?: ReadonlyMap<string, readonly string[]>;
+  /** The number of lines that each node wrote. Of a very long log, `nodeLogs` has only the end. */
+  readonly nodeLogLengths?: ReadonlyMap<string, number> | undefined;
 }

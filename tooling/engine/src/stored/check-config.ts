@@ -95,6 +95,23 @@ export function resolveCheckConfig(run: StoredRun, overrides: CheckSettings): Ch
   };
 }
 
+/** A run without a history needs no workload to be explained, so an unknown one is no error. */
+export function resolveAbortedConfig(run: StoredRun, overrides: CheckSettings): CheckConfig {
+  try {
+    return resolveCheckConfig(run, overrides);
+  } catch (error) {
+    if (!(error instanceof UnknownWorkloadError)) throw error;
+    return {
+      ...readRecordedChecks({ options: {} }),
+      workload: "unknown workload",
+      definition: null,
+      isForeignRun: true,
+      isStoredVerdictMaelstroms: true,
+      assumed: [],
+    };
+  }
+}
+
 function resolveWorkload(
   run: StoredRun,
   chosen: CheckSettings["workload"],

@@ -21,6 +21,7 @@ import {
   findSilentNodes,
   getTraits,
   historyValue,
+  type Phrase,
   phrase,
   plainFinding,
   triage,
@@ -28,6 +29,7 @@ import {
 import {
   type DatumRecord,
   type Files,
+  isAbortedRun,
   keyword,
   lazily,
   operationError,
@@ -36,9 +38,10 @@ import {
   runOfEvents,
   runOfHistory,
   type StoredRun,
+  type TestCrash,
   type TraceHeader,
 } from "@gossip-glomers/history";
-import type { RunLog, TestCrash } from "@gossip-glomers/maelstrom";
+import type { RunLog } from "@gossip-glomers/maelstrom";
 import { readRunLog } from "@gossip-glomers/maelstrom/log";
 import { parseTestArguments } from "../options/command-line.ts";
 import { OptionError } from "../options/option.ts";
@@ -46,9 +49,11 @@ import { buildTraceHeader } from "../options/write-options.ts";
 import { judgeRun, withReplies } from "../run/judge-run.ts";
 import { decideStatus, type Status } from "../run/status.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
+import { explainAbortedRun } from "./aborted-run.ts";
 import {
   type CheckConfig,
   type CheckSettings,
+  resolveAbortedConfig,
   resolveCheckConfig,
   withoutNodeArguments,
 } from "./check-config.ts";
@@ -59,6 +64,7 @@ import {
   withoutDurations,
 } from "./compare-results.ts";
 import { noteDefaultModel } from "./configure-workload.ts";
+import { explainFailedAnalysis } from "./failed-analysis.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import {
@@ -83,6 +89,8 @@ export interface CheckedRun {
   readonly directory: string;
   /** Whether there is only a history, with no trace, results, journal or logs. */
   readonly isBareHistory: boolean;
+  /** Whether Maelstrom ended before it stored a history. */
+  readonly isAborted: boolean;
   /** Whether the history has timestamps, and not only an order. */
   readonly isTimed: boolean;
   readonly config: CheckConfig;
@@ -108,6 +116,8 @@ export interface CheckedRun {
   readonly unfinished: Unfinished | null;
   /** Maelstrom's own crash, if its log reports one. */
   readonly crash: TestCrash | null;
+  /** Why Maelstrom's own analysis of the history failed. Empty if it did not. */
+  readonly failedAnalysis: readonly Phrase[];
   /** The run's options, if it recorded them. */
   readonly header: TraceHeader | null;
   /** Returns null if the history is untimed. */
@@ -116,6 +126,7 @@ export interface CheckedRun {
   readonly countServerBytes: () => number | null;
   /** The lines of each node's stderr. */
   readonly nodeLogs: StoredRun["nodeLogs"];
+  readonly nodeLogLengths?: StoredRun["nodeLogLengths"];
 }
 
 /**
@@ -132,6 +143,7 @@ export function checkRun(
 ): CheckedRun {
   const stored = readStoredRun(directory, files);
   const log = stored.trace === null ? readRunLog(directory, files) : null;
+  if (isAbortedRun(directory, files)) return checkAbortedRun(stored, log, overrides, files);
   const isBareHistory = log === null && isBare(stored);
   if (isBareHistory && stored.history.length === 0)
     throw new OptionError(`${directory} contains no operations`);
@@ -151,7 +163,8 @@ export function checkRun(
   if (isBareHistory && config.maelstromCompat) assertHasFinalReads(stored, config);
   const crash = log?.crash ?? null;
   const run = withReplies(buildRun(stored, log), workload);
-  const unfinished = detectUnfinished(stored, crash);
+  // A history is complete by the time that Maelstrom analyses it.
+  const unfinished = detectUnfinished(stored, run, log?.stage === "analysing" ? null : crash);
   const isCutShort = unfinished?.crashed === false || stored.results?.["ended-early"] !== undefined;
   const options = { ...config, isBareHistory, isCutShort, monitor };
   const judged = judgeRun(run, workload, options);
@@ -196,7 +209,7 @@ export function checkRun(
     triage(
       run,
       [
-        ...(unfinished === null ? [] : [unfinished.finding]),
+        ...(unfinished?.findings ?? []),
         ...(dependsOnStart ? [] : judged.findings.filter(isRelevant)),
         ...(start === null ? [] : [start.finding]),
         ...silent,
@@ -220,6 +233,7 @@ export function checkRun(
   return {
     directory,
     isBareHistory,
+    isAborted: false,
     isTimed: stored.timed,
     config: { ...config, assumed },
     valid,
@@ -235,10 +249,46 @@ export function checkRun(
     comparison,
     unfinished,
     crash,
+    failedAnalysis: explainFailedAnalysis(stored, log),
     header: resolveHeader(stored),
     latencies: () => (stored.timed ? summarizeLatencies(run) : null),
     countServerBytes: verdict.countServerBytes,
     nodeLogs: stored.nodeLogs,
+    nodeLogLengths: stored.nodeLogLengths,
+  };
+}
+
+function checkAbortedRun(
+  stored: StoredRun,
+  log: RunLog | null,
+  overrides: CheckSettings,
+  files: Files,
+): CheckedRun {
+  const config = resolveAbortedConfig(stored, overrides);
+  const { run, unfinished, findings } = explainAbortedRun(stored, log, config);
+  return {
+    directory: stored.directory,
+    isBareHistory: false,
+    isAborted: true,
+    isTimed: run.isUntimed !== true,
+    config: { ...config, assumed: [] },
+    valid: "unknown",
+    status: decideStoredStatus("unknown", run, unfinished),
+    results: { stats: checkStats(run).result, "valid?": keyword("unknown") },
+    findings,
+    run,
+    ...readOrigin(stored, files),
+    arguments: stored.arguments,
+    stored: null,
+    comparison: null,
+    unfinished,
+    crash: log?.crash ?? null,
+    failedAnalysis: [],
+    header: resolveHeader(stored),
+    latencies: () => null,
+    countServerBytes: () => null,
+    nodeLogs: stored.nodeLogs,
+    nodeLogLengths: stored.nodeLogLengths,
   };
 }
 
@@ -265,7 +315,7 @@ function choosesOtherThanMaelstroms({ workload }: CheckSettings): boolean {
 function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: Files): CheckedRun {
   const { directory, results } = stored;
   const run = buildRun(stored, null);
-  const unfinished = detectUnfinished(stored, null);
+  const unfinished = detectUnfinished(stored, run, null);
   const storedValid = results?.["valid?"];
   const valid = typeof storedValid === "boolean" ? storedValid : "unknown";
   const findings =
@@ -273,12 +323,13 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
   return {
     directory,
     isBareHistory: false,
+    isAborted: false,
     isTimed: true,
     config,
     valid,
     status: decideStoredStatus(valid, run, unfinished),
     results: { stats: checkStats(run).result, "valid?": keyword("unknown"), ...results },
-    findings: unfinished === null ? findings : [unfinished.finding, ...findings],
+    findings: [...(unfinished?.findings ?? []), ...findings],
     run,
     ...readOrigin(stored, files),
     arguments: stored.arguments,
@@ -286,6 +337,7 @@ function acceptStoredVerdict(stored: StoredRun, config: CheckConfig, files: File
     comparison: null,
     unfinished,
     crash: null,
+    failedAnalysis: [],
     header: resolveHeader(stored),
     latencies: () => summarizeLatencies(run),
     countServerBytes: () => countServerBytes(run.events),

@@ -30,7 +30,7 @@ export function toJudgedRun(checked: CheckedRun): JudgedRun {
     again,
     workloadFile,
     // Our traces already contain the logs, with timestamps.
-    ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs }),
+    ...(run.logs.size === 0 && { nodeLogs: checked.nodeLogs, nodeLogLengths: checked.nodeLogLengths }),
   };
 }
 

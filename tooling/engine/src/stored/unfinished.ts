@@ -2,16 +2,23 @@
  * Detects a stored run that did not finish. Such a run has no verdict: the rest of it might have shown an
  * anomaly, and a value that looks lost might still have arrived.
  */
-import { type Finding, type PlainContent, phrase, plainFinding } from "@gossip-glomers/diagnostics";
-import type { StoredRun } from "@gossip-glomers/history";
-import type { TestCrash } from "@gossip-glomers/maelstrom";
+import {
+  describeMaelstromCrash,
+  explainMaelstromCrash,
+  type Finding,
+  type PlainContent,
+  phrase,
+  plainFinding,
+  render,
+} from "@gossip-glomers/diagnostics";
+import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomers/history";
 
 export interface Unfinished {
   /** Whether the test itself crashed, as opposed to being stopped from outside. */
   readonly crashed: boolean;
   /** A short clause, such as `it was interrupted by SIGINT (Ctrl-C)`. */
   readonly why: string;
-  readonly finding: Finding;
+  readonly findings: readonly Finding[];
 }
 
 /**
@@ -19,8 +26,9 @@ export interface Unfinished {
  *
  * @param crash - the crash that Maelstrom's log reports, if any
  */
-export function detectUnfinished({ trace, results }: StoredRun, crash: TestCrash | null): Unfinished | null {
-  if (crash !== null) return { crashed: true, why: "Maelstrom crashed", finding: explainCrash(crash) };
+export function detectUnfinished(stored: StoredRun, run: Run, crash: TestCrash | null): Unfinished | null {
+  if (crash !== null) return createCrash(crash, stored, run);
+  const { trace, results } = stored;
   // For a Maelstrom run, the log is the only evidence.
   if (trace === null) return null;
   if (results === null)
@@ -46,49 +54,43 @@ export function detectUnfinished({ trace, results }: StoredRun, crash: TestCrash
   return {
     crashed: true,
     why: "the test crashed",
-    finding: plainFinding("test-crashed", "error", content),
+    findings: [plainFinding("test-crashed", "error", content)],
   };
 }
 
-function stoppedEarly(why: string, content: PlainContent): Unfinished {
-  return { crashed: false, why, finding: plainFinding("interrupted", "warning", content) };
+export function stoppedEarly(why: string, content: PlainContent): Unfinished {
+  return { crashed: false, why, findings: [plainFinding("interrupted", "warning", content)] };
 }
 
-const MAX_SHOWN_OUTPUT_LINES = 8;
+/** @param isCauseKnown - whether other findings say why a node's reply is missing */
+export function createCrash(crash: TestCrash, stored: StoredRun, run: Run, isCauseKnown = false): Unfinished {
+  const evidence = { run, nodeLogs: stored.nodeLogs };
+  const findings = lazily(() => explainMaelstromCrash(crash, evidence, isCauseKnown));
+  return {
+    crashed: true,
+    why: summarizeCrash(crash),
+    get findings() {
+      return findings();
+    },
+  };
+}
+
+const EXCEPTION_CLASS = /^clojure\.lang\.ExceptionInfo: |^(\w+\.)+/;
+const MAX_SUMMARY_CHARS = 60;
+
+function summarizeCrash(crash: TestCrash): string {
+  switch (crash.kind) {
+    case "node-exited":
+      return `${crash.node} exited with status ${crash.status}`;
+    case "init-failed":
+      return `${crash.node} did not reply to init`;
+    case "not-started":
+      return "the program could not be started";
+    case "other":
+      return crash.reason.replace(EXCEPTION_CLASS, "").slice(0, MAX_SUMMARY_CHARS);
+  }
+}
 
 export function describeCrash(crash: TestCrash): string {
-  return explainCrash(crash).summary;
-}
-
-function explainCrash(crash: TestCrash): Finding {
-  return plainFinding("maelstrom-crashed", "error", buildCrashContent(crash));
-}
-
-function buildCrashContent(crash: TestCrash): PlainContent {
-  switch (crash.kind) {
-    case "node-exited": {
-      const { node, status } = crash;
-      const details = (["stdout", "stderr"] as const).flatMap((stream) =>
-        crash[stream].slice(-MAX_SHOWN_OUTPUT_LINES).map((line) => phrase("detail-output", { stream, line })),
-      );
-      const headline = phrase("maelstrom-crashed-on-exit", { node, status: String(status) });
-      return { headline, because: [phrase("advice-run-until-killed")], node, details };
-    }
-    case "init-failed": {
-      const { node, reason } = crash;
-      const headline = phrase("maelstrom-crashed-on-init", { node });
-      const details = [phrase("detail-error-message", { text: reason })];
-      return { headline, because: [phrase("advice-reply-to-init")], node, details };
-    }
-    case "not-started":
-      return {
-        headline: phrase("maelstrom-could-not-start", { program: crash.program }),
-        because: [phrase("advice-run-doctor", { text: crash.reason })],
-      };
-    case "other":
-      return {
-        headline: phrase("maelstrom-crashed"),
-        because: [phrase("advice-see-jepsen-log", { text: crash.reason })],
-      };
-  }
+  return render(describeMaelstromCrash(crash));
 }

@@ -1,10 +1,10 @@
 /** Reads stored runs from the local disk. */
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { closeSync, existsSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { COMPRESSION_CHUNK_BYTES } from "./file-writing.ts";
 import { COMPRESSED_TRACE_FILE, type Files } from "./files.ts";
-import { isRun } from "./read-run.ts";
+import { hasHistory, isRun } from "./read-run.ts";
 import { withStoreError } from "./store-error.ts";
 
 /** A pipe can be read only once, but locating an error reads the history again. */
@@ -33,8 +33,25 @@ function isFileOrPipe(path: string): boolean {
   return stats.isFile() || stats.isFIFO();
 }
 
+const READ_CHUNK_BYTES = 2 ** 16;
+
+function* readInChunks(path: string): Iterable<Uint8Array> {
+  const descriptor = openSync(path, "r");
+  try {
+    for (;;) {
+      const chunk = Buffer.allocUnsafe(READ_CHUNK_BYTES);
+      const length = readSync(descriptor, chunk);
+      if (length === 0) return;
+      yield chunk.subarray(0, length);
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
 export const disk: Files = {
   read: readFileOrPipe,
+  readInChunks,
   isFile: isFileOrPipe,
   list: (path) => (existsSync(path) && statSync(path).isDirectory() ? readdirSync(path) : null),
 };
@@ -46,16 +63,18 @@ export const disk: Files = {
  * @throws {StoreError} if the folder cannot be read
  */
 export function findRuns(directory: string): readonly string[] {
-  if (isRun(directory, disk)) return [directory];
+  if (hasHistory(directory, disk)) return [directory];
   const advice = "name the folder of a run, such as store/latest";
   const entries = withStoreError(`${directory} cannot be read`, advice, () =>
     readdirSync(directory, { withFileTypes: true }),
   );
-  return entries
+  const runs = entries
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => join(directory, name))
     .sort()
     .flatMap(findRuns);
+  // A jepsen.log beside a store, such as saved output, must not hide the store's runs.
+  return runs.length === 0 && isRun(directory, disk) ? [directory] : runs;
 }
 
 /** A gzip member ends with the length of its content, in this many bytes (RFC 1952, section 2.3.1). */

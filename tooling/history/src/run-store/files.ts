@@ -11,6 +11,8 @@ export interface Files {
    * @throws {Error} if there is no such file
    */
   read(path: string): Uint8Array;
+  /** Yields the content of an uncompressed file in pieces. Files that are in memory anyway do without. */
+  readInChunks?(path: string): Iterable<Uint8Array>;
   isFile(path: string): boolean;
   /** Returns the names in a folder, or null if there is no such folder. */
   list(path: string): readonly string[] | null;

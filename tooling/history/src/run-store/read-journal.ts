@@ -36,9 +36,24 @@ type MessagesById = Map<number, JournalEvent["message"]>;
 /**
  * Returns the events of a run's journal in order, or null if the run has no journal.
  *
+ * @param mayBeCutOff - whether Maelstrom may have been stopped before it wrote its buffers. A stripe that
+ *   cannot be read then counts as no journal, because a missing event would look like a missing reply.
  * @throws {StoreError} naming the file and the byte that cannot be read
  */
-export function readJournal(directory: string, files: Files): readonly JournalEvent[] | null {
+export function readJournal(
+  directory: string,
+  files: Files,
+  { mayBeCutOff = false }: { readonly mayBeCutOff?: boolean } = {},
+): readonly JournalEvent[] | null {
+  try {
+    return mergeStripes(directory, files);
+  } catch (error) {
+    if (mayBeCutOff && error instanceof StoreError) return null;
+    throw error;
+  }
+}
+
+function mergeStripes(directory: string, files: Files): readonly JournalEvent[] | null {
   const folder = joinPath(directory, "net-journal");
   const names = (files.list(folder) ?? []).filter((name) => name.endsWith(".fressian"));
   if (names.length === 0) return null;

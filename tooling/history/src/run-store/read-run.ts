@@ -1,6 +1,6 @@
 /**
  * Reads a stored run, ours or Maelstrom's (MAELSTROM.md 17.2): its history, its results, and the command that
- * produced it. Everything but the history or trace is optional.
+ * produced it. Each file is optional, because Maelstrom writes the history only after the last operation.
  */
 import { type DatumRecord, isRecord } from "../datum.ts";
 import { readEdn } from "../edn/read.ts";
@@ -11,6 +11,7 @@ import { parseTrace, type Trace } from "../trace/read.ts";
 import { splitShellWords } from "./argv.ts";
 import { type Files, findFirstFile, findTraceFile, joinPath, readUtf8, TRACE_FILE } from "./files.ts";
 import { type JournalEvent, readJournal } from "./read-journal.ts";
+import { readLastLines, readLines } from "./read-lines.ts";
 import { restorePollResults } from "./restore-polls.ts";
 import { StoreError, withStoreError } from "./store-error.ts";
 
@@ -27,16 +28,33 @@ export interface StoredRun extends ParsedHistory {
   readonly arguments: readonly string[] | null;
   /** The command line that repeats one of our runs. */
   readonly command: string | null;
-  /** The lines of each node's stderr. */
+  /** The lines of each node's stderr. Of a very long log, only a part is kept. */
   readonly nodeLogs: ReadonlyMap<string, readonly string[]>;
+  /** The number of lines in each file of node-logs, if those were read. */
+  readonly nodeLogLengths?: ReadonlyMap<string, number> | undefined;
 }
 
 /** The names that a run's history file may have, in order of preference. */
 const HISTORY_FILES = ["history.edn", "history.json", "history.txt"];
 
+/** Maelstrom creates these before it starts a node. Repositories often ignore the first. */
+const START_FILES = ["jepsen.log", "test.jepsen"];
+
+/** Enough for a dump of all goroutines, and far more than a report or a page shows. */
+const MIN_NODE_LOG_CHARS = 2 ** 19;
+
 /** Whether a folder contains a trace or a history. */
-export function isRun(directory: string, files: Files): boolean {
+export function hasHistory(directory: string, files: Files): boolean {
   return findTraceFile(directory, files) !== null || findFirstFile(directory, HISTORY_FILES, files) !== null;
+}
+
+/** Whether a folder contains a run that Maelstrom began, but of which it stored no history. */
+export function isAbortedRun(directory: string, files: Files): boolean {
+  return !hasHistory(directory, files) && findFirstFile(directory, START_FILES, files) !== null;
+}
+
+export function isRun(directory: string, files: Files): boolean {
+  return hasHistory(directory, files) || isAbortedRun(directory, files);
 }
 
 /**
@@ -46,7 +64,9 @@ export function isRun(directory: string, files: Files): boolean {
  */
 export function readStoredRun(directory: string, files: Files): StoredRun {
   const trace = findTraceFile(directory, files) === null ? null : readTrace(directory, files);
-  const parsed = trace === null ? readHistory(directory, files) : extractHistory(trace);
+  const isAborted = isAbortedRun(directory, files);
+  const parsed =
+    trace === null && !isAborted ? readHistory(directory, files) : extractHistory(trace?.events ?? []);
   const hasResults = files.isFile(joinPath(directory, "results.edn"));
   return {
     directory,
@@ -54,10 +74,10 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
     history: restorePollResults(parsed.history, directory, files),
     results: hasResults ? readResults(directory, files) : null,
     trace,
-    journal: readJournal(directory, files),
+    journal: readJournal(directory, files, { mayBeCutOff: isAborted }),
     arguments: readMaelstromArguments(directory, files),
     command: readCommand(directory, files),
-    nodeLogs: trace === null ? readNodeLogs(directory, files) : extractNodeLogs(trace),
+    ...(trace === null ? readNodeLogs(directory, files) : { nodeLogs: extractNodeLogs(trace) }),
   };
 }
 
@@ -70,7 +90,7 @@ function extractNodeLogs({ header, events }: Trace): StoredRun["nodeLogs"] {
   return logs;
 }
 
-function extractHistory({ events }: Trace): ParsedHistory {
+function extractHistory(events: Trace["events"]): ParsedHistory {
   const history = events.flatMap((event) => (event.kind === "op" ? event.op : []));
   return { history, timed: true, ignoredFields: [] };
 }
@@ -147,17 +167,22 @@ function readAsUtf8(path: string, files: Files): Uint8Array {
   return withStoreError(`${path} cannot be read`, advice, () => toUtf8(files.read(path)));
 }
 
-/** Returns the lines of each node's stderr. The run need not have a history. */
-export function readNodeLogs(directory: string, files: Files): StoredRun["nodeLogs"] {
+/** Returns the end of each node's stderr. */
+export function readNodeLogs(
+  directory: string,
+  files: Files,
+): Pick<StoredRun, "nodeLogs" | "nodeLogLengths"> {
   const folder = joinPath(directory, "node-logs");
   const names = (files.list(folder) ?? []).filter((name) => name.endsWith(".log"));
-  const logs = new Map<string, readonly string[]>();
+  const nodeLogs = new Map<string, readonly string[]>();
+  const nodeLogLengths = new Map<string, number>();
   for (const name of names.sort()) {
-    const lines = readUtf8(files, joinPath(folder, name)).split("\n");
-    if (lines.at(-1) === "") lines.pop();
-    logs.set(name.slice(0, -".log".length), lines);
+    const node = name.slice(0, -".log".length);
+    const { lines, lineCount } = readLastLines(files, joinPath(folder, name), MIN_NODE_LOG_CHARS);
+    nodeLogs.set(node, lines);
+    nodeLogLengths.set(node, lineCount);
   }
-  return logs;
+  return { nodeLogs, nodeLogLengths };
 }
 
 /**
@@ -168,9 +193,10 @@ export function readNodeLogs(directory: string, files: Files): StoredRun["nodeLo
  */
 function readMaelstromArguments(directory: string, files: Files): readonly string[] | null {
   const logPath = joinPath(directory, "jepsen.log");
-  const log = files.isFile(logPath) ? readUtf8(files, logPath) : "";
-  const commandLine = /^(?:lein run|\S*maelstrom\S*) test (.*)$/m.exec(log)?.[1];
-  if (commandLine !== undefined) return splitShellWords(commandLine);
+  for (const line of files.isFile(logPath) ? readLines(files, logPath) : []) {
+    const commandLine = /^(?:lein run|\S*maelstrom\S*) test (.*)/.exec(line)?.[1];
+    if (commandLine !== undefined) return splitShellWords(commandLine);
+  }
 
   const argv = readOptionalJsonField(joinPath(directory, "meta.json"), "arguments", files);
   if (!Array.isArray(argv) || !argv.every((argument) => typeof argument === "string")) return null;

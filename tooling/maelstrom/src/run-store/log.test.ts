@@ -49,7 +49,7 @@ java.io.IOException: Cannot run program "x"
 Caused by: java.io.IOException: error=2
 \t... 31 common frames omitted
 `;
-    expect(parseLog(log).map(({ message }) => message)).toEqual([
+    expect([...parseLog(log.split("\n"))].map(({ message }) => message)).toEqual([
       "Command line:\nlein run test -w echo",
       'Test crashed!\njava.io.IOException: Cannot run program "x"\nCaused by: java.io.IOException: error=2',
     ]);
@@ -72,7 +72,7 @@ function crashed(exception: string): string {
 }
 
 function summarize(...parts: readonly string[]) {
-  return summarizeLog(parseLog(parts.join("\n")));
+  return summarizeLog(parseLog(parts.join("\n").split("\n")));
 }
 
 describe("a node's fault", () => {
@@ -87,7 +87,7 @@ describe("a node's fault", () => {
       'clojure.lang.ExceptionInfo: Malformed network message. Node n1 tried to send the following message via STDOUT:\n\n{:src "n1", :time 3,\n :dest "c2"}\n\nThis is malformed because:\n\n{:time disallowed-key}\n\nSee doc/protocol.md for more guidance.',
       {
         fault: "malformed-message",
-        line: '{:src "n1", :time 3, :dest "c2"}',
+        line: '{"src":"n1","time":3,"dest":"c2"}',
         reason: "{:time disallowed-key}",
       },
     ],
@@ -109,6 +109,11 @@ describe("a node's fault", () => {
       "a message from an unknown address",
       'java.lang.AssertionError: Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 7, :src "n77", :dest "c1", :body {:in_reply_to 1}}\n(get queues (:src m))',
       { fault: "unknown-address", address: "n77" },
+    ],
+    [
+      "a reply to a client that leaves at that moment",
+      'clojure.lang.ExceptionInfo: No such node in network: "c1"',
+      { fault: "late-reply", client: "c1" },
     ],
     [
       "an unrecognised exception",
@@ -179,6 +184,7 @@ describe("a crashed test", () => {
     expect(summarize(text).crash).toEqual({
       kind: "other",
       reason: "java.lang.OutOfMemoryError: Java heap space",
+      details: [],
     });
   });
 });

@@ -67,7 +67,7 @@ export function buildPageData(judged: JudgedRun, debugCommand: string | null = n
     partitions,
     kills: listCrashes(run).map(({ node, from }) => ({ node, at: from })),
     metrics: buildMetrics(judged),
-    logs: truncateLogs(judged.nodeLogs ?? new Map()),
+    logs: truncateLogs(judged),
     replay: again === null ? null : { command: again, note: REPLAY_NOTES[clock] },
     debug: debugCommand === null ? null : { command: debugCommand, note: DEBUG_NOTE },
   };
@@ -105,10 +105,14 @@ export function buildShrunkPage(judged: JudgedRun, code: RunCode | null): Shrunk
   };
 }
 
-function truncateLogs(nodeLogs: ReadonlyMap<string, readonly string[]>): readonly NodeLog[] {
+function truncateLogs({ nodeLogs = new Map(), nodeLogLengths }: JudgedRun): readonly NodeLog[] {
   return [...nodeLogs]
     .filter(([, lines]) => lines.length > 0)
-    .map(([node, lines]) => ({ node, lines: lines.slice(-MAX_LOG_LINES), totalLines: lines.length }));
+    .map(([node, lines]) => ({
+      node,
+      lines: lines.slice(-MAX_LOG_LINES),
+      totalLines: nodeLogLengths?.get(node) ?? lines.length,
+    }));
 }
 
 interface MetricFormat {

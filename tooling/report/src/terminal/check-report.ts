@@ -1,7 +1,7 @@
 /** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, preferWholeRun } from "@gossip-glomers/diagnostics";
+import { type Finding, preferWholeRun, render } from "@gossip-glomers/diagnostics";
 import { collectRunMetrics } from "@gossip-glomers/engine/data";
 import type { CheckedRun, Difference, StoredPart } from "@gossip-glomers/engine/stored";
 import {
@@ -75,7 +75,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const summary = `${checked.config.workload} in ${name}: ${describeOperations(results)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
-  const isGraded = header !== null && options.omitsGrade !== true;
+  const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
   const measured = !isGraded ? null : { ...checked, header, machineLoad: checked.run.machineLoad };
   const challenge = measured === null || objection !== null ? [] : renderPartVerdict(measured, palette).lines;
   const overload = measured === null ? [] : renderOverload(explainOverload(measured, latencies), style);
@@ -103,16 +103,23 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
       ? renderVerdict(valid, summary, checked.findings, style)
       : renderLead(palette.red("FAILED"), objection.story, [], style);
 
+  const quotesStderr = checked.crash?.kind === "node-exited";
+  const storedLines = [...compareWithStored(checked, palette)];
+  if (checked.failedAnalysis.length > 0)
+    storedLines.push(
+      ...wrapText(escapeControls(render(checked.failedAnalysis)), columns - FIELD_LABEL_WIDTH),
+    );
+
   return joinParagraphs([
     [...overload, verdict],
     ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
       (paragraph) => [paragraph],
     ),
-    renderConversation(checked, style),
+    checked.isAborted ? [] : renderConversation(checked, style),
     fields,
-    valid === true ? [] : renderStderr(checked),
+    valid === true || quotesStderr ? [] : renderStderr(checked),
     challenge.flatMap((line) => wrapText(line, columns)),
-    isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, compareWithStored(checked, palette))],
+    isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, storedLines)],
   ]);
 }
 
@@ -133,6 +140,9 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
     ];
   }
   if (stored === null || comparison === null) {
+    if (checked.failedAnalysis.length > 0)
+      return ["no verdict: there is no results.edn, so the verdict above is ours alone"];
+    if (checked.isAborted) return ["no verdict, and no history: Maelstrom ended before it wrote them"];
     const reason =
       unfinished?.crashed === true
         ? "because Maelstrom crashed"
@@ -196,12 +206,12 @@ export interface CheckRow extends Pick<CheckedRun, "isBareHistory" | "valid"> {
 
 export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean): CheckRow {
   const { palette } = createStyle(colours);
-  const { isBareHistory, valid, stored, unfinished } = checked;
+  const { isBareHistory, valid, unfinished } = checked;
   const cells = [
     escapeControls(name),
     checked.config.workload,
     checked.config.definition === null ? EMPTY_CELL : formatValidity(valid, palette),
-    stored === null ? EMPTY_CELL : formatValidity(readValidity(stored), palette),
+    formatStoredVerdict(checked, palette),
     formatAgreement(checked, palette),
   ];
   return {
@@ -213,8 +223,15 @@ export function buildCheckRow({ name, run: checked }: NamedRun, colours: boolean
   };
 }
 
+function formatStoredVerdict({ stored, crash }: CheckedRun, palette: Palette): string {
+  if (stored !== null) return formatValidity(readValidity(stored), palette);
+  return crash === null ? EMPTY_CELL : palette.red("CRASHED");
+}
+
 function formatAgreement(checked: CheckedRun, palette: Palette): string {
   const agrees = agreesWithStored(checked);
+  if (agrees === null && checked.unfinished !== null)
+    return `${EMPTY_CELL} ${escapeControls(checked.unfinished.why)}`;
   if (agrees === null) return EMPTY_CELL;
   if (agrees) return "yes";
   const differences = checked.comparison?.differences.slice(0, MAX_DIFFERENCES_PER_ROW) ?? [];

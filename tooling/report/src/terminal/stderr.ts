@@ -19,12 +19,15 @@ interface LogLine {
 }
 
 /** Renders each node's last line, unless it is uninformative or a repeat. Returns at most one paragraph. */
-export function renderStderr({ nodeLogs }: Pick<CheckedRun, "nodeLogs">): readonly string[] {
+export function renderStderr({
+  nodeLogs,
+  nodeLogLengths,
+}: Pick<CheckedRun, "nodeLogs" | "nodeLogLengths">): readonly string[] {
   const linesByText = new Map<string, LogLine>();
   for (const [node, log] of nodeLogs) {
     const text = removeColours(log.findLast((line) => line.trim() !== "") ?? "");
     if (!isInformative(text) || linesByText.has(text)) continue;
-    linesByText.set(text, { node, text, lineCount: log.length });
+    linesByText.set(text, { node, text, lineCount: nodeLogLengths?.get(node) ?? log.length });
   }
   const lines = [...linesByText.values()];
   const fields = lines.slice(0, MAX_QUOTED_NODES).map(describeLine);

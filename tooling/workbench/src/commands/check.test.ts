@@ -150,7 +150,7 @@ describe("checking one run", () => {
         agrees: null,
       });
       expect((await check(["echo", "echo"], {}, false, store)).out).toMatch(
-        / UNKNOWN +UNKNOWN +–\n[\s\S]*\n0 of 0 stored verdicts agree with ours\. 2 runs did not finish\.$/,
+        / UNKNOWN +UNKNOWN +– it was interrupted .*\n[\s\S]*\n0 of 0 stored verdicts agree with ours\. 2 runs did not finish\.$/,
       );
     });
 

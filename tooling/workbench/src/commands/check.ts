@@ -14,6 +14,7 @@ import {
 } from "@gossip-glomers/engine/data";
 import { type CheckSettings, toJudgedRun } from "@gossip-glomers/engine/stored";
 import { getOrAdd, printExactJson, StoreError } from "@gossip-glomers/history";
+import { isAbortedRun } from "@gossip-glomers/history/store";
 import {
   buildCheckRow,
   type CheckRow,
@@ -30,7 +31,7 @@ import { searchProgress } from "../run/search-progress.ts";
 import { debugCommandFor } from "../store/blame.ts";
 import { checkWithApplicableOptions } from "../store/check-with-options.ts";
 import { readCodeFile } from "../store/code-file.ts";
-import { findRunsOrHistories } from "../store/find-runs.ts";
+import { findNewerAbortedRun, findRunsOrHistories } from "../store/find-runs.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { checkWithinMemory } from "./check-within-memory.ts";
 
@@ -87,7 +88,7 @@ export const check = defineCommand({
   glomers check -w ./lock.ts history.edn     judge it by your own model; see glomers workloads
 
 Exit codes (of the worst run, if there are several):
-  0 valid   1 invalid   2 unknown   254 bad arguments, or a run cannot be read   255 a node exited`,
+  0 valid   1 invalid   2 unknown   254 bad arguments, or a run cannot be read   255 the test crashed`,
   read: ({ operands, values: { page, json, ...settings } }): CheckOptions => ({
     paths: operands,
     settings,
@@ -126,9 +127,14 @@ export async function checkCommand(
       ? await resolveWorkload(settings.workload, directory)
       : settings.workload;
   const errors: string[] = [];
-  const runPaths = paths.flatMap(
+  const runsByPath = paths.map(
     (path) => collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? [],
   );
+  const incidental = new Set(runsByPath.flatMap(listIncidentalRuns));
+  const allPaths = runsByPath.flat();
+  const isOneHistory = paths.length === 1 && allPaths.length - incidental.size <= 1;
+  // Scripts expect an object for a store with one history, so its other runs get only a note.
+  const runPaths = json && isOneHistory ? allPaths.filter((path) => !incidental.has(path)) : allPaths;
   const isSingleRun = paths.length === 1 && runPaths.length <= 1;
   const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
 
@@ -138,6 +144,10 @@ export async function checkCommand(
   const pageUrls: string[] = [];
   const codes = new Set<ExitCode>();
   const namesByNote = new Map<string, string[]>();
+  const omitted =
+    allPaths.length === runPaths.length ? [] : [...incidental].map((path) => displayPath(path, directory));
+  if (omitted.length > 0)
+    namesByNote.set("left out, because Maelstrom stored no history; to see why, omit --json", omitted);
   for (const path of runPaths) {
     const sizeError = findSizeError(path);
     if (sizeError !== null) {
@@ -152,7 +162,7 @@ export async function checkCommand(
     const name = displayPath(path, directory);
     const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
     for (const { problem } of checked.refusals) addNote(problem);
-    codes.add(exitCode[run.status]);
+    if (!incidental.has(path)) codes.add(exitCode[run.status]);
     if (json) {
       const result = checkToJson(run);
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
@@ -181,9 +191,25 @@ export async function checkCommand(
   for (const [note, names] of namesByNote) {
     output.printError(`note: ${names.length === 1 ? names[0] : `${names.length} runs`}: ${note}`);
   }
+  for (const path of paths) {
+    const newer = findNewerAbortedRun(resolve(directory, path));
+    if (newer === null || allPaths.includes(newer)) continue;
+    output.printError(
+      `note: ${displayPath(newer, directory)} is newer than ${path}, and did not finish: check it too`,
+    );
+  }
   for (const error of errors) output.printError(error);
   if (errors.length > 0) codes.add(exitCode.badArguments);
   return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;
+}
+
+/**
+ * Returns the runs without a history in a folder that also has others. They are listed, but leave the exit code
+ * alone: nearly every store has such a run from the first attempts.
+ */
+function listIncidentalRuns(runs: readonly string[]): readonly string[] {
+  const aborted = runs.filter(isAbortedRun);
+  return aborted.length < runs.length ? aborted : [];
 }
 
 /** Adds an error about bad input to `errors` and returns null, so that the other runs are still checked. */

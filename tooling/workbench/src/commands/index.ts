@@ -72,6 +72,7 @@ Examples:
   glomers maelstrom test -w echo --bin ./echo.py --node-count 1 --time-limit 10
   glomers maelstrom challenges             run the official challenges
 
+To use a Maelstrom that you already have, set GLOMERS_MAELSTROM to its folder.
 Run glomers maelstrom COMMAND --help for details.`,
       commands: [
         {

@@ -6,7 +6,7 @@
  */
 import { constants } from "node:buffer";
 import { statSync } from "node:fs";
-import { findHistoryFile, isFile, traceFile } from "@gossip-glomers/history/store";
+import { findHistoryFile, isAbortedRun, isFile, traceFile } from "@gossip-glomers/history/store";
 import { groupDigits } from "@gossip-glomers/report";
 import { formatBytes, measureDirectory } from "../store/size.ts";
 import { chooseTighter, countFreeBytes, type MemoryLimit, type MemoryLimits } from "./limits.ts";
@@ -37,6 +37,7 @@ export async function admitHistory(path: string, limits: MemoryLimits): Promise<
   const safeBytes = (countFreeBytes(tightest) - MAX_SEARCH_BYTES) / MAX_BYTES_PER_TEXT_BYTE;
   // A run also has logs, and Maelstrom's has a journal.
   const folderBytes = isFile(path) ? 0 : measureDirectory(path);
+  if (isAbortedRun(path)) return { kind: folderBytes <= safeBytes ? "fits" : "uncertain", chunks: null };
   const trace = traceFile(path);
   const file = trace ?? findHistoryFile(path);
   const hasKnownLength = !file.endsWith(".gz") && !isPipe(file);

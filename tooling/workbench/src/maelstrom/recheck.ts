@@ -2,9 +2,9 @@
 
 import { OptionError } from "@gossip-glomers/engine";
 import { type CheckedRun, type CheckSettings, checkRun, isAboutRun } from "@gossip-glomers/engine/stored";
-import { StoreError } from "@gossip-glomers/history";
-import { disk, findRuns, readNodeLogs } from "@gossip-glomers/history/store";
-import { readRunLog, type TestCrash } from "@gossip-glomers/maelstrom";
+import { StoreError, type TestCrash } from "@gossip-glomers/history";
+import { disk, readNodeLogs } from "@gossip-glomers/history/store";
+import { readRunLog } from "@gossip-glomers/maelstrom";
 import { renderCheck, renderStderr } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../files.ts";
 import { debugCommandFor } from "../store/blame.ts";
@@ -22,7 +22,7 @@ interface CheckedFolder extends RunFolder {
   readonly run: CheckedRun;
 }
 
-/** The test crashed before its first operation, or one of its files is corrupt. */
+/** One of the run's files is corrupt. */
 interface UncheckedFolder extends RunFolder {
   readonly kind: "unchecked";
   readonly reason: string;
@@ -30,9 +30,6 @@ interface UncheckedFolder extends RunFolder {
 
 /** @param settings - the options that Maelstrom was started with */
 export function recheck(folder: string, settings: CheckSettings): Recheck {
-  if (findRuns(folder).length === 0) {
-    return unchecked(folder, "there were no operations, so there is nothing to judge");
-  }
   try {
     const run = checkRun(folder, settings, disk);
     return { kind: "checked", folder, run, crash: run.crash };
@@ -52,7 +49,7 @@ export function listRunWarnings(rechecked: Recheck): readonly string[] {
   return rechecked.run.findings.filter(isAboutRun).map(({ severity, summary }) => `${severity}: ${summary}`);
 }
 
-/** Renders the report of `glomers check`. Without a history, the nodes' stderr may show what went wrong. */
+/** Renders the report of `glomers check`. If the run cannot be read, the nodes' stderr may show what went wrong. */
 export function renderRecheck(
   rechecked: Recheck,
   directory: string,
@@ -60,7 +57,7 @@ export function renderRecheck(
 ): string {
   const name = displayPath(rechecked.folder, directory);
   if (rechecked.kind === "unchecked") {
-    const stderr = renderStderr({ nodeLogs: readNodeLogs(rechecked.folder) });
+    const stderr = renderStderr(readNodeLogs(rechecked.folder));
     return [`${name}: ${rechecked.reason}`, ...stderr].join("\n\n");
   }
   const { run } = rechecked;

@@ -121,7 +121,7 @@ function examineResult(
   rechecked: Recheck | null,
 ): Evidence {
   const metrics =
-    rechecked?.kind === "checked"
+    rechecked?.kind === "checked" && !rechecked.run.isAborted
       ? collectMetrics(part, { ...rechecked.run, results: rechecked.run.stored ?? {} }, listNodes(part))
       : [];
   const status = toStatus(readMaelstromVerdict(exit) ?? "unknown");
@@ -164,6 +164,7 @@ function describeAttempt(
 /** Load has no part in a failure that our checkers cannot see in the run, such as a missing gnuplot. */
 function examineFailure(rechecked: Recheck, machineLoad: MachineLoad): Partial<Evidence> {
   if (rechecked.crash?.kind === "init-failed") return { excusingWait: excuseStart(machineLoad) };
-  if (rechecked.crash !== null || rechecked.kind === "unchecked" || rechecked.run.valid === true) return {};
+  if (rechecked.crash !== null || rechecked.kind === "unchecked") return {};
+  if (rechecked.run.isAborted || rechecked.run.valid === true) return {};
   return examineLoad(machineLoad, rechecked.run);
 }

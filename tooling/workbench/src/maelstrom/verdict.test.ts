@@ -19,10 +19,10 @@ test.each([
   expect(renderMaelstromVerdict({ exit: { kind: "exited", code }, outputTail }, null, false)).toBe(text);
 });
 
-test("a run without a history is not judged", () => {
+test("a run without a history gets a report, but no verdict", () => {
   const directory = createProject({ "run/jepsen.log": "" });
-  expect(renderRecheck(recheck(`${directory}/run`, NO_OVERRIDES), directory, { colours: false })).toBe(
-    "run: there were no operations, so there is nothing to judge",
+  expect(renderRecheck(recheck(`${directory}/run`, NO_OVERRIDES), directory, { colours: false })).toMatch(
+    /^UNKNOWN .* there were no operations.*\nWARNING +The run is incomplete\./,
   );
 });
 

@@ -2,8 +2,8 @@
 
 import type { Validity } from "@gossip-glomers/checkers";
 import { describeCrash } from "@gossip-glomers/engine/stored";
-import { type Datum, type DatumRecord, isRecord, printEdn } from "@gossip-glomers/history";
-import type { LaunchExit, TestCrash } from "@gossip-glomers/maelstrom";
+import { type Datum, type DatumRecord, isRecord, printEdn, type TestCrash } from "@gossip-glomers/history";
+import type { LaunchExit } from "@gossip-glomers/maelstrom";
 import picocolors from "picocolors";
 import { getCliName } from "../cli/cli-name.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";

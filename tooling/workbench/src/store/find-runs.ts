@@ -1,9 +1,9 @@
 /** Finds the stored runs that a path on the command line refers to. */
 
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
-import { findRuns, isFile, isRun } from "@gossip-glomers/history/store";
+import { findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/history/store";
 import { readHead } from "../files.ts";
 
 /** A history has its first operation within this many bytes. */
@@ -13,21 +13,36 @@ const SNIFF_BYTES = 4096;
 const OPERATION_TYPE = /type"?\s*:?\s*[:"](invoke|info)\b/;
 
 /**
- * Returns the folder of one run: `path` itself, or the latest run of the store at `path`.
+ * Returns the folder of one run: `link` itself, or the latest run of the store there.
  *
  * @throws {OptionError} if there is none
  */
-export function findLatestRun(path: string, displayName: string): string {
+export function findLatestRun(link: string, displayName: string): string {
+  const path = replaceMissingLink(link);
   if (existsSync(path)) {
-    if (isRun(path)) return realpathSync(path);
+    if (isRun(path) && !isAbortedRun(path)) return realpathSync(path);
     const latest = join(path, "latest");
     if (existsSync(latest)) return realpathSync(latest);
     const run = findRuns(path).at(-1);
-    if (run !== undefined) return run;
+    if (run !== undefined) return realpathSync(run);
   }
   throw new OptionError(
     `${displayName} contains no run: run glomers test first, or pass the folder of a run`,
   );
+}
+
+/**
+ * Maelstrom moves `store/latest` only once it has started the nodes, and not if it is killed. Returns
+ * `store/current` if `path` is that link, and the newest run has no history and is another one.
+ */
+export function findNewerAbortedRun(path: string): string | null {
+  const current = join(dirname(path), "current");
+  if (basename(path) !== "latest" || !isAbortedRun(current)) return null;
+  return existsSync(path) && realpathSync(path) === realpathSync(current) ? null : current;
+}
+
+function replaceMissingLink(path: string): string {
+  return existsSync(path) ? path : (findNewerAbortedRun(path) ?? path);
 }
 
 /** Returns the real path of the run that was started last, which may still be in progress. */
@@ -37,18 +52,22 @@ export function findCurrentRun(store: string): string | null {
 }
 
 /**
- * Returns the runs in a folder or, if it has none, its history files. A file is taken to be a history.
+ * Returns the runs in a folder and, if none of them has a history, its history files. A file is taken to be a history.
  *
  * @throws {OptionError} if there is nothing to check
  */
-export function findRunsOrHistories(path: string): readonly string[] {
+export function findRunsOrHistories(link: string): readonly string[] {
+  const path = replaceMissingLink(link);
   if (isFile(path)) return [path];
   const runs = findRuns(path);
-  if (runs.length > 0) return runs;
+  if (!runs.every(isAbortedRun)) return runs;
   const histories = findHistoryFiles(path);
-  if (histories.length > 0) return histories;
+  // A jepsen.log may be lying beside history files without being a run of its own.
+  if (histories.length > 0)
+    return [...histories, ...runs.filter((run) => !histories.some((file) => dirname(file) === run))];
+  if (runs.length > 0) return runs;
   throw new OptionError(
-    `${path} contains no run: pass a folder with a history.edn, history.txt or trace.jsonl, a folder that contains runs, or a history file`,
+    `${path} contains no run: pass a folder with a history.edn, history.txt, trace.jsonl or jepsen.log, a folder that contains runs, or a history file`,
   );
 }
 

@@ -30,15 +30,52 @@ export const STORED_RUN_WORDING = {
     `${p.text}; for details, see the end of jepsen.log.`,
   "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
-  "advice-run-until-killed":
-    "Maelstrom only notices this at the end of the run. A node must run until it is killed.",
+  "exited-before-reply": (p: { type: string; client: string }): string =>
+    `It exited before it answered ${p.type} from ${p.client}.`,
+  "advice-run-until-killed": "A node must keep reading stdin until it is killed.",
   "maelstrom-crashed-on-init": (p: { node: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
-  "advice-reply-to-init": "Reply with init_ok immediately, before anything else.",
+  "no-line-on-stdout": (p: { node: string }): string =>
+    `${p.node} was still running, but Maelstrom had not read a whole line from its stdout.`,
+  "advice-flush-lines": "Print init_ok there, end it with a newline, and flush stdout after each message.",
+  "replied-after-timeout": "Its reply came after the client had given up.",
+  "advice-reply-at-once": (p: { type: string }): string =>
+    `Reply to ${p.type} at once, before anything else.`,
+  "advice-reply-to-request": (p: { type: string }): string =>
+    `Reply with the type "${p.type}_ok", and with the request's msg_id in in_reply_to.`,
   "maelstrom-could-not-start": (p: { program: string }): string =>
     `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
-  "advice-run-doctor": (p: { text: string }): string =>
-    `${p.text}; see \`glomers maelstrom doctor --bin FILE\`.`,
+  "advice-make-executable":
+    "--bin must name a file, not a folder, and the file must be executable: use chmod +x.",
+  "advice-correct-bin-path":
+    "Either that file does not exist, or the interpreter in its #! line does not. Check the path in --bin, and build the program first.",
+  "advice-run-doctor": "To find out why, run `glomers maelstrom doctor --bin FILE`.",
+  "advice-add-shebang":
+    "The shell ran the program, although it is no shell script. Its first line must name its interpreter, as in #!/usr/bin/env python3.",
+  "advice-unix-line-endings":
+    "The program's #! line has a Windows line ending (CRLF), so its interpreter was not found. Save it with Unix line endings (LF).",
+  "advice-install-interpreter": (p: { interpreter: string }): string =>
+    `The program's #! line names ${p.interpreter}, which is not on the PATH. Install it, or change that line.`,
+  "advice-run-typescript":
+    "This Node cannot run TypeScript. Use Node 22.18 or newer, or compile it to JavaScript with tsc.",
+  "advice-double-concurrency":
+    "This workload needs more clients: add --concurrency 2n. If you meant another one, set -w.",
+
+  "stopped-during-init": "Maelstrom was still waiting for the nodes to answer init.",
+  "advice-let-run-finish":
+    "Maelstrom stores its history only after the last operation, so let it run to its end.",
+  "log-breaks-off":
+    "There is no history, and jepsen.log breaks off, so Maelstrom was killed or is still running.",
+  "no-history-or-log": "There is no history, and no jepsen.log that would say why.",
+
+  /** `checker` is a path in results.edn, or null for the whole analysis. */
+  "analysis-threw": (p: { checker: string | null; text: string }): string =>
+    `Maelstrom's ${p.checker === null ? "analysis" : `checker ${p.checker}`} failed with ${p.text}.`,
+  "analysis-breaks-off":
+    "jepsen.log breaks off during the analysis: Maelstrom was interrupted, was killed, for example for lack of memory, or is still at work.",
+  "advice-enlarge-heap":
+    "Lower --rate or --time-limit, or give Java more memory, as with JAVA_TOOL_OPTIONS=-Xmx4g.",
+  "advice-install-tool": (p: { tool: string }): string => `Maelstrom itself needs ${p.tool}: install it.`,
 
   "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
     `${node} sent ${since === null ? "nothing at all" : `nothing more after ${formatTime(since)}`}.`,

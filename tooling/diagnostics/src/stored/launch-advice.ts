@@ -1,0 +1,42 @@
+/** Recognises the errors of a shell, a runtime or the JVM that come from how a test was started, and not from a node's logic. */
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+/** Advises on the error with which Java failed to execute the program. */
+export function adviseOnStartError(reason: string): Phrase {
+  if (/\b(13|Permission denied)\b/.test(reason)) return phrase("advice-make-executable");
+  if (/\b(2|No such file)\b/.test(reason)) return phrase("advice-correct-bin-path");
+  return phrase("advice-run-doctor");
+}
+
+/** `env: 'python3\r': No such file or directory`. Some systems print the character itself, which ends the line. */
+const CARRIAGE_RETURN_IN_SHEBANG = /\benv: \W?\w[\w.]*(\\r|\r|\n: No such file)/;
+const MISSING_INTERPRETER = /\benv: \W?([\w.-]+)\W?: No such file/;
+const UNKNOWN_TYPESCRIPT = /Unknown file extension "\.m?ts"/;
+/** Some versions parse a file with an unknown extension as CommonJS. */
+const TYPESCRIPT_ON_OLD_NODE = /\.ts:\d+\n.*\n.*\n\nSyntaxError: [\s\S]*\nNode\.js v(1\d|2[01])\./;
+
+/** A shell begins its complaints with `FILE: 3: ` or `FILE: line 3: `. Java gives it any script without a shebang. */
+const SHELL_ERROR_IN_OTHER_LANGUAGE = /^\S[^:\n]*\.(py|[cm]?[jt]s|rb|clj|exs|php|pl|lua): (line )?\d+: /m;
+
+/** Says why a node's own code never ran, or returns null if its stderr does not show that. */
+export function adviseOnLaunch(stderr: readonly string[]): Phrase | null {
+  const text = stderr.join("\n");
+  if (CARRIAGE_RETURN_IN_SHEBANG.test(text)) return phrase("advice-unix-line-endings");
+  const interpreter = MISSING_INTERPRETER.exec(text)?.[1];
+  if (interpreter !== undefined) return phrase("advice-install-interpreter", { interpreter });
+  if (SHELL_ERROR_IN_OTHER_LANGUAGE.test(text)) return phrase("advice-add-shebang");
+  if (UNKNOWN_TYPESCRIPT.test(text) || TYPESCRIPT_ON_OLD_NODE.test(text))
+    return phrase("advice-run-typescript");
+  return null;
+}
+
+const MISSING_TOOL = /Cannot run program "(git|dot)"/;
+
+/** Advises on an exception in Maelstrom's own code, or returns null if it is none of the common ones. */
+export function adviseOnException(exception: string): Phrase | null {
+  if (exception.includes("OutOfMemoryError")) return phrase("advice-enlarge-heap");
+  const tool = /gnuplot/i.test(exception) ? "gnuplot" : MISSING_TOOL.exec(exception)?.[1];
+  if (tool !== undefined) return phrase("advice-install-tool", { tool: tool === "dot" ? "Graphviz" : tool });
+  if (/:concurrency/.test(exception)) return phrase("advice-double-concurrency");
+  return null;
+}

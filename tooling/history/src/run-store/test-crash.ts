@@ -1,0 +1,33 @@
+/** The reason why Maelstrom exited with code 255 and gave no verdict, as its log has it (MAELSTROM.md 2.6). */
+export type TestCrash = NodeExited | InitFailed | NotStarted | OtherCrash;
+
+/** A node's process exited by itself. Maelstrom notices this only at teardown. */
+interface NodeExited {
+  readonly kind: "node-exited";
+  readonly node: string;
+  readonly status: number;
+  readonly stdout: readonly string[];
+  readonly stderr: readonly string[];
+}
+
+/** A node did not reply to `init` with `init_ok` within 10 s. */
+interface InitFailed {
+  readonly kind: "init-failed";
+  readonly node: string;
+  readonly reason: string;
+}
+
+/** The node's program could not be executed. */
+interface NotStarted {
+  readonly kind: "not-started";
+  readonly program: string;
+  readonly reason: string;
+}
+
+interface OtherCrash {
+  readonly kind: "other";
+  /** The first line of the exception. */
+  readonly reason: string;
+  /** Its further lines, and the exceptions that caused it. */
+  readonly details: readonly string[];
+}

@@ -1,0 +1,188 @@
+/**
+ * `crashed-runs/` has what Maelstrom 0.2.4 stored for broken nodes and wrong commands. The logs lack the test's
+ * options and most stack frames. In `out-of-memory`, the ids are cut from 80 KB each, and the journal is left out.
+ */
+import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
+import { disk } from "@gossip-glomers/history/store";
+import { describe, expect, test } from "vitest";
+import { createRecordedOutput } from "../src/cli/recorded-output.fixture.ts";
+import { checkCommand } from "../src/commands/check.ts";
+import { createProject } from "../src/program/files/project.fixture.ts";
+import { findLatestRun } from "../src/store/find-runs.ts";
+import { renderRunPage } from "../src/store/write-page.ts";
+import { SAMPLE } from "./stored-runs.ts";
+
+const RUNS = join(import.meta.dirname, "crashed-runs");
+
+async function check(directory: string, path: string, json = false) {
+  const output = createRecordedOutput();
+  const options = { paths: [path], settings: NO_OVERRIDES, page: false, json };
+  const code = await checkCommand(options, { output, directory });
+  const out = output.printed.join("\n");
+  return { code, out, unwrapped: out.replace(/\s+/g, " "), err: output.errors.join("\n") };
+}
+
+/** Returns a folder with a copy of a run in `store/echo/2`. */
+function createStore(name: string): string {
+  const directory = createProject({});
+  cpSync(join(RUNS, name), join(directory, "store/echo/2"), { recursive: true });
+  return directory;
+}
+
+function edit(directory: string, file: string, change: (text: string) => string): void {
+  const path = join(directory, "store/echo/2", file);
+  writeFileSync(path, change(readFileSync(path, "utf8")));
+}
+
+const ON_EXIT = "maelstrom-crashed-on-exit";
+
+test.each<[name: string, code: number, headline: string | undefined, ...texts: string[]]>([
+  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "exited before it answered init"],
+  ["exit-after-init", 255, ON_EXIT, "exited before it answered echo", "keep reading stdin"],
+  ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36", "Please echo 122"],
+  ["no-shebang", 255, ON_EXIT, "first line must name its interpreter"],
+  ["crlf", 255, ON_EXIT, "Unix line endings"],
+  ["typescript", 255, ON_EXIT, "cannot run TypeScript"],
+  ["not-executable", 255, "maelstrom-could-not-start", "chmod +x"],
+  ["no-such-program", 255, "maelstrom-could-not-start", "Check the path in --bin"],
+  ["text-on-stdout", 255, "stdout-has-text", "Starting node...", "did not reply to init"],
+  ["indented-json", 255, "message-not-json", "on one line"],
+  ["wrong-envelope", 255, "envelope-invalid", '"dst":"c0"'],
+  ["no-in-reply-to", 255, "in-reply-to-missing", "the msg_id of the request"],
+  ["unknown-destination", 255, "destination-unknown", '"client"'],
+  ["wrong-reply-type", 255, "maelstrom-crashed", 'has the type "init", not "init_ok"'],
+  ["not-flushed", 255, "maelstrom-crashed-on-init", "flush stdout"],
+  ["missing-library", 255, ON_EXIT, "LoadError", "node.rb:3"],
+  ["no-topology", 255, "maelstrom-crashed", "n0 answered init, but not topology"],
+  ["unknown-peer", 1, "destination-unknown", '"n3"'],
+  ["too-few-clients", 255, "maelstrom-crashed", "add --concurrency 2n"],
+  ["no-gnuplot", 0, "difference-excused", "VALID", "needs gnuplot"],
+  ["out-of-memory", 0, undefined, "VALID", "OutOfMemoryError", "give Java more memory"],
+  ["killed-in-analysis", 0, undefined, "VALID", "breaks off during the analysis"],
+  ["no-git", 255, "maelstrom-crashed", "needs git"],
+  ["interrupted", 2, "run-interrupted", "Ctrl-C", "all 6 operations succeeded"],
+  ["checker-throws", 0, "ids-have-no-order", "VALID", "checker :workload failed with"],
+])("%s exits with %i, and is explained by %s", async (name, code, headline, ...texts) => {
+  const report = await check(RUNS, name);
+  expect(report.code).toBe(code);
+  for (const text of texts) expect(report.unwrapped).toContain(text);
+  const { findings } = JSON.parse((await check(RUNS, name, true)).out);
+  expect(findings[0]?.story.phrases.headline.id).toBe(headline);
+});
+
+test("a history keeps its verdict if Maelstrom crashed while it analysed it", async () => {
+  const directory = createStore("killed-in-analysis");
+  const crash =
+    "WARN\t[jepsen test runner] jepsen.core: Test crashed!\njava.io.IOException: No space left on device";
+  edit(directory, "jepsen.log", (log) => `${log}${crash}\n`);
+  const { code, unwrapped } = await check(directory, "store");
+  expect(code).toBe(0);
+  expect(unwrapped).toMatch(/^VALID .* analysis failed with .*No space left on device/);
+});
+
+describe("an interrupted run", () => {
+  test("does not blame a node for the KeyboardInterrupt that it got too", async () => {
+    expect((await check(RUNS, "interrupted")).out).not.toContain("n0 logged");
+  });
+
+  test("names the error of a node that had died before", async () => {
+    const directory = createStore("interrupted");
+    cpSync(join(RUNS, "exit-at-init/node-logs"), join(directory, "store/echo/2/node-logs"), {
+      recursive: true,
+    });
+    expect((await check(directory, "store")).unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
+  });
+
+  test("shows a wrong answer that its log has, but has no verdict", async () => {
+    const directory = createStore("interrupted");
+    edit(directory, "jepsen.log", (log) => log.replace(':echo "Please', ':echo "Pleased'));
+    const { valid, findings } = JSON.parse((await check(directory, "store", true)).out);
+    expect(valid).toBe("unknown");
+    expect(findings).toMatchObject([{ kind: "echo-mismatch" }, { kind: "interrupted" }]);
+  });
+
+  test("is read although its journal is cut off", async () => {
+    const directory = createStore("interrupted");
+    const stripe = readFileSync(join(RUNS, "exit-at-init/net-journal/0.fressian"));
+    cpSync(join(RUNS, "exit-at-init/net-journal"), join(directory, "store/echo/2/net-journal"), {
+      recursive: true,
+    });
+    writeFileSync(join(directory, "store/echo/2/net-journal/0.fressian"), stripe.subarray(0, 50));
+    expect(await check(directory, "store")).toMatchObject({ code: 2, err: "" });
+  });
+});
+
+describe("a store with a finished run and a crashed one", () => {
+  function createMixedStore(): string {
+    const directory = createStore("exit-at-init");
+    cpSync(join(SAMPLE, "echo/012"), join(directory, "store/echo/1"), { recursive: true });
+    return directory;
+  }
+
+  test("lists both, and exits with the code of the finished one", async () => {
+    const { code, out } = await check(createMixedStore(), "store");
+    expect(code).toBe(0);
+    expect(out).toMatch(/^store\/echo\/2 +echo +UNKNOWN +CRASHED +– n0 exited with status 1$/m);
+    expect(out).toContain("1 of 1 stored verdicts agree with ours. 1 run did not finish.");
+  });
+
+  test("is still one object in JSON, with a note on the other run", async () => {
+    const { code, out, err } = await check(createMixedStore(), "store", true);
+    expect([code, JSON.parse(out).valid]).toEqual([0, true]);
+    expect(err).toMatch(/^note: store\/echo\/2: /);
+  });
+
+  test("warns if its link to the latest run is older than the crashed one", async () => {
+    const directory = createMixedStore();
+    symlinkSync("echo/1", join(directory, "store/latest"));
+    symlinkSync("echo/2", join(directory, "store/current"));
+    expect(await check(directory, "store/latest")).toMatchObject({
+      code: 0,
+      err: expect.stringContaining("store/current is newer"),
+    });
+  });
+
+  test("is not hidden by a jepsen.log beside it", async () => {
+    const directory = createMixedStore();
+    writeFileSync(join(directory, "jepsen.log"), "");
+    expect((await check(directory, ".")).out).toContain("1 of 1 stored verdicts agree");
+  });
+});
+
+test("store/latest means the crashed run, if Maelstrom has not come to create that link", async () => {
+  const directory = createStore("no-git");
+  symlinkSync("echo/2", join(directory, "store/current"));
+  expect((await check(directory, "store/latest")).code).toBe(255);
+  expect(findLatestRun(join(directory, "store/latest"), "store/latest")).toMatch(/echo.2$/);
+});
+
+test("a run whose logs are missing is listed, and accuses no node", async () => {
+  const directory = createStore("exit-at-init");
+  rmSync(join(directory, "store/echo/2/jepsen.log"));
+  rmSync(join(directory, "store/echo/2/node-logs"), { recursive: true });
+  writeFileSync(join(directory, "store/echo/2/test.jepsen"), "");
+  const { code, out } = await check(directory, "store", true);
+  expect(code).toBe(2);
+  expect(JSON.parse(out).findings).toMatchObject([{ kind: "interrupted" }]);
+});
+
+test.each([
+  ["exit-at-init", "node-logs/n0.log", "KeyError: "],
+  ["text-on-stdout", "jepsen.log", "Starting node"],
+  ["no-such-program", "jepsen.log", "/home/user/node/"],
+  ["no-git", "jepsen.log", "java.io.IOException: "],
+  ["checker-throws", "results.edn", ':message "'],
+])("escape sequences and HTML in the %s run's %s stay text", async (name, file, place) => {
+  const directory = createStore(name);
+  const markup = "\u001b]0;title\u0007\u001b[2J</script><img src=x>";
+  edit(directory, file, (text) => text.replaceAll(place, place + markup));
+  const report = await check(directory, "store");
+  expect(report.out).toContain("</script>");
+  cpSync(join(directory, "store/echo/2"), join(directory, "store/echo/3"), { recursive: true });
+  const table = await check(directory, "store");
+  expect(report.out + table.out).not.toMatch(/(?![\n\t])\p{Cc}/u);
+  const run = join(directory, "store/echo/2");
+  expect(renderRunPage(run, readJudgedRun(run, disk))).not.toContain("<img src=x>");
+});
