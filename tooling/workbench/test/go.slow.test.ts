@@ -111,7 +111,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     expect(listReportedRuns()).not.toEqual([]);
     expect(out).toContain('sizes = {"queue":2}');
     expect(out).toContain(NO_REPLY);
-    expect(out).toMatch(/generate client → node \d+ none/);
+    expect(out).toMatch(/\d+ "generate" \(client → node\)/);
   });
 
   // A client of echo leaves after a timeout, and one of unique-ids stays.
