@@ -8,7 +8,7 @@ const ask: Definition<{ readonly ms: number }, { readonly ms: number }> = messag
 
 // Fake only the node's timers. The streams still need the real `setImmediate`.
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "hrtime"] });
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
 });
 afterEach(() => {
   vi.useRealTimers();

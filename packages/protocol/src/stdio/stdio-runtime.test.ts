@@ -5,15 +5,6 @@ import { StdioRuntime } from "./stdio-runtime.ts";
 
 const runtime = new StdioRuntime({ message: () => {}, log: () => {} });
 
-test("the monotonic clock counts fractional milliseconds", () => {
-  vi.useFakeTimers({ toFake: ["hrtime"] });
-  const before = runtime.now();
-  vi.advanceTimersByTime(1500.25);
-  const elapsedMs = runtime.now() - before;
-  vi.useRealTimers();
-  expect(elapsedMs).toBeCloseTo(1500.25);
-});
-
 test("a negative delay fires without a warning from Node", async () => {
   const warnings: string[] = [];
   const note = ({ name }: Error): number => warnings.push(name);

@@ -22,9 +22,7 @@ export class StdioRuntime implements Runtime {
   }
 
   now(): number {
-    // `performance.now` reads the same clock, but its first use loads nine of Node's modules, which slows startup.
-    const [seconds, nanoseconds] = process.hrtime();
-    return seconds * 1e3 + nanoseconds / 1e6;
+    return performance.now();
   }
 
   wallTime(): number {
