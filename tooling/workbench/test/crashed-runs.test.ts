@@ -82,6 +82,16 @@ test("a history keeps its verdict if Maelstrom crashed while it analysed it", as
   expect(unwrapped).toMatch(/^VALID .* analysis failed with .*No space left on device/);
 });
 
+test("a reply to init that the journal has, although Maelstrom timed out, is called late", async () => {
+  const directory = createStore("not-flushed");
+  const journal = join(directory, "store/echo/2/net-journal");
+  rmSync(journal, { recursive: true });
+  cpSync(join(RUNS, "no-topology/net-journal"), journal, { recursive: true });
+  expect((await check(directory, "store")).unwrapped).toContain(
+    "Its reply came after the client had given up.",
+  );
+});
+
 describe("an interrupted run", () => {
   test("does not blame a node for the KeyboardInterrupt that it got too", async () => {
     expect((await check(RUNS, "interrupted")).out).not.toContain("n0 logged");

@@ -174,7 +174,10 @@ function explainSilence(node: string, type: string, { run, nodeLogs }: CrashEvid
   const journal = Journal.of(run);
   const request = findFirstIgnoredRequest(run, node);
   const steps = listWitnessSteps(run, { messages: request === undefined ? [] : [request] });
-  if (run.nodeFaults.some((event) => event.node === node && event.fault.fault === "late-reply"))
+  // A reply that comes as its client leaves is in the journal, and any later one only in the log.
+  const isInJournal = journal.sentBy(node).some((sent) => typeOf(sent) === `${type}_ok`);
+  const isInLog = run.nodeFaults.some((event) => event.node === node && event.fault.fault === "late-reply");
+  if (isInJournal || isInLog)
     return {
       facts: [phrase("replied-after-timeout")],
       advice: phrase("advice-reply-at-once", { type }),
