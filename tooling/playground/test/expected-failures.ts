@@ -150,17 +150,6 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     failure: /but the adds sum to/,
   },
   {
-    step: "4",
-    mistake: "does not let its cas create the key",
-    edits: [
-      [
-        /await kv\.update.*/,
-        'const total = await kv.readOr("total", 0);\nawait kv.cas("total", total, total + delta);',
-      ],
-    ],
-    failure: /cas, without create_if_not_exists, did not find the key "total"/,
-  },
-  {
     step: "5a",
     mistake: "ignores commits",
     edits: [[/committed\.set.*/, ""]],

@@ -99,3 +99,13 @@ test("step 3c finds an acknowledgement that ends all resending to its sender, in
   });
   expect(result?.failure?.run.planned?.name).toBe("rolling partition");
 });
+
+test("step 4 says that a cas has found no key, and gives no advice for a read", async () => {
+  const code = editSolution("4", [
+    /await kv\.update.*/,
+    'await kv.cas("total", await kv.readOr("total", 0), delta);',
+  ]);
+  const response = await runWorkspace({ ...createWorkspace(getStep("4")), code });
+  const cause = /^n\d's cas, without create_if_not_exists, did not find the key "total" in seq-kv\.$/;
+  expect(response.kind === "finished" && response.findings[0]?.story.because).toMatch(cause);
+});

@@ -58,8 +58,8 @@ export async function shrinkForReport(
 
 async function shrinkAndExplain(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
   const faultless = await repeatWithoutFaults(found, signal);
-  const start = faultless ?? found;
-  const small = (lacksCause(start) ? await findSmallRun(start, signal) : null) ?? faultless;
+  const mayShrink = faultless !== null || lacksCause(found);
+  const small = (mayShrink ? await findSmallRun(faultless ?? found, signal) : null) ?? faultless;
   return small && withExperiments(await withSourceLines(small, { signal }), signal);
 }
 
