@@ -107,5 +107,5 @@ test("step 4 says that a cas has found no key, and gives no advice for a read", 
   ]);
   const response = await runWorkspace({ ...createWorkspace(getStep("4")), code });
   const cause = /^n\d's cas, without create_if_not_exists, did not find the key "total" in seq-kv\.$/;
-  expect(response.kind === "finished" && response.findings[0]?.story.because).toMatch(cause);
+  expect(response.kind === "finished" && response.data.findings[0]?.story.because).toMatch(cause);
 });
