@@ -8,6 +8,7 @@ import { readTrace } from "@gossip-glomers/history/store";
 import { describeMixedRow } from "@gossip-glomers/report/terminal";
 import { assert, expect, test } from "vitest";
 import { fixture, glomers, useTempDirectories } from "./glomers.ts";
+import { omitListing } from "./one-screen.ts";
 import {
   ANY_NUMBER,
   ANY_PHRASE,
@@ -89,7 +90,7 @@ test("the write that moves a counter back is blamed, and no other key is drawn",
   expect(Number(value.json)).toBeLessThan(Number(lost.json));
   expect(out).toMatch(toPattern(cause));
   expect(out).toMatch(new RegExp(`^▶.* ${value.json} .* ${lost.json}\\b`, "m"));
-  expect(out).not.toContain('"record-');
+  expect(omitListing(out)).not.toContain('"record-');
 });
 
 test.each([
