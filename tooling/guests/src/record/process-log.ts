@@ -32,7 +32,7 @@ export class ProcessLog {
   constructor(node: string, run: RunRecords) {
     this.node = node;
     this.run = run;
-    this.waits = new Waits(() => run.now());
+    this.waits = new Waits(run);
   }
 
   /**

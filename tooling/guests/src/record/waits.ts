@@ -4,7 +4,7 @@
  * JavaScript and Rust tell at which line a thread stops. In Go and Python, that is the line that it began last.
  */
 import type { Nanoseconds } from "@gossip-glomers/history";
-import { type DraftLine, type Statement, toLineKey } from "./drafts.ts";
+import { type DraftLine, type RunRecords, type Statement, toLineKey } from "./drafts.ts";
 
 /** Times are rounded, so a shorter one need not be a wait. */
 const MIN_WAIT_NS: Nanoseconds = 500_000;
@@ -17,7 +17,7 @@ interface Stop {
 }
 
 export class Waits {
-  readonly #now: () => Nanoseconds;
+  readonly #run: Pick<RunRecords, "now" | "plumbing">;
   readonly #stops = new Map<number, Stop>();
   /** The thread that ran each statement for `init`. If it waits there later, it waits for the next message. */
   readonly #dispatchers = new Map<Statement, number>();
@@ -25,8 +25,8 @@ export class Waits {
   readonly #waitingLoops = new Set<string>();
   #latestThread = 0;
 
-  constructor(now: () => Nanoseconds) {
-    this.#now = now;
+  constructor(run: Pick<RunRecords, "now" | "plumbing">) {
+    this.#run = run;
   }
 
   noteInit({ statement, thread }: DraftLine): void {
@@ -36,7 +36,7 @@ export class Waits {
   /** Notes that the line's thread stands at it from now on. */
   begin(line: DraftLine, isCertain = true): void {
     this.end(line.thread, line);
-    this.#stops.set(line.thread, { line, since: this.#now(), isCertain });
+    this.#stops.set(line.thread, { line, since: this.#run.now(), isCertain });
     this.#latestThread = line.thread;
   }
 
@@ -52,7 +52,7 @@ export class Waits {
     const stop = this.#stops.get(thread);
     if (stop === undefined) return;
     this.#stops.delete(thread);
-    const duration = this.#now() - stop.since;
+    const duration = this.#run.now() - stop.since;
     if (duration < MIN_WAIT_NS || this.#isDispatch(stop.line)) return;
     const line = next === undefined ? stop.line : this.#locate(stop.line, next);
     if (line !== undefined) line.waited = (line.waited ?? 0) + duration;
@@ -82,8 +82,10 @@ export class Waits {
         this.#waitingLoops.add(loop);
       if (this.#waitingLoops.has(loop)) return next.draft === previous.draft ? next : undefined;
     }
-    // In `sleep(backoff())`, the last line to begin is the `return` of `backoff`.
-    return previous.statement.action === "jump" && previous.messages.length === 0 ? undefined : previous;
+    // In `sleep(backoff())`, the last line to begin is the `return` of `backoff`. A helper's caller gets its wait anyway.
+    const { statement, messages } = previous;
+    const mayHaveReturned = statement.action === "jump" && messages.length === 0;
+    return mayHaveReturned && !this.#run.plumbing.has(statement) ? undefined : previous;
   }
 
   #isDispatch({ statement, thread }: DraftLine): boolean {

@@ -151,6 +151,24 @@ describeOnPythons("a recorded program", (createProgram) => {
     expect(stalled.map(({ line }) => source[line - 1]?.trim())).toEqual(expected);
   });
 
+  test("lists a decorator that a handler has called", async () => {
+    const { listing } = await record({
+      "wire.py": LIBRARY,
+      "node.py": `
+        import functools
+        from wire import serve
+
+        def handle(body):
+            @functools.cache
+            def unused():
+                pass
+            return {"type": "generate_ok", "id": body["msg_id"]}
+
+        serve(handle)`,
+    });
+    expect(listing[0]).toBe("@functools.cache");
+  });
+
   test("gives the time of a wait to the line that takes a lock", async () => {
     const { listing, lines } = await record({
       "wire.py": LIBRARY,

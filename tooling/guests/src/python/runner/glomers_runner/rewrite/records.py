@@ -51,6 +51,11 @@ class _Records:
         statements: list[ast.stmt] = []
         for statement in block:
             is_constant = isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
+            if is_recorded and isinstance(statement, FUNCTIONS):
+                # A decorator is a call, such as one that sends a request and registers its callback.
+                for decorator in statement.decorator_list:
+                    description = self._encode(decorator, Description(decorator.lineno, "normal", "call"))
+                    statements.append(_run_hook(decorator, "__line__", description, (), ()))
             if is_constant or isinstance(statement, UNRECORDED):
                 statements.append(statement)
                 continue
@@ -96,7 +101,7 @@ class _Records:
         name = shown[0][0] if shown else "result"
         statement.value = place(call_hook("__returned__", description, name, value), value)
 
-    def _encode(self, node: ast.stmt | ast.ExceptHandler, fields: Description) -> str:
+    def _encode(self, node: ast.stmt | ast.expr | ast.ExceptHandler, fields: Description) -> str:
         """The column comes last, and only tells apart two statements of one line."""
         last_line, *others = fields
         return json.dumps([self._path, node.lineno, last_line, self._function_line, *others, node.col_offset])
