@@ -51,6 +51,7 @@ export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
+export { adviseOnLaunch } from "./stored/launch-advice.ts";
 export {
   describeFailedAnalysis,
   describeLastError,

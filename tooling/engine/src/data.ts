@@ -83,7 +83,6 @@ export { adviseOnImport } from "./run/import-advice.ts";
 export { type Checks, judgeRun } from "./run/judge-run.ts";
 export type { JudgedRun, RunOutcome, RunResult } from "./run/outcome.ts";
 export { getStatus, hasFailed, type Status, toStatus } from "./run/status.ts";
-export { adviseOnTypeScript } from "./run/typescript-advice.ts";
 export { formatScript, parseScript } from "./script/notation.ts";
 export { buildWorkload } from "./workloads/define/build-workload.ts";
 export { runDeterministically, runUnguarded } from "./workloads/define/determinism.ts";

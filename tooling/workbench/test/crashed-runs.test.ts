@@ -42,7 +42,7 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: s
   ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "exited before it answered init"],
   ["exit-after-init", 255, ON_EXIT, "exited before it answered echo", "keep reading stdin"],
   ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36", "Please echo 122"],
-  ["no-shebang", 255, ON_EXIT, "first line must name its interpreter"],
+  ["no-shebang", 255, ON_EXIT, "first line names no interpreter"],
   ["crlf", 255, ON_EXIT, "Unix line endings"],
   ["typescript", 255, ON_EXIT, "cannot run TypeScript"],
   ["not-executable", 255, "maelstrom-could-not-start", "chmod +x"],

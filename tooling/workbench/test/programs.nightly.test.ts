@@ -90,7 +90,7 @@ describe.concurrent("a program", () => {
 
 // Behaves like Node before 22.18, in which `module.register` is not deprecated.
 const oldNode = { NODE_OPTIONS: "--no-strip-types --no-deprecation" };
-const advice = "This Node cannot run TypeScript. Use Node 22.18 or newer";
+const advice = "This version of Node.js cannot run TypeScript. Use 22.18 or newer";
 
 describe.concurrent("a Node that cannot run TypeScript gets advice to upgrade, for", () => {
   it("a program", async () => {

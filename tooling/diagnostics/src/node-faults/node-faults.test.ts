@@ -58,7 +58,7 @@ describe("the finding for", () => {
     expect(valid).toBe(false);
     expect(findings.map(formatStory)).toEqual([
       `n0 printed text to stdout, which is only for messages.
-The first such line from n0 is "got an echo!". After that, the real Maelstrom ignores the node's output. Print everything else to stderr.
+The first such line from n0 is "got an echo!". After such a line, Maelstrom itself ignores the node's output. Print everything else to stderr.
 0.008 request: c1 sends n0 "init"
 0.010 answer: n0 prints "got an echo!" ✗ ←`,
     ]);
@@ -86,19 +86,19 @@ The first such line from n0 is "got an echo!". After that, the real Maelstrom ig
       "a Python dict",
       { fault: "not-json", line: "{'src': 'n0'}", reason: "its strings are in single quotes" },
       "n0 printed a message that is not JSON.",
-      "Its strings are in single quotes. After that, the real Maelstrom ignores",
+      "Its strings are in single quotes. After such a line, Maelstrom itself ignores",
     ],
     [
       "a log line that begins like a list",
       { fault: "not-json", line: "[n0] ready", reason: "Unexpected token 'n'" },
       "n0 printed text to stdout, which is only for messages.",
-      'The first such line from n0 is "[n0] ready". After that, the real Maelstrom ignores',
+      'The first such line from n0 is "[n0] ready". After such a line, Maelstrom itself ignores',
     ],
     [
       "an empty line",
       { fault: "not-json", line: "", reason: "the line is empty" },
       "n0 printed an empty line to stdout.",
-      "After that, the real Maelstrom ignores the node's output.",
+      "After such a line, Maelstrom itself ignores the node's output.",
     ],
     [
       "a log as JSON",

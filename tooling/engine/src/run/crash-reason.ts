@@ -1,6 +1,7 @@
 /** Explains why a test could not be run to its end. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
+  adviseOnLaunch,
   describeExitCause,
   describeLoggedErrors,
   describeRestart,
@@ -19,7 +20,6 @@ import {
 import type { Run } from "@gossip-glomers/history";
 import { SetupError } from "@gossip-glomers/simulator";
 import { adviseOnImport } from "./import-advice.ts";
-import { adviseOnTypeScript } from "./typescript-advice.ts";
 
 /** Maelstrom shows as many lines of a crashed node's stderr. */
 const STDERR_TAIL_LINES = 32;
@@ -78,8 +78,8 @@ export function explainCrash(
   if (deadlock !== undefined) lines.unshift(deadlock.story.headline, deadlock.story.because);
   const faults = findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary);
   const stderr = readStderrTail(run, thrown.node);
-  const typeScriptAdvice = adviseOnTypeScript([...faults, ...stderr].join("\n"));
-  if (typeScriptAdvice !== null) lines.push(typeScriptAdvice);
+  const launchAdvice = adviseOnLaunch([...faults, ...stderr]);
+  if (launchAdvice !== null) lines.push(render(launchAdvice));
   else if (wasSilentAtInit(thrown, run)) lines.push(stderr.length === 0 ? NO_OUTPUT_ADVICE : NO_OUTPUT_NOTE);
 
   const exitCause = describeExitCause(run, thrown.node);

@@ -56,7 +56,7 @@ export const FAULT_WORDING = {
     return p.detail === null ? time : `${time}, ${truncateLine(renderer.phrase(p.detail))}`;
   },
   "step-prints": (p: { node: string; excerpt: string }): string => `${p.node} prints ${p.excerpt}`,
-  "advice-maelstrom-mutes-node": "After that, the real Maelstrom ignores the node's output.",
+  "advice-maelstrom-mutes-node": "After such a line, Maelstrom itself ignores the node's output.",
 
   // A late or unrequested reply
   "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,

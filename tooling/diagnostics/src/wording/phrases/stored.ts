@@ -31,7 +31,7 @@ export const STORED_RUN_WORDING = {
   "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
   "exited-before-reply": (p: { type: string; client: string }): string =>
-    `It exited before it answered ${p.type} from ${p.client}.`,
+    `The node exited before it answered ${p.type} from ${p.client}.`,
   "advice-run-until-killed": "A node must keep reading stdin until it is killed.",
   "maelstrom-crashed-on-init": (p: { node: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
@@ -46,20 +46,20 @@ export const STORED_RUN_WORDING = {
   "maelstrom-could-not-start": (p: { program: string }): string =>
     `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
   "advice-make-executable":
-    "--bin must name a file, not a folder, and the file must be executable: use chmod +x.",
+    "If that is a file, make it executable with chmod +x. If it is a folder, give --bin the program in it.",
   "advice-correct-bin-path":
-    "Either that file does not exist, or the interpreter in its #! line does not. Check the path in --bin, and build the program first.",
+    "Either that file does not exist, or the interpreter in its #! line does not. Check the path in --bin. A compiled program must be built first.",
   "advice-run-doctor": "To find out why, run `glomers maelstrom doctor --bin FILE`.",
   "advice-add-shebang":
-    "The shell ran the program, although it is no shell script. Its first line must name its interpreter, as in #!/usr/bin/env python3.",
+    "A shell ran the program, because its first line names no interpreter. Begin it with a line such as #!/usr/bin/env python3.",
   "advice-unix-line-endings":
     "The program's #! line has a Windows line ending (CRLF), so its interpreter was not found. Save it with Unix line endings (LF).",
   "advice-install-interpreter": (p: { interpreter: string }): string =>
     `The program's #! line names ${p.interpreter}, which is not on the PATH. Install it, or change that line.`,
   "advice-run-typescript":
-    "This Node cannot run TypeScript. Use Node 22.18 or newer, or compile it to JavaScript with tsc.",
+    "This version of Node.js cannot run TypeScript. Use 22.18 or newer, or compile the program with tsc.",
   "advice-double-concurrency":
-    "This workload needs more clients: add --concurrency 2n. If you meant another one, set -w.",
+    "Without -w, Maelstrom runs the workload lin-kv. If you meant that workload, add --concurrency 2n.",
 
   "stopped-during-init": "Maelstrom was still waiting for the nodes to answer init.",
   "advice-let-run-finish":
@@ -72,9 +72,9 @@ export const STORED_RUN_WORDING = {
   "analysis-threw": (p: { checker: string | null; text: string }): string =>
     `Maelstrom's ${p.checker === null ? "analysis" : `checker ${p.checker}`} failed with ${p.text}.`,
   "analysis-breaks-off":
-    "jepsen.log breaks off during the analysis: Maelstrom was interrupted, was killed, for example for lack of memory, or is still at work.",
+    "jepsen.log breaks off during the analysis. Unless Maelstrom is still running, it was interrupted or killed, perhaps for lack of memory.",
   "advice-enlarge-heap":
-    "Lower --rate or --time-limit, or give Java more memory, as with JAVA_TOOL_OPTIONS=-Xmx4g.",
+    "Send smaller messages, lower --rate or --time-limit, or give Java more memory, as with JAVA_TOOL_OPTIONS=-Xmx4g.",
   "advice-install-tool": (p: { tool: string }): string => `Maelstrom itself needs ${p.tool}: install it.`,
 
   "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
