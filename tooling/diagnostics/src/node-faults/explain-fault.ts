@@ -9,6 +9,7 @@ import { findInterleavedLine, readQuotedMessage } from "@gossip-glomers/checkers
 import {
   bodyField,
   isClient,
+  isDefaultNodeName,
   isExactRecord,
   Journal,
   type NodeFaultEvent,
@@ -21,7 +22,7 @@ import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
 import { firstWords, quoteExcerpt } from "../wording/excerpts.ts";
-import { phrase } from "../wording/phrase.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import { explainBrokenInvariant } from "./broken-invariant.ts";
 import { explainLateReply } from "./late-reply.ts";
 import { explainUnterminatedReply } from "./unterminated-reply.ts";
@@ -57,7 +58,10 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
         ...showLine(run, event, fault.line),
         headline: phrase(isSender ? "source-unknown" : "destination-unknown", { node, address }),
         facts: precedesInitReply(run, event) ? [phrase("sent-before-init", { node })] : [],
-        advice: [phrase(isSender ? "advice-own-address" : "advice-known-addresses"), MUTED],
+        advice: [
+          isSender ? phrase("advice-own-address") : adviseOnDestination(fault.address, fault.line),
+          MUTED,
+        ],
       };
     }
     case "late-reply":
@@ -158,6 +162,13 @@ function startsLikeMessage(line: string): boolean {
 function isSource(address: string, line: string): boolean {
   const message = readQuotedMessage(line);
   return isExactRecord(message) && message.src === address && message.dest !== address;
+}
+
+function adviseOnDestination(address: string, line: string): Phrase {
+  const message = readQuotedMessage(line);
+  const body = isExactRecord(message) ? message.body : undefined;
+  const isReply = isExactRecord(body) && body.in_reply_to !== undefined;
+  return phrase(isDefaultNodeName(address) && !isReply ? "advice-known-peers" : "advice-known-addresses");
 }
 
 function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {

@@ -122,6 +122,12 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
       "a message to an unknown address",
       { fault: "unknown-address", line: '{"src":"n0","dest":"n99"}', address: "n99" },
       'n0 sent a message to "n99", which does not exist.',
+      "Take the names of the other nodes from the node_ids",
+    ],
+    [
+      "a reply to an unknown address",
+      { fault: "unknown-address", line: '{"src":"n0","dest":"n1","body":{"in_reply_to":1}}', address: "n1" },
+      'n0 sent a message to "n1", which does not exist.',
       "Answer to the src of the request.",
     ],
     [
