@@ -33,6 +33,7 @@ export {
 export { HistorySyntaxError } from "./history-file/errors.ts";
 export { operationDatum, toName } from "./history-file/operation-datum.ts";
 export { parseHistory } from "./history-file/parse-history.ts";
+export { SNIFF_BYTES, startsLikeHistory } from "./history-file/sniff.ts";
 export {
   classifyAddress,
   involvesClient,

@@ -1,15 +1,26 @@
 /** Finds the runs among uploaded files, and lets the engine read them as if they were on disk. */
-import { type Files, isRun } from "@gossip-glomers/history";
+import { type Files, isAbortedRun, isRun, SNIFF_BYTES, startsLikeHistory } from "@gossip-glomers/history";
 
 /** File contents by path, such as `store/latest/history.edn`. "Uploaded" files never leave the browser. */
 export type UploadedFiles = ReadonlyMap<string, Uint8Array>;
 
-/** Lists the folders that hold a run, oldest first. If there are none, lists the files that may be histories. */
+/** Lists the folders that hold a run, oldest first. If none has a history, also lists the files that may be one. */
 export function listRuns(files: UploadedFiles): readonly string[] {
   const fileSystem = createFileSystem(files);
   const paths = [...files.keys()];
   const runFolders = [...new Set(paths.map(getDirName))].filter((folder) => isRun(folder, fileSystem));
-  const candidates = runFolders.length > 0 ? runFolders : paths.filter(mayBeHistory);
+  const abortedFolders = runFolders.filter((folder) => isAbortedRun(folder, fileSystem));
+  const historyFiles = abortedFolders.length < runFolders.length ? [] : paths.filter(mayBeHistory);
+  // Without a run, every file is offered, so that the learner is told what is wrong with it.
+  const found = [
+    ...runFolders,
+    ...historyFiles.filter((path) => runFolders.length === 0 || hasOperations(path, files)),
+  ];
+  // A jepsen.log beside a store or beside history files is no run of its own, and must not hide them.
+  const strayLogFolders = abortedFolders.filter((folder) =>
+    found.some((path) => path.startsWith(`${folder}/`)),
+  );
+  const candidates = found.filter((path) => !strayLogFolders.includes(path));
   // An archive of a whole store has its newest runs twice, because Maelstrom links to them.
   const withoutLinks = candidates.filter((path) => !["latest", "current"].includes(getBaseName(path)));
   const runs = withoutLinks.length > 0 ? withoutLinks : candidates;
@@ -19,6 +30,10 @@ export function listRuns(files: UploadedFiles): readonly string[] {
 
 function mayBeHistory(path: string): boolean {
   return /\.(edn|json)$/.test(path) && getBaseName(path) !== "results.edn";
+}
+
+function hasOperations(path: string, files: UploadedFiles): boolean {
+  return startsLikeHistory(new TextDecoder().decode(files.get(path)?.subarray(0, SNIFF_BYTES)));
 }
 
 function getBaseName(path: string): string {

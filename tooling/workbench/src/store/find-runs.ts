@@ -3,14 +3,9 @@
 import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
+import { SNIFF_BYTES, startsLikeHistory } from "@gossip-glomers/history";
 import { findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/history/store";
 import { readHead } from "../files.ts";
-
-/** A history has its first operation within this many bytes. */
-const SNIFF_BYTES = 4096;
-
-/** Matches `:type :invoke` in EDN and `"type": "invoke"` in JSON, or the same with `info`. */
-const OPERATION_TYPE = /type"?\s*:?\s*[:"](invoke|info)\b/;
 
 /**
  * Returns the folder of one run: `link` itself, or the latest run of the store there.
@@ -71,11 +66,10 @@ export function findRunsOrHistories(link: string): readonly string[] {
   );
 }
 
-/** The extension is not enough, because files such as deps.edn and package.json are not histories. */
 function findHistoryFiles(folder: string): readonly string[] {
   return listPaths(folder)
     .filter((path) => /\.(edn|json)$/.test(path))
-    .filter((path) => isFile(path) && OPERATION_TYPE.test(readHead(path, SNIFF_BYTES)))
+    .filter((path) => isFile(path) && startsLikeHistory(readHead(path, SNIFF_BYTES)))
     .sort();
 }
 
