@@ -4,7 +4,7 @@ import { findRuns } from "@gossip-glomers/history/store";
 import { type RunSummary, readTitle } from "@gossip-glomers/report/html";
 import { readHead, readTail } from "../files.ts";
 import { findCurrentRun } from "../store/find-runs.ts";
-import { PAGE_FILE } from "../store/write-page.ts";
+import { isPageOutdated, PAGE_FILE } from "../store/write-page.ts";
 
 /** A run whose history has not grown for this long was killed. A recovery phase is silent for 10 s. */
 const MAX_SILENCE_MS = 15_000;
@@ -65,7 +65,8 @@ export class RunIndex {
 function readFinishedStatus(directory: string): RunStatus {
   const state = readVerdict(directory);
   const page = join(directory, PAGE_FILE);
-  if (existsSync(page)) return { state, text: readTitle(readHead(page, EXCERPT_BYTES)) ?? "" };
+  if (existsSync(page) && !isPageOutdated(directory))
+    return { state, text: readTitle(readHead(page, EXCERPT_BYTES)) ?? "" };
   // Runs of a sweep and of Maelstrom have no page to take the headline from.
   return { state, text: state === "valid" ? "" : "See its report." };
 }

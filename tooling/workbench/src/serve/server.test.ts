@@ -1,4 +1,4 @@
-import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { request, type Server } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -126,4 +126,16 @@ describe("glomers serve", () => {
     expect(await sendRequest("/", { method: "POST" })).toMatchObject({ status: 405, allow: "GET, HEAD" });
     expect((await sendRequest("/", { host: "elsewhere.example" })).status).toBe(403);
   });
+});
+
+it("does not serve a page that was written while Maelstrom was still running", async () => {
+  const run = join(root, "store/echo/opened-early");
+  cpSync(STORED, run, { recursive: true });
+  writeFileSync(join(run, "page.html"), "<title>written too early</title>");
+  utimesSync(join(run, "page.html"), 0, 0);
+  writeFileSync(join(run, "jepsen.log"), "");
+  for (const path of ["/rows", "/run/echo/opened-early"]) {
+    const { status, text } = await sendRequest(path);
+    expect([status, text.includes("written too early")]).toEqual([200, false]);
+  }
 });

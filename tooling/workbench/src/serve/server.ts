@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { hasFormerDefaults, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { renderRunList, renderRunRows } from "@gossip-glomers/report/html";
-import { PAGE_FILE, renderRunPage } from "../store/write-page.ts";
+import { isPageOutdated, PAGE_FILE, renderRunPage } from "../store/write-page.ts";
 import { isAllowedHost, respond } from "./http.ts";
 import { RunIndex } from "./run-index.ts";
 
@@ -55,8 +55,8 @@ function loadPage(directory: string): string {
   const isStored = existsSync(path) && lstatSync(path).isFile();
   const render = (): string => renderRunPage(directory, readJudgedRun(directory, disk));
   if (!isStored) return render();
-  if (!hasFormerDefaults(directory, disk)) return readFileSync(path, "utf8");
   // The command on an older release's page would now make another run.
+  if (!hasFormerDefaults(directory, disk) && !isPageOutdated(directory)) return readFileSync(path, "utf8");
   try {
     return render();
   } catch {

@@ -27,6 +27,12 @@ export const SHRUNK_FOLDER = "shrunk";
 /** A browser cannot load a larger trace. The page of such a run has the findings, but no full timeline. */
 const MAX_TRACE_BYTES = 150_000_000;
 
+/** Whether Maelstrom went on with a run after its stored page was written. */
+export function isPageOutdated(directory: string): boolean {
+  const log = join(directory, "jepsen.log");
+  return existsSync(log) && statSync(log).mtimeMs > statSync(join(directory, PAGE_FILE)).mtimeMs;
+}
+
 /** @param runPath - the run's folder, or a history file */
 export function renderRunPage(runPath: string, judged: JudgedRun): string {
   const debugCommand = debugCommandFor(runPath, judged);
