@@ -56,7 +56,7 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: s
   ["not-flushed", 255, "maelstrom-crashed-on-init", "flush stdout"],
   ["missing-library", 255, ON_EXIT, "LoadError", "node.rb:3"],
   ["no-topology", 255, "maelstrom-crashed", "n0 answered init, but not topology"],
-  ["unknown-peer", 1, "destination-unknown", '"n3"'],
+  ["unknown-peer", 1, "destination-unknown", '"n3"', "from the node_ids"],
   ["too-few-clients", 255, "maelstrom-crashed", "add --concurrency 2n"],
   ["no-gnuplot", 0, "difference-excused", "VALID", "needs gnuplot"],
   ["out-of-memory", 0, undefined, "VALID", "OutOfMemoryError", "give Java more memory"],
@@ -144,6 +144,20 @@ describe("a store with a finished run and a crashed one", () => {
     expect(err).toMatch(/^note: store\/echo\/2: /);
   });
 
+  test("has only the finished runs in JSON, if there are several", async () => {
+    const directory = createMixedStore();
+    cpSync(join(SAMPLE, "echo/012"), join(directory, "store/echo/3"), { recursive: true });
+    const { code, out, err } = await check(directory, "store", true);
+    expect([code, JSON.parse(out)]).toMatchObject([0, [{ agrees: true }, { agrees: true }]]);
+    expect(err).toMatch(/^note: store\/echo\/2: /);
+  });
+
+  test("exits with the code of the finished one, although the other has damaged results", async () => {
+    const directory = createMixedStore();
+    writeFileSync(join(directory, "store/echo/2/results.edn"), "");
+    expect(await check(directory, "store")).toMatchObject({ code: 0, err: "" });
+  });
+
   test("warns if its link to the latest run is older than the crashed one", async () => {
     const directory = createMixedStore();
     symlinkSync("echo/1", join(directory, "store/latest"));
@@ -166,6 +180,14 @@ test("store/latest means the crashed run, if Maelstrom has not come to create th
   symlinkSync("echo/2", join(directory, "store/current"));
   expect((await check(directory, "store/latest")).code).toBe(255);
   expect(findLatestRun(join(directory, "store/latest"), "store/latest")).toMatch(/echo.2$/);
+});
+
+test("a finished run whose history was removed is not said to have been killed", async () => {
+  const directory = createStore("no-gnuplot");
+  rmSync(join(directory, "store/echo/2/history.edn"));
+  const { code, unwrapped } = await check(directory, "store");
+  expect(code).toBe(2);
+  expect(unwrapped).toContain("this folder lacks its history.edn");
 });
 
 test("a run whose logs are missing is listed, and accuses no node", async () => {

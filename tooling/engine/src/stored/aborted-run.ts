@@ -91,6 +91,11 @@ function explainStop({ nodeLogs }: StoredRun, log: RunLog | null): Unfinished {
       details,
     });
   }
-  const because = [phrase(log === null ? "no-history-or-log" : "log-breaks-off"), ...facts];
+  const because = [explainMissingHistory(log), ...facts];
   return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because, details });
+}
+
+function explainMissingHistory(log: RunLog | null): Phrase {
+  if (log === null) return phrase("no-history-or-log");
+  return phrase(log.stage === "analysing" ? "history-removed" : "log-breaks-off");
 }

@@ -67,7 +67,8 @@ export function readStoredRun(directory: string, files: Files): StoredRun {
   const isAborted = isAbortedRun(directory, files);
   const parsed =
     trace === null && !isAborted ? readHistory(directory, files) : extractHistory(trace?.events ?? []);
-  const hasResults = files.isFile(joinPath(directory, "results.edn"));
+  // Without a history, nothing can be compared with results, so their damage must not matter.
+  const hasResults = !isAborted && files.isFile(joinPath(directory, "results.edn"));
   return {
     directory,
     ...parsed,

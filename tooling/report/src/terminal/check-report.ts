@@ -142,7 +142,7 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
   if (stored === null || comparison === null) {
     if (checked.failedAnalysis.length > 0)
       return ["no verdict: there is no results.edn, so the verdict above is ours alone"];
-    if (checked.isAborted) return ["no verdict, and no history: Maelstrom ended before it wrote them"];
+    if (checked.isAborted) return ["no history, so there is no verdict to compare"];
     const reason =
       unfinished?.crashed === true
         ? "because Maelstrom crashed"

@@ -127,15 +127,12 @@ export async function checkCommand(
       ? await resolveWorkload(settings.workload, directory)
       : settings.workload;
   const errors: string[] = [];
-  const runsByPath = paths.map(
-    (path) => collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? [],
+  const found = paths.flatMap((path) =>
+    markIncidentalRuns(collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? []),
   );
-  const incidental = new Set(runsByPath.flatMap(listIncidentalRuns));
-  const allPaths = runsByPath.flat();
-  const isOneHistory = paths.length === 1 && allPaths.length - incidental.size <= 1;
-  // Scripts expect an object for a store with one history, so its other runs get only a note.
-  const runPaths = json && isOneHistory ? allPaths.filter((path) => !incidental.has(path)) : allPaths;
-  const isSingleRun = paths.length === 1 && runPaths.length <= 1;
+  // Scripts expect a verdict for each run in the JSON, and an object for a store with one history.
+  const shownCount = found.filter(({ isIncidental }) => !(json && isIncidental)).length;
+  const isSingleRun = paths.length === 1 && shownCount <= 1;
   const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
 
   // Each run is rendered immediately. Keeping its findings would keep its whole history in memory.
@@ -144,11 +141,13 @@ export async function checkCommand(
   const pageUrls: string[] = [];
   const codes = new Set<ExitCode>();
   const namesByNote = new Map<string, string[]>();
-  const omitted =
-    allPaths.length === runPaths.length ? [] : [...incidental].map((path) => displayPath(path, directory));
-  if (omitted.length > 0)
-    namesByNote.set("left out, because Maelstrom stored no history; to see why, omit --json", omitted);
-  for (const path of runPaths) {
+  for (const { path, isIncidental } of found) {
+    const name = displayPath(path, directory);
+    const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
+    if (json && isIncidental) {
+      addNote("left out, because Maelstrom stored no history; to see why, omit --json");
+      continue;
+    }
     const sizeError = findSizeError(path);
     if (sizeError !== null) {
       errors.push(sizeError);
@@ -159,10 +158,8 @@ export async function checkCommand(
     const checked = collectInputError(errors, () => checkWithApplicableOptions(path, overrides, monitor));
     if (checked === null) continue;
     const { run } = checked;
-    const name = displayPath(path, directory);
-    const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
     for (const { problem } of checked.refusals) addNote(problem);
-    if (!incidental.has(path)) codes.add(exitCode[run.status]);
+    if (!isIncidental) codes.add(exitCode[run.status]);
     if (json) {
       const result = checkToJson(run);
       jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
@@ -193,7 +190,7 @@ export async function checkCommand(
   }
   for (const path of paths) {
     const newer = findNewerAbortedRun(resolve(directory, path));
-    if (newer === null || allPaths.includes(newer)) continue;
+    if (newer === null || found.some((run) => run.path === newer)) continue;
     output.printError(
       `note: ${displayPath(newer, directory)} is newer than ${path}, and did not finish: check it too`,
     );
@@ -203,13 +200,18 @@ export async function checkCommand(
   return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;
 }
 
-/**
- * Returns the runs without a history in a folder that also has others. They are listed, but leave the exit code
- * alone: nearly every store has such a run from the first attempts.
- */
-function listIncidentalRuns(runs: readonly string[]): readonly string[] {
-  const aborted = runs.filter(isAbortedRun);
-  return aborted.length < runs.length ? aborted : [];
+interface FoundRun {
+  readonly path: string;
+  /**
+   * Whether the run has no history, in a folder where others have one. It leaves the exit code alone: nearly every
+   * store has such a run from the first attempts.
+   */
+  readonly isIncidental: boolean;
+}
+
+function markIncidentalRuns(paths: readonly string[]): readonly FoundRun[] {
+  const hasHistories = !paths.every(isAbortedRun);
+  return paths.map((path) => ({ path, isIncidental: hasHistories && isAbortedRun(path) }));
 }
 
 /** Adds an error about bad input to `errors` and returns null, so that the other runs are still checked. */

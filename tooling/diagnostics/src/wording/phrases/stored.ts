@@ -66,6 +66,7 @@ export const STORED_RUN_WORDING = {
     "Maelstrom stores its history only after the last operation, so let it run to its end.",
   "log-breaks-off":
     "There is no history, and jepsen.log breaks off, so Maelstrom was killed or is still running.",
+  "history-removed": "Maelstrom stored a history, but this folder lacks its history.edn.",
   "no-history-or-log": "There is no history, and no jepsen.log that would say why.",
 
   /** `checker` is a path in results.edn, or null for the whole analysis. */
