@@ -1,6 +1,6 @@
 /** The README's guarantees, each with its conditions, as checks of a history. */
 import assert from "node:assert/strict";
-import type { History, Operation, Poll, Send } from "./history.ts";
+import type { History, Operation, Poll } from "./history.ts";
 import type { KafkaScenario } from "./scenario.ts";
 
 const TIMEOUT = 0;
@@ -43,6 +43,7 @@ export class Model {
     this.#checkOffsetsIncrease();
     this.#checkMessagesWereSentAndCopied();
     for (const poll of this.#history.polls.filter(hasSucceeded)) this.#checkPage(poll);
+    this.#checkCommitsWereCopied();
     this.#checkCommittedOffsets();
   }
 
@@ -108,6 +109,17 @@ export class Model {
     }
   }
 
+  #checkCommitsWereCopied(): void {
+    if (this.#isLinKv) return;
+    const { commits } = this.#history;
+    for (const commit of commits.filter(hasSucceeded)) {
+      // A commit of the same or a greater offset may stand in for this one.
+      const covering = commits.filter(({ key, offset }) => key === commit.key && offset >= commit.offset);
+      const isCopied = covering.some((other) => this.#countKnownCopies(other, commit) > this.#acks);
+      ensure(isCopied, "a commit succeeds only once `acks` other nodes have it", commit);
+    }
+  }
+
   #checkCommittedOffsets(): void {
     const { commits } = this.#history;
     const lists = this.#history.lists.filter(hasSucceeded);
@@ -155,10 +167,10 @@ export class Model {
     return this.#history.calms.some(({ endedAt }) => endedAt === op.startedAt);
   }
 
-  /** Counts the nodes that can have received a message, and acknowledged it to the node that shows it. */
-  #countKnownCopies(send: Send, seen: Sighting): number {
+  /** Counts the nodes that can have received a write, and acknowledged it to the node that shows it. */
+  #countKnownCopies(write: Operation, seen: Operation): number {
     let count = 0;
-    for (const [holder, receivedAt] of this.#history.traceNews(send.nodeId, send.startedAt)) {
+    for (const [holder, receivedAt] of this.#history.traceNews(write.nodeId, write.startedAt)) {
       const ackArrivesAt = this.#history.traceNews(holder, receivedAt).get(seen.nodeId);
       if (ackArrivesAt !== undefined && ackArrivesAt <= seen.endedAt) count += 1;
     }
