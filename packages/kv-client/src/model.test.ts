@@ -3,7 +3,7 @@ import { checkScenarios } from "@gossip-glomers/config/scenarios";
 import { test } from "vitest";
 import { Model } from "../test/model.ts";
 import { play } from "../test/play.ts";
-import { drawKvScenario } from "../test/scenario.ts";
+import { drawKvScenario, drawResendingScenario } from "../test/scenario.ts";
 
 test.each([
   { store: "lin-kv", numRuns: 60 },
@@ -17,3 +17,9 @@ test.each([
     });
   },
 );
+
+test("every call keeps the guarantees if a resent request races its first copy", async () => {
+  await checkScenarios(drawResendingScenario("lin-kv"), 60, async (scenario) => {
+    new Model("lin-kv", await play(scenario)).check();
+  });
+});

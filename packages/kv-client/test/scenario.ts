@@ -85,6 +85,40 @@ export function drawKvScenario(store: StoreName): fc.Arbitrary<KvScenario> {
   });
 }
 
+/**
+ * Draws a scenario in which a resent compare-and-set races its own first copy, and another client's change.
+ * That takes contention, timeouts shorter than the delays and no other fault, which seldom meet by chance.
+ */
+export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario> {
+  const nodeIds = listNodeIds(3);
+  const event = fc.record({
+    kind: fc.constant("call"),
+    nodeId: fc.constantFrom(...nodeIds),
+    method: fc.constantFrom("cas", "cas", "cas", "update"),
+    key: fc.constant("key"),
+    value: fc.nat(),
+    from: fc.constant(undefined),
+    mayResend: fc.constant(true),
+    deadlineMs: fc.constant(undefined),
+    abortAfterMs: fc.constant(undefined),
+  });
+  const pauseMs = fc.constantFrom(1, 5, 20);
+  return fc.record({
+    nodeIds: fc.constant(nodeIds),
+    seed: fc.nat(1_000),
+    lossRate: fc.constant(0),
+    slowRate: fc.constant(0.1),
+    maxSlowLatencyMs: fc.constant(30),
+    steps: fc.array(fc.record({ event, pauseMs }), { maxLength: 60, size: "max" }),
+    store: fc.constant(store),
+    options: fc.constant({ attemptMs: 2, pauseMs: 0 }),
+    hasSchema: fc.constant(false),
+    areValuesUnique: fc.constant(true),
+    errorRate: fc.constant(0),
+    lostStates: fc.constant("clamped"),
+  });
+}
+
 function drawEvent(
   store: StoreName,
   nodeIds: readonly string[],
