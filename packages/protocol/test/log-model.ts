@@ -29,6 +29,8 @@ interface Replica {
   readonly appended: Entry[];
   /** The last watermark that an `OffsetLog` has shown. */
   watermark: number;
+  /** The node's earlier incarnations cannot have promised more than this. */
+  readonly inheritedPromise: number;
 }
 
 export class Model {
@@ -37,6 +39,7 @@ export class Model {
   readonly #entries = new Map<string, Entry>();
   /** The running incarnation of each node. */
   readonly #replicas = new Map<string, Replica>();
+  #lastFillerTimestamp = 0;
   /** The value of the `append` in progress, as JSON. */
   #appending: string | undefined;
   /** A node catches what its state machine throws, so the first violation there waits for `check`. */
@@ -60,7 +63,9 @@ export class Model {
         }
       },
     });
-    const replica: Replica = { node, log, applied: new Set(), appended: [], watermark: 0 };
+    const predecessor = this.#replicas.get(node.id);
+    const inheritedPromise = predecessor === undefined ? 0 : this.#findPromiseLimit(predecessor);
+    const replica: Replica = { node, log, applied: new Set(), appended: [], watermark: 0, inheritedPromise };
     this.#replicas.set(node.id, replica);
   }
 
@@ -96,7 +101,7 @@ export class Model {
   fill(nodeId: string, entryCount: number): void {
     const log = this.#replicas.get(nodeId)?.log;
     if (log === undefined || isRecovering(log)) return;
-    for (let count = 0; count < entryCount; count++) log.append(FILLER);
+    for (let count = 0; count < entryCount; count++) this.#lastFillerTimestamp = log.append(FILLER);
   }
 
   /** Checks what must hold at any time. */
@@ -177,6 +182,13 @@ export class Model {
     const { watermark } = log;
     ensure(watermark >= replica.watermark, "a watermark never falls", replica);
     replica.watermark = watermark;
+    for (const other of this.#replicas.values()) {
+      ensure(
+        watermark <= this.#findPromiseLimit(other),
+        `${other.node.id} promises only what it has seen, and nothing during recovery`,
+        replica,
+      );
+    }
     const offsets = new Set<number>();
     for (const entry of this.#listSurvivors()) {
       ensure(
@@ -198,6 +210,13 @@ export class Model {
         ensure(isCopied, "that many peers have all entries up to the replicated watermark", replica, entry);
       }
     }
+  }
+
+  /** Returns the greatest timestamp that a node can have promised so far, in any incarnation. */
+  #findPromiseLimit({ log, applied, inheritedPromise }: Replica): number {
+    if (log instanceof OffsetLog && !log.canAppend) return inheritedPromise;
+    const timestamps = [...applied].map((entry) => entry.timestamp);
+    return Math.max(inheritedPromise, this.#lastFillerTimestamp, ...timestamps);
   }
 
   /** Lists the entries that some running node has. */

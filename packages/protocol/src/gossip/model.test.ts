@@ -27,6 +27,7 @@ async function play(name: LogName, scenario: LogScenario): Promise<void> {
   const model = new Model(scenario);
   const network = new FaultyNetwork(scenario, new TestRuntime({ seed }));
   const startedIds = new Set<string>();
+  const lastNodeId = `n${nodeIds.length - 1}`;
 
   function startLog(node: Node): void {
     async function askFirstStart(): Promise<boolean> {
@@ -59,7 +60,7 @@ async function play(name: LogName, scenario: LogScenario): Promise<void> {
   }
 
   for (const [index, { event, pauseMs }] of steps.entries()) {
-    if (steps.length - index === burst?.stepsLeft) model.fill(`n${nodeIds.length - 1}`, burst.entryCount);
+    if (steps.length - index === burst?.stepsLeft) model.fill(lastNodeId, burst.entryCount);
     switch (event.kind) {
       case "append":
         model.append(event.nodeId, event.value);
@@ -85,6 +86,13 @@ async function play(name: LogName, scenario: LogScenario): Promise<void> {
     }
     await world.advance(pauseMs);
     model.check();
+  }
+  await calmDown();
+
+  if (burst === undefined || !scenario.compacts) return;
+  // Other nodes' copies would hide an entry that compaction has wrongly dropped.
+  for (const nodeId of nodeIds) {
+    if (nodeId !== lastNodeId) await node(nodeId).restart();
   }
   await calmDown();
 }

@@ -98,6 +98,22 @@ test("gossip that is delayed past its sender's recovery is rejected", async () =
   for (const id of NODE_IDS) expect(node(id).values).toEqual([2]);
 });
 
+test("a report that was sent before a node restarted does not end its recovery", async () => {
+  const { node, advance, restart, isolate } = await createOffsetLogCluster(2, OPTIONS);
+  await advance(1_000);
+  // The first packet is a full one, so a later incarnation can read it.
+  const delayed = node("n0").testNode.sent.find(({ dest }) => dest === "n1");
+  if (delayed?.body.since === undefined) throw new Error("n0 has sent no full packet");
+  node("n1").log.append(7);
+  await advance(1_000);
+
+  isolate("n1");
+  await restart("n1");
+  node("n1").testNode.deliver("n0", delayed.body);
+  await advance(1_000);
+  expect(node("n1").log.canAppend).toBe(false);
+});
+
 test("a live sender that is fenced off gets its entry through one round trip later", async () => {
   const { node, advance, restart, dropMessages } = await createOffsetLogCluster(3, {
     intervalMs: 1_000,
