@@ -69,8 +69,8 @@ const LOSSY_FOR_MS = 2_000;
 const MICROSECONDS_PER_MS = 1_000;
 
 /**
- * If entries do not wait for rounds, a hub sends a message per peer and batch delay. A partition can have several
- * hubs at a time, so a substitute sends half as often, and delays its side's entries by one more batch delay.
+ * With `batchDelayMs`, a busy hub sends each peer one message per batch delay. A partition can have several hubs
+ * at a time, so a substitute for the first node sends half as often. Without it, the rounds limit the messages.
  */
 function chooseBatchDelays({ intervalMs, batchDelayMs }: GossipLogOptions): BatchDelays {
   if (batchDelayMs !== undefined) return { firstNodeMs: batchDelayMs, substituteMs: 2 * batchDelayMs };

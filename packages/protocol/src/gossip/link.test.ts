@@ -113,6 +113,16 @@ test("no redundant packet repeats the backlog of a rewind", () => {
   expect(a.send({ isLossy: true })).not.toHaveProperty("entries");
 });
 
+test("however many packets are in flight, the entries sent grow in proportion to their number", () => {
+  const { a } = connect();
+  let sentCount = 0;
+  for (let value = 0; value < 500; value += 1) {
+    a.replica.append(value);
+    sentCount += a.send({ isLossy: true }).entries?.length ?? 0;
+  }
+  expect(sentCount).toBeLessThan(2 * 500);
+});
+
 test("only a gap of one packet shows a single loss", () => {
   const { a, b } = connect();
   const showsLoss = [a.send(), a.send(), a.send()].map(({ seq }) => b.link.showsSingleLoss(seq));

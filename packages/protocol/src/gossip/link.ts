@@ -17,7 +17,7 @@
  * mistaken for those of another.
  *
  * A resync costs a round trip. On a network that is known to lose packets, the sender avoids it with *redundant*
- * packets. Such a packet starts at the receiver's vector in the packet that it acknowledges. It thus repeats
+ * packets. Such a packet starts at the vector that the receiver itself has sent, in packet `ack`. It thus repeats
  * all unacknowledged entries, and can be read without the sender's earlier packets:
  *
  *     n0 sends   { seq: 7, ack: 3, redundant: true, entries: [a, b] }      lost
@@ -40,6 +40,12 @@ const INITIAL_SEQUENCE_NUMBERS = 2 ** 32;
 
 /** Bounds the memory for a silent peer. A reference to an older packet is treated as a loss. */
 const WINDOW_IN_PACKETS = 1_000;
+
+/**
+ * A redundant packet repeats at most this many earlier ones. A busy node may send a thousand packets per round
+ * trip, and if each repeated all the others, its bytes would grow with the square of its rate.
+ */
+const MAX_REPEATED_PACKETS = 16;
 
 /** These field names are the wire format. */
 export interface Packet<T> extends EncodedDelta<T> {
@@ -119,7 +125,7 @@ export class Link {
    * Rewinds the first, second, fourth, eighth… time that a sign appears, until the peer acknowledges a packet.
    * At other times, the next packet is full, but has only new entries. If the peer lacks older ones, it resyncs.
    *
-   * Each sign has its own count, so the first message after a partition is answered with the whole backlog.
+   * Each sign has its own count. So the first old ack after a partition rewinds, however many timeouts there were.
    */
   suspectLoss(sign: SignOfLoss): void {
     const count = (this.#suspicionCounts.get(sign) ?? 0) + 1;
@@ -145,7 +151,7 @@ export class Link {
 
   /**
    * Returns the next packet, with the entries that are neither in `presumedVersion` nor on their way. If the
-   * network is lossy, a packet that need not be full is redundant.
+   * network is lossy, a packet that need not be full is redundant, unless it would repeat too much.
    */
   createPacket<T extends Json>(
     replica: Replica<T>,
@@ -154,9 +160,7 @@ export class Link {
   ): Packet<T> {
     const { version } = replica;
     const isFull = !this.#isInStep(version);
-    // A rewound packet may hold a long backlog, which is too dear to repeat.
-    const isRewindAcked = this.#ackedSeq !== undefined && this.#ackedSeq >= this.#rewindSeq;
-    const isRedundant = isLossy && !isFull && isRewindAcked;
+    const isRedundant = isLossy && !isFull && this.#isRepeatCheap();
     const sentEnd = isRedundant ? {} : (this.#sentEnd ?? {});
     const since = isFull
       ? joinVersions(sentEnd, meetVersions(presumedVersion, version))
@@ -194,6 +198,12 @@ export class Link {
   #isInStep(version: VersionVector): boolean {
     if (this.#sentEnd === undefined || this.#wasLastSentTruncated || this.#isLossSuspected) return false;
     return this.#unusableSeq === undefined && !isBehind(version, this.#receivedVersion);
+  }
+
+  /** Whether few packets are unacknowledged, and none is a rewound one, which may hold a long backlog. */
+  #isRepeatCheap(): boolean {
+    if (this.#ackedSeq === undefined || this.#ackedSeq < this.#rewindSeq) return false;
+    return this.latestSeq - this.#ackedSeq <= MAX_REPEATED_PACKETS;
   }
 
   #inferSince({ seq, ack, redundant }: Packet<unknown>): VersionVector | undefined {

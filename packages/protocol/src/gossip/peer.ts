@@ -187,7 +187,7 @@ export class Peer {
     return this.isUnreachable(now) && now - this.#lastPushAt < this.#probeIntervalMs;
   }
 
-  /** Whether a push has gone unanswered for too long, or since `presumeUnreachable`. */
+  /** Whether the peer has been silent for too long after a push, or ever since `presumeUnreachable`. */
   isUnreachable(now: number): boolean {
     if (this.#unackedSince === undefined) return false;
     // A reachable peer acknowledges in its next round at the latest.
