@@ -10,7 +10,6 @@ const LAYERS = [
   "wording",
   "finding",
   "logs",
-  "stored",
   "performance",
   "exceptions",
   "steps",
@@ -35,6 +34,7 @@ const LAYERS = [
   "availability",
   "echo",
   "results",
+  "stored",
   "experiments",
   "index.ts",
 ];
