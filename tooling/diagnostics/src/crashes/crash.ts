@@ -26,6 +26,7 @@ import {
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
+import { findPrecedingInput } from "../evidence/request-trail.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE, type OwnTraits } from "../finding/traits.ts";
 import { listEntries, listOwnExceptions } from "../logs/entries.ts";
@@ -152,12 +153,12 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
   return request === undefined ? [fatal.message] : [request, fatal.message];
 }
 
-/** Finds the message of its receiver that a message answers. Without a `msg_id`, that is the sender's last input. */
+/** Finds the message of its receiver that a message answers. Without a `msg_id`, that is the input which it directly follows. */
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
   const journal = Journal.of(run);
-  const lastInput = journal.deliveriesBetween(message.src, 0, journal.sendPosition(message)).at(-1)?.message;
-  return journal.requestOf(message) ?? (lastInput?.src === message.dest ? lastInput : undefined);
+  const input = findPrecedingInput(run, message.src, journal.sendPosition(message));
+  return journal.requestOf(message) ?? (input?.src === message.dest ? input : undefined);
 }
 
 function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {

@@ -15,6 +15,7 @@ import {
   type Nanoseconds,
   type Run,
   type SendEvent,
+  type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
 import { listSentBeforeNextInput } from "./handler-activity.ts";
@@ -22,6 +23,13 @@ import { printKey } from "./service-calls.ts";
 
 /** A message that follows its node's last input by more than this is put down to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
+
+/** Returns the input that an act of a node directly follows, unless the act is put down to a timer. */
+export function findPrecedingInput(run: Run, node: string, position: TracePosition): SendEvent | undefined {
+  const journal = Journal.of(run);
+  const since = journal.positionAt(journal.timeAt(position) - MAX_REACTION_NS);
+  return journal.deliveriesBetween(node, since, position).at(-1)?.message;
+}
 
 /** Lists the requests to peers and services that can be traced to a request, in the order of sending. */
 export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): readonly SendEvent[] {

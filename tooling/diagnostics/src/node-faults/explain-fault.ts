@@ -18,6 +18,7 @@ import {
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
+import { findPrecedingInput } from "../evidence/request-trail.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainExcessiveOutput } from "../triage/excessive-output.ts";
 import { capitalize } from "../wording/english.ts";
@@ -179,20 +180,17 @@ function precedesInitReply(run: Run, event: NodeFaultEvent): boolean {
 
 type LineEvidence = Required<Pick<CaseDraft, "steps" | "details" | "messages">>;
 
-/** Shows a line of stdout, after the last message that the node had received. */
+/** Shows a line of stdout, after the input that it directly follows, if any. */
 function showLine(run: Run, event: NodeFaultEvent, line: string): LineEvidence {
   const { node, at, fault } = event;
   // Times cannot order these events: the whole setup is at time 0.
   const printedAt = run.events.indexOf(event);
-  const journal = Journal.of(run);
-  const lastDelivery = journal
-    .deliveriesTo(node)
-    .findLast(({ position }) => position < printedAt && journal.timeAt(position) <= at);
+  const input = findPrecedingInput(run, node, printedAt);
   const prints = phrase("step-prints", { node, excerpt: quoteExcerpt(line, MAX_LINE_WORDS) });
   const source = fault.fault === "unknown-address" ? fault.source : undefined;
   return {
     steps: listWitnessSteps(run, {
-      messages: lastDelivery === undefined ? [] : [lastDelivery.message],
+      messages: input === undefined ? [] : [input],
       symptom: { role: "answer", phrase: prints, at, node, position: printedAt, ...(source && { source }) },
     }),
     details: [phrase("detail-output", { stream: "stdout", line })],

@@ -48,7 +48,16 @@ describe("the finding for", () => {
     expect(check(script).findings[0]?.story.others.map(({ label }) => label)).toEqual(["at 0.900 s"]);
   });
 
-  test("text on stdout quotes the line, the last message received and the tail of stderr", () => {
+  test("text that a timer prints does not stand beneath the message that came last", () => {
+    const script = new Script();
+    script.message(8, "c1", "n0", { type: "init" });
+    script.fault(500, "n0", { fault: "not-json", line: "tick", reason: "Unexpected token 't'" });
+    expect(check(script).findings[0]?.story.steps.map(({ sentence }) => sentence)).toEqual([
+      'n0 prints "tick"',
+    ]);
+  });
+
+  test("text on stdout quotes the line, the message just received and the tail of stderr", () => {
     const script = new Script();
     for (let line = 1; line <= 7; line++) script.log(line, "n0", `step ${line}`);
     script.message(8, "c1", "n0", { type: "init" });
