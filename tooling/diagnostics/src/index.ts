@@ -67,7 +67,7 @@ export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
-export { removeColours } from "./wording/excerpts.ts";
+export { removeColours, truncate } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";
 export {
   type HistoryValue,

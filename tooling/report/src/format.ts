@@ -1,7 +1,7 @@
 /** Formats numbers, durations and lists. Shared by the terminal and the page. */
 import { type Nanoseconds, NS_PER_SECOND, type SourceLocation } from "@gossip-glomers/history";
 
-export { capitalize, joinWithAnd, pluralize } from "@gossip-glomers/diagnostics";
+export { capitalize, joinWithAnd, pluralize, truncate } from "@gossip-glomers/diagnostics";
 
 export const MS_PER_SECOND = 1e3;
 
@@ -10,11 +10,6 @@ const THIN_SPACE = "\u2009";
 /** `main.go:41` */
 export function formatSource({ file, line }: SourceLocation): string {
   return `${file}:${line}`;
-}
-
-/** Shortens a text to at most `maxLength` characters, including the ellipsis. */
-export function truncate(text: string, maxLength: number): string {
-  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
 }
 
 /** Rounds to a number of significant digits, without trailing zeros or an exponent. */

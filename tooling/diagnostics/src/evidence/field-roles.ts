@@ -37,8 +37,6 @@ export interface FieldRoles {
    * If not, the evidence may just be too thin to accept a path; `hasHiddenCarriers` tells the two apart.
    */
   readonly isComplete: boolean;
-  /** Whether any path has the role "carrier". */
-  readonly hasCarriers: boolean;
   /**
    * Whether nodes had values that even the uncertain paths cannot explain. Such values travelled in a form
    * that we cannot read, such as `"<5>"`, or `[0,17,1,23]` in which every second number is a value.
@@ -67,7 +65,6 @@ export function inferFieldRoles(occurrences: Occurrences): FieldRoles {
       return refuted.has(path) || explainedTypes.has(path.type) ? "unrelated" : "uncertain";
     },
     isComplete,
-    hasCarriers: carriers.size > 0,
     hasHiddenCarriers: countUnexplained(occurrences, excludePaths(refuted), accepted) > 0,
   };
 }

@@ -23,9 +23,7 @@ export interface Handling {
   /** The request that reached the handler, from the client or from a forwarding node. */
   readonly request: SendEvent;
   readonly forwards: readonly Forward[];
-  /** When the reply to the client was sent, or Infinity if there was none. */
-  readonly clientReplyPosition: TracePosition;
-  /** When the handler replied, to the client or to the forwarding node. */
+  /** When the handler replied, to the client or to the forwarding node, or Infinity if it never did. */
   readonly handlerReplyPosition: TracePosition;
 }
 
@@ -38,13 +36,12 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
   if (request === undefined) return null;
   const forwards = getForwards(run).chainFor(request);
   const lastHop = forwards.at(-1);
-  const clientReplyPosition = reply === undefined ? Number.POSITIVE_INFINITY : journal.sendPosition(reply);
+  const handlerReply = lastHop?.reply ?? reply;
   return {
     node: lastHop?.request.dest ?? reply?.src ?? request.dest,
     request: lastHop?.request ?? request,
     forwards,
-    clientReplyPosition,
-    handlerReplyPosition: lastHop?.reply ? journal.sendPosition(lastHop.reply) : clientReplyPosition,
+    handlerReplyPosition: handlerReply ? journal.sendPosition(handlerReply) : Number.POSITIVE_INFINITY,
   };
 }
 

@@ -17,7 +17,6 @@ import { mentions } from "../evidence/message-body.ts";
 export interface DuplicatedCarrier {
   readonly call: DescribedCall;
   readonly message: SendEvent;
-  readonly firstAt: Nanoseconds;
   readonly secondAt: Nanoseconds;
 }
 
@@ -83,7 +82,7 @@ function listDuplicatedCarriers(run: Run, call: DescribedCall, wrong: DescribedC
     const firstAt = run.deliveries.get(message.id);
     const secondAt = run.repeats.get(message.id);
     if (firstAt === undefined || secondAt === undefined) continue;
-    if (secondAt <= endTime(wrong)) duplicated.push({ call, message, firstAt, secondAt });
+    if (secondAt <= endTime(wrong)) duplicated.push({ call, message, secondAt });
   }
   return duplicated;
 }

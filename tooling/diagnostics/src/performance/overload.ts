@@ -21,7 +21,7 @@ export interface LoadFacts {
   /** The wait for a processor that can explain what went wrong in the run, or null. */
   readonly symptoms: string | null;
   /** Counts only successful operations, in milliseconds. */
-  readonly clientLatencies: { readonly median: number; readonly max: number } | null;
+  readonly clientLatencies: { readonly median: number } | null;
 }
 
 const MS_PER_SECOND = 1e3;

@@ -21,7 +21,6 @@ export interface TracedRead extends SetRead {
   readonly request: SendEvent;
   readonly requestPosition: TracePosition;
   readonly replyPosition: TracePosition;
-  readonly reply: SendEvent | undefined;
 }
 
 /** The evidence that all missing values of a run share. */
@@ -74,7 +73,6 @@ function traceReads({ run, journal }: ValueFlow, reads: readonly SetRead[]): rea
       requestPosition: journal.arrivalPosition(request),
       replyPosition:
         reply === undefined ? journal.positionAt(read.completion.time) : journal.sendPosition(reply),
-      reply,
     });
   }
   return traced;

@@ -1,8 +1,8 @@
 /** Grammar for the wording tables: plurals, articles, pronouns and lists of nodes. */
 
 /** `1 message`, `2 messages` */
-export function pluralize(count: number, singular: string, plural: string = `${singular}s`): string {
-  return `${count} ${count === 1 ? singular : plural}`;
+export function pluralize(count: number, singular: string): string {
+  return `${count} ${count === 1 ? singular : `${singular}s`}`;
 }
 
 /** `once`, `twice`, `3 times` */

@@ -9,6 +9,11 @@ const MAX_AVERAGE_WORD_CHARS = 12;
 /** Everything up to the last colon and space that comes before any quoted string or JSON. */
 const ERROR_PREFIX = /^[^"{[]*: /;
 
+/** Shortens a text to at most `maxLength` characters, including the ellipsis. */
+export function truncate(text: string, maxLength: number): string {
+  return text.length <= maxLength ? text : `${text.slice(0, maxLength - 1)}…`;
+}
+
 /** Cuts a very long line, and says how much is missing. */
 export function truncateLine(line: string): string {
   if (line.length <= MAX_LINE_CHARS) return line;

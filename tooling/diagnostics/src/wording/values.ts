@@ -8,6 +8,7 @@ import {
   printExactJson,
   readExactJson,
 } from "@gossip-glomers/history";
+import { truncate } from "./excerpts.ts";
 import type { BodyValue, Operand, Renderer } from "./phrase.ts";
 
 /** The limit for a value from the history in a step, which has a line to itself. */
@@ -121,8 +122,4 @@ function abbreviateToField(
   if (!(name in record)) return `{…} without ${quotedName}`;
   const ellipsis = Object.keys(record).length > 1 ? ",…" : "";
   return `{${quotedName}:${abbreviateJson(record[name], other[name], key, sought)}${ellipsis}}`;
-}
-
-function truncate(text: string, maxChars: number): string {
-  return text.length <= maxChars ? text : `${text.slice(0, maxChars - 1)}…`;
 }
