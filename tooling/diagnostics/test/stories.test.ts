@@ -72,8 +72,8 @@ describe.each(readdirSync(STORIES))("%s", (name) => {
   });
 
   test("as a whole run, draws or counts each message once", () => {
-    for (const preferredSteps of [undefined, 1]) {
-      const whole = findings[0] && expandToWholeRun(run, findings[0], "full-report", preferredSteps);
+    for (const view of ["screen", "full-report"] as const) {
+      const whole = findings[0] && expandToWholeRun(run, findings[0], view);
       if (whole) wholeRunCount++;
       expect(whole ? verifyWholeRun(whole.story.steps, events) : []).toEqual([]);
     }

@@ -52,24 +52,17 @@ const STEP_LIMITS = [Number.POSITIVE_INFINITY, 3, 2, 1];
  * Returns all events, folded no more than necessary, or null if they cannot fit.
  *
  * @param events in the order of the trace
- * @param preferredSteps is exceeded only if the events cannot be folded any further
  */
-export function foldRepeats(
-  events: readonly Foldable[],
-  maxSteps: number,
-  preferredSteps: number = maxSteps,
-): readonly Fold[] | null {
+export function foldRepeats(events: readonly Foldable[], maxSteps: number): readonly Fold[] | null {
   const distinct = foldEqualEvents(events);
   const messages = distinct.filter(({ first }) => first.series !== null && !first.isInput);
   const groups = [...groupBy(messages, ({ epoch, first }) => `${epoch} ${first.series}`).values()];
   const unsplit = groups.map((folds) => ({ folds, isSteady: false }));
   for (const stretches of [groups.flatMap(splitAtChanges), unsplit]) {
-    let folds = distinct;
     for (const limit of STEP_LIMITS) {
-      folds = foldStretches(distinct, stretches, limit);
-      if (folds.length <= Math.min(preferredSteps, maxSteps)) break;
+      const folds = foldStretches(distinct, stretches, limit);
+      if (folds.length <= maxSteps) return folds;
     }
-    if (folds.length <= maxSteps) return folds;
   }
   return null;
 }

@@ -1,4 +1,4 @@
-import { checkCounter, checkUniqueIds } from "@gossip-glomers/checkers";
+import { checkCounter } from "@gossip-glomers/checkers";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
@@ -6,7 +6,7 @@ import type { Story } from "../finding/story.ts";
 import { expandToWholeRun } from "./whole-run.ts";
 
 /** n0 and n1 add 1 and 2, exchange their totals, and then `between` runs. In the end n0 answers 7. */
-function expand(between: (run: RunBuilder) => void, preferredSteps?: number): Story | undefined {
+function expand(between: (run: RunBuilder) => void): Story | undefined {
   const run = new RunBuilder();
   run.reply(run.callAdd("n0", 1), { type: "add_ok" });
   run.reply(run.callAdd("n1", 2), { type: "add_ok" });
@@ -19,7 +19,7 @@ function expand(between: (run: RunBuilder) => void, preferredSteps?: number): St
   run.send("n0", "n1", { type: "afterwards" });
   const [finding] = run.diagnose(checkCounter);
   if (finding === undefined) throw new Error("the run is valid");
-  return expandToWholeRun(runOfEvents(run.events), finding, "screen", preferredSteps)?.story;
+  return expandToWholeRun(runOfEvents(run.events), finding, "screen")?.story;
 }
 
 function listSentences(between: (run: RunBuilder) => void): readonly string[] | undefined {
@@ -87,18 +87,19 @@ test.each([
   ]);
 });
 
-test("a view with little room folds drifting values across a read, and still shows both ends", () => {
-  function gossip(run: RunBuilder): void {
-    for (let tick = 1; tick <= 6; tick++) {
-      run.wait(10).send("n0", "n1", { type: "clock", tick });
-      if (tick !== 3) continue;
-      run.reply(run.call("n1", { type: "read" }), { type: "read_ok", value: 3 }, { type: "ok", value: 3 });
-    }
+test("drifting values are folded only if the run would not fit, also across a read, and both ends are shown", () => {
+  function listClocks(count: number): readonly string[] | undefined {
+    const sentences = listSentences((run) => {
+      for (let tick = 1; tick <= count; tick++) {
+        run.wait(10).send("n0", "n1", { type: "clock", tick });
+        if (tick !== 3) continue;
+        run.reply(run.call("n1", { type: "read" }), { type: "read_ok", value: 3 }, { type: "ok", value: 3 });
+      }
+    });
+    return sentences?.flatMap((sentence) => /tick .*/.exec(sentence) ?? []);
   }
-  const listClocks = (preferredSteps?: number) =>
-    expand(gossip, preferredSteps)?.steps.flatMap(({ sentence }) => /tick .*/.exec(sentence) ?? []);
-  expect(listClocks()).toHaveLength(6);
-  expect(listClocks(1)).toEqual(["tick 1; 4 similar until 0.053 s", "tick 6"]);
+  expect(listClocks(6)).toHaveLength(6);
+  expect(listClocks(30)).toEqual(["tick 1", expect.stringMatching(/^tick 2; 27 similar/), "tick 30"]);
 });
 
 test("a repeated read is counted at its request and at its reply, with the share of other clients", () => {
@@ -132,28 +133,16 @@ test("equal writes keep their steps, and a refusal says what was asked", () => {
   ]);
 });
 
-test("a cited operation keeps its two steps, unless room is short", () => {
-  const run = new RunBuilder();
-  for (const node of ["n0", "n1"])
-    run.reply(run.call(node, { type: "generate" }), { type: "generate_ok", id: 7 }, { type: "ok", value: 7 });
-  const [finding] = run.diagnose(checkUniqueIds);
-  const countSteps = (preferredSteps: number) =>
-    finding &&
-    expandToWholeRun(runOfEvents(run.events), finding, "screen", preferredSteps)?.story.steps.length;
-  expect(countSteps(4)).toBe(4);
-  expect(countSteps(3)).toBe(3);
-});
-
-test("a message that differs in more than its round number keeps its step, however short the room", () => {
+test("a message that differs in more than its round number keeps its step", () => {
   const story = expand((run) => {
     for (let round = 1; round <= 33; round++)
       run.wait(10).send("n0", "n1", { type: "share", state: { round, count: round === 12 ? 21 : 3 } });
-  }, 1);
+  });
   const shares = story?.steps.map(({ sentence }) => sentence).filter((text) => text.includes("share"));
-  expect(shares).toEqual([
-    expect.stringContaining("10 similar"),
+  expect(shares?.filter((text) => /similar|"count":21/.test(text))).toEqual([
+    expect.stringContaining("8 similar"),
     expect.stringMatching(/"count":21[^;]*$/),
-    expect.stringContaining("20 similar"),
+    expect.stringContaining("18 similar"),
   ]);
 });
 

@@ -48,34 +48,22 @@ export type StoryView = keyof typeof MAX_STEPS_BY_VIEW;
 /** A longer trace is not searched for repeats, which would delay its report. */
 const MAX_EVENTS = 20_000;
 
-/**
- * Returns the finding with the whole run as the steps of its story, or null if the run does not fit.
- *
- * @param preferredSteps the room that the view has left. More repeats are folded to meet it, but nothing is left out.
- */
-export function expandToWholeRun(
-  run: Run,
-  finding: Finding,
-  view: StoryView = "screen",
-  preferredSteps: number = MAX_STEPS_BY_VIEW[view],
-): Finding | null {
+/** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
+export function expandToWholeRun(run: Run, finding: Finding, view: StoryView): Finding | null {
   const { story } = finding;
   const end = sortSteps(run, story.steps).at(-1);
   if (end === undefined || run.events.length > MAX_EVENTS) return null;
   const cited = listCitedSteps(run, finding);
-  const uncited = [
+  const events = [
+    ...cited.map(toUnfoldable),
     ...listOperations(run, end, cited),
     ...listServerMessages(run, end, cited),
     ...faultSteps(run, 0, end.at, listFaults(run))
       .filter((step) => !cited.some((other) => isSameFault(step, other)))
       .map(toUnfoldable),
   ];
-  function foldAround(citedSteps: readonly Step[]): readonly Fold[] | null {
-    const events = [...citedSteps.map(toUnfoldable), ...uncited].sort((a, b) => a.at - b.at);
-    return foldRepeats(events, MAX_STEPS_BY_VIEW[view], preferredSteps);
-  }
-  let folds = foldAround(cited);
-  if (folds !== null && folds.length > preferredSteps) folds = foldAround(joinCitedSteps(run, cited));
+  events.sort((a, b) => a.at - b.at);
+  const folds = foldRepeats(events, MAX_STEPS_BY_VIEW[view]);
   if (folds === null) return null;
   const drawn = folds.map((fold) => ({ ...fold.first.draw(), fold }));
   const steps = annotateArrivals(run, sortSteps(run, drawn)).map(({ fold, ...step }) =>
@@ -93,16 +81,11 @@ export function expandToWholeRun(
  * Returns the findings of a run, the first with the whole run as its story if that fits. The steps of a proven cause
  * say more, and stay.
  */
-export function preferWholeRun(
-  run: Run,
-  findings: readonly Finding[],
-  view: StoryView,
-  preferredSteps?: number,
-): readonly Finding[] {
+export function preferWholeRun(run: Run, findings: readonly Finding[], view: StoryView): readonly Finding[] {
   const [first, ...others] = findings;
   return first === undefined || !isUnexplained(first)
     ? findings
-    : [expandToWholeRun(run, first, view, preferredSteps) ?? first, ...others];
+    : [expandToWholeRun(run, first, view) ?? first, ...others];
 }
 
 /** Whether a finding is an error that messages show, but whose cause the trace does not prove. */
@@ -122,20 +105,6 @@ function listCitedSteps(run: Run, { story, messages }: Finding): readonly Step[]
     if (message === undefined || involvesClient(message)) steps.push(cite(step));
     else if (step.isWrong === true || step.isGuilty === true || messages.includes(message.id))
       steps.push(cite({ ...step, phrase: quotedStep(run, message).phrase }));
-  }
-  return steps;
-}
-
-/** Where room is short, an operation that took no time gets only one step, unless it is marked. */
-function joinCitedSteps(run: Run, cited: readonly Step[]): readonly Step[] {
-  let steps = cited;
-  for (const answered of cited) {
-    const event = answered.operation === undefined ? undefined : run.operationEvents.get(answered.operation);
-    if (event === undefined || answered.role !== "answer" || answered.isWrong || answered.isGuilty) continue;
-    const asked = cited.find(({ role, message }) => role === "request" && message === event.request);
-    if (asked?.at !== answered.at || asked.isWrong || asked.isGuilty) continue;
-    const others = steps.filter((step) => step !== asked && step !== answered);
-    steps = [...others, ...joinRequestAndReply(run, event, [asked, answered])];
   }
   return steps;
 }

@@ -30,9 +30,6 @@ import { renderCompactDiagram } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { joinParagraphs, wrapText } from "./text.ts";
 
-/** A story that tells a whole run folds more of its repeats to get down to this. It never loses a step. */
-const PREFERRED_STEPS = 10;
-
 /** A smaller run with the same failure. */
 export interface ShrunkRun {
   readonly judged: JudgedRun;
@@ -82,7 +79,7 @@ function renderFailure(judged: Judged, screen: Screen, style: Style): string {
 
   if (!shrunk || shrunkFinding === undefined) {
     const { run } = judged;
-    const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen", PREFERRED_STEPS);
+    const [finding = screen.finding] = preferWholeRun(run, [screen.finding], "screen");
     return renderContent(judged, { ...screen, run, lead, caption: [], finding }, style);
   }
   const { headline, because } = abridgeStory(shrunkFinding);
@@ -94,7 +91,7 @@ function renderFailure(judged: Judged, screen: Screen, style: Style): string {
   const caption = wrapText(quoteSentence(title), style.columns);
   const { run } = shrunk.judged;
   // In a small run, a cause may fit by coincidence, so the run is shown in full even if it has one.
-  const finding = expandToWholeRun(run, shrunkFinding, "screen", PREFERRED_STEPS) ?? shrunkFinding;
+  const finding = expandToWholeRun(run, shrunkFinding, "screen") ?? shrunkFinding;
   return renderContent(judged, { run, lead, caption, finding, code: shrunk.code }, style);
 }
 
@@ -107,24 +104,17 @@ function renderContent(judged: Judged, content: Content, style: Style): string {
   const { run, lead, caption, code } = content;
   const { story } = content.finding;
   const diagram = [...caption, ...renderCompactDiagram(citeExecutedLines(story.steps, code, run), style)];
-  const isBesideShrunkRun = run !== judged.run;
-
   const listing = code === null ? [] : renderExecutedLines(toFailure(story, run), code, run, style);
-  if (listing.length > 0) {
-    const quotes = renderQuotes(listQuotes(story, "code", "log"));
-    const traffic = renderConversation(judged, style, { isBrief: true, isBesideShrunkRun });
-    return joinParagraphs([[lead], diagram, quotes, listing, traffic]);
-  }
-  const quotes = renderQuotes(listQuotes(story, "log"));
-  const sendingLines = code === null ? [] : renderSendingLines(story, code, style);
-  const traffic = renderConversation(judged, style, { isBesideShrunkRun });
-  return joinParagraphs([[lead], diagram, quotes, sendingLines, traffic]);
+  const hasListing = listing.length > 0;
+  const sendingLines = code === null || hasListing ? [] : renderSendingLines(story, code, style);
+  const quotes = renderQuotes(listQuotes(story, hasListing));
+  const isBesideShrunkRun = run !== judged.run;
+  const traffic = renderConversation(judged, style, { isBrief: hasListing, isBesideShrunkRun });
+  return joinParagraphs([[lead], diagram, quotes, listing, sendingLines, traffic]);
 }
 
 /** Omits what another part of the screen has: the listing the lines of code, and the lead the logged errors. */
-function listQuotes(
-  { quotes = [], phrases }: Story,
-  ...shown: readonly ("code" | "log")[]
-): readonly string[] {
+function listQuotes({ quotes = [], phrases }: Story, hasListing: boolean): readonly string[] {
+  const shown = hasListing ? ["code", "log"] : ["log"];
   return quotes.filter((_, index) => !shown.some((view) => view === phrases.quotes[index]?.repeats));
 }
