@@ -163,6 +163,15 @@ describe("a counter in a service", () => {
     );
   });
 
+  test("counts from 0 the cas that creates its key, whatever that expects", () => {
+    const run = new CounterRun();
+    const creation = { type: "cas", from: 0.5, to: 3, create_if_not_exists: true };
+    run.add("n0", 3, () => run.callService("n0", creation, { type: "cas_ok" }));
+    run.add("n0", 4);
+    run.readStore("n0", 3);
+    expect(run.explainFinalRead("n0", 3)).toBe("n0's clients added 7, but its updates of lin-kv added 3.");
+  });
+
   test("is not blamed on a stale read if the node read again", () => {
     const run = startRun();
     const read = run.call("n1", { type: "read" });

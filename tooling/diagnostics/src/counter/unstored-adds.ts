@@ -10,7 +10,7 @@
  * background. It needs the outcome of every add and every update, and each node must store its own adds.
  * A node is blamed only if its sums differ in the direction in which the total is wrong.
  */
-import { Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { bodyField, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { describeRefusedCas } from "../causes/service-updates.ts";
 import { listAftermath } from "../evidence/request-trail.ts";
 import type { ServiceCall } from "../evidence/service-calls.ts";
@@ -122,10 +122,17 @@ function listChanges(run: Run, node: string): readonly Change[] {
   const changes: Change[] = [];
   for (const call of listCounterUpdates(run)) {
     if (call.node !== node) continue;
-    const before = call.type === "cas" ? Number(call.from ?? 0) : getStoredNumber(call.previousUpdate);
-    changes.push({ call, delta: getStoredNumber(call) - before });
+    changes.push({ call, delta: getStoredNumber(call) - findReplacedNumber(call) });
   }
   return changes.sort((a, b) => a.call.request.id - b.call.request.id);
+}
+
+/** A cas that creates its key ignores `from`. A node that only wants to create it sends a fraction, which no total equals. */
+function findReplacedNumber(call: ServiceCall): number {
+  if (call.type !== "cas") return getStoredNumber(call.previousUpdate);
+  const mayCreate = bodyField(call.request, "create_if_not_exists") === true;
+  const isCreation = call.isOk ? call.previousUpdate === undefined : !Number.isInteger(call.from);
+  return mayCreate && isCreation ? 0 : Number(call.from ?? 0);
 }
 
 function hasUnansweredRequest(run: Run, node: string, service: string): boolean {

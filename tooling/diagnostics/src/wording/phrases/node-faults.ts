@@ -75,7 +75,8 @@ export const FAULT_WORDING = {
   "advice-own-address": 'The src of a message is the node_id that "init" gives the node.',
   "advice-known-addresses":
     "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
-  "advice-known-peers": 'Take the names of the other nodes from the node_ids in "init". They begin with n0.',
+  "advice-known-peers":
+    'Take the names of the other nodes from the node_ids in "init". The first node is n0.',
 
   // A missing or misplaced newline
   "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,

@@ -59,7 +59,7 @@ export const STORED_RUN_WORDING = {
   "advice-run-typescript":
     "This version of Node.js cannot run TypeScript. Use 22.18 or newer, or compile the program with tsc.",
   "advice-double-concurrency":
-    "Without -w, Maelstrom runs the workload lin-kv. If you meant that workload, add --concurrency 2n.",
+    "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
 
   "stopped-during-init": "Maelstrom was still waiting for the nodes to answer init.",
   "advice-let-run-finish":
