@@ -2,55 +2,45 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { canTest } from "@gossip-glomers/config/languages";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 import { drawTerminal } from "./figures/terminal.ts";
 import { createProject } from "./run-pages.ts";
 import { runProgram } from "./run-program.ts";
 
-/** A first attempt at broadcast, which never resends. Its lines are short, so that the picture fits a phone. */
-const NODE = `from maelstrom import peers, send, serve
+/** A first attempt at unique ids: every node counts from 1. Its lines are short, so that the picture fits a phone. */
+const NODE = `import { type Node, uniqueIds } from "@gossip-glomers/protocol";
 
-received_messages = []
-
-
-def handle(body, src):
-    if body["type"] == "topology":
-        return {"type": "topology_ok"}
-    if body["type"] == "read":
-        return {"type": "read_ok", "messages": received_messages}
-    value = body["message"]
-    received_messages.append(value)
-    if body["type"] == "broadcast":
-        for peer in peers:
-            send(peer, {"type": "tell", "message": value})
-        return {"type": "broadcast_ok"}
-
-
-serve(handle)
+export function server(node: Node): void {
+  let id = 0;
+  node.serve(uniqueIds, {
+    generate() {
+      id += 1;
+      return { id };
+    },
+  });
+}
 `;
 
-const COLUMNS = 65;
+const COLUMNS = 60;
 
 /** A pipe has no width of its own. */
 const SET_COLUMNS = `--import=data:text/javascript,process.stdout.columns=${COLUMNS}`;
 
-const COMMAND = "challenges 3c --seed 1";
+const COMMAND = "challenges 2 --seed 1";
 
-const TITLE =
-  "glomers explains why a node fails challenge 3c: a partition dropped a message that was never resent";
+const TITLE = "glomers explains why a node fails challenge 2: two nodes gave out the same id";
 
 const { scratch, env } = createProject();
 
-test.skipIf(!canTest("python3"))("the README's picture shows the report of its run", async () => {
+test("the README's picture shows the report of its run", async () => {
   const bin = join(root, "tooling/glomers/dist/bin.js");
-  const folder = join(scratch, "gossip");
-  await runProgram(process.execPath, [bin, "new", folder, "--lang", "python", "-w", "broadcast"], {
+  const folder = join(scratch, "unique-ids");
+  await runProgram(process.execPath, [bin, "new", folder, "--library", "-w", "unique-ids"], {
     cwd: scratch,
     env,
   });
-  writeFileSync(join(folder, "node.py"), NODE);
+  writeFileSync(join(folder, "server.ts"), NODE);
   const { code, stdout } = await runProgram(process.execPath, [SET_COLUMNS, bin, ...COMMAND.split(" ")], {
     cwd: folder,
     env: { ...env, FORCE_COLOR: "1", NO_COLOR: undefined },
@@ -59,8 +49,8 @@ test.skipIf(!canTest("python3"))("the README's picture shows the report of its r
 
   // The lines before the report are progress, and those after it have paths.
   const lines = stdout.split("\n");
-  const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith("✗ 3c"));
-  const closing = lines.findIndex((line) => line.startsWith("Challenge 3c failed"));
+  const first = lines.findIndex((line) => stripVTControlCharacters(line).startsWith("✗ 2"));
+  const closing = lines.findIndex((line) => line.startsWith("Challenge 2 failed"));
   const picture = drawTerminal(TITLE, [`$ glomers ${COMMAND}`, ...lines.slice(first, closing - 1)]);
   await expect(picture).toMatchFileSnapshot(join(root, "docs/pictures/failure.svg"));
 });
