@@ -22,11 +22,11 @@ test.each([
   expect(outcome).toMatchObject({ judged: { wallClockDay } });
 });
 
-test("so has a run whose node crashes as it starts", async () => {
+test("a node that crashes before it has sent the time has no date", async () => {
   const outcome = await run((node) => {
-    throw new RangeError(`${node.runtime.wallTime()} is too late`);
+    throw new RangeError(`started at ${node.runtime.wallTime()}`);
   });
-  expect(outcome).toMatchObject({ kind: "crashed", wallClockDay: "2029-03-04" });
+  expect(outcome).toMatchObject({ kind: "crashed", wallClockDay: undefined });
 });
 
 test.each([

@@ -168,12 +168,13 @@ export async function judgeRecording(
   const config = stopReason === null ? given : { ...given, signal: AbortSignal.abort(stopReason) };
   if (crash !== null) {
     const run = runOfEvents(recorded);
+    const day = wallClockDay && maySendWallTime(run) ? wallClockDay : undefined;
     if (crash.hasSetupFailed !== true) {
       const completed = completeCrash(crash, run);
-      return createCrashedOutcome(recorded, completed.reason, { ...completed, wallClockDay });
+      return createCrashedOutcome(recorded, completed.reason, { ...completed, wallClockDay: day });
     }
     const call = findUnsupportedCall(run, "setup");
-    if (call === null) return createCrashedOutcome(recorded, crash.reason, { ...crash, wallClockDay });
+    if (call === null) return createCrashedOutcome(recorded, crash.reason, { ...crash, wallClockDay: day });
     const reason = `${call.explanation}\n${crash.briefReason ?? crash.reason}`;
     return createCrashedOutcome(recorded, reason, { ...blameVirtualTime(call.need), hasSetupFailed: true });
   }
@@ -236,7 +237,7 @@ function judgeEvents(
     run,
     countServerBytes: verdict.verdict.countServerBytes,
     machineLoad: run.machineLoad,
-    wallClockDay: wallClockDay && status === "invalid" && !maySendWallTime(run) ? undefined : wallClockDay,
+    wallClockDay: wallClockDay && hasFailed(status) && !maySendWallTime(run) ? undefined : wallClockDay,
     duration: events.at(-1)?.at ?? 0,
     interrupted,
     ...(fatalMistake !== undefined && { fatalMistake }),

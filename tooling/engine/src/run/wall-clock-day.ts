@@ -1,4 +1,4 @@
-/** Decides whether the date of virtual time is worth a line in the report of a wrong result. */
+/** Decides whether the date of virtual time is worth a line in the report of a failure. */
 import {
   isExactRecord,
   isNode,
