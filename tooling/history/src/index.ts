@@ -165,14 +165,17 @@ export type {
 } from "./trace/events.ts";
 export { createSendEvent } from "./trace/events.ts";
 export {
+  type Arrival,
   type ExecutedLine,
   type Execution,
+  findPrecedingReply,
   hasPlace,
   LINE_ACTIONS,
   LINE_ROLES,
   type LineAction,
   type LineFact,
   type LineRole,
+  listLateReplies,
   NO_PLACE,
   type RunCode,
   type SourceFile,

@@ -62,13 +62,13 @@ describe.runIf(isSupported)("a report on Rust", () => {
     ]);
   });
 
-  it("names no line for a message that a writer's thread has printed", async () => {
+  it("cites no line for a message that a writer's thread has printed, and lists it where it was printed", async () => {
     await run("writer", FEW_REQUESTS);
     expect(listSenders(folder.path)).toEqual([`init_ok ${locate("greets", SOURCES)}`, "generate_ok none"]);
     const lines =
       readCodeFile(join(folder.path, "store/latest"))?.executions.flatMap(({ lines }) => lines) ?? [];
     const senders = lines.filter(({ messages }) => messages.length > 0);
-    expect(new Set(senders.map(hasPlace))).toEqual(new Set([false]));
+    expect(new Set(senders.map(hasPlace))).toEqual(new Set([true]));
   });
 
   it("lists for each request the lines that a main loop has executed for it, and no others", async () => {

@@ -26,6 +26,7 @@ const isLine = objectWith({
   origins: optional(listOf(isNumber)),
   values: listOf(objectWith({ name: isText, text: isText, before: optional(isText) })),
   messages: listOf(isNumber),
+  arrivals: optional(listOf(objectWith({ id: isNumber, sentOrder: isNumber, order: isNumber }))),
   facts: listOf(isFact),
   visits: listOf(objectWith({ file: isText, line: isNumber, node: isText, by: isNumber })),
 });

@@ -1,5 +1,6 @@
 /** Executions while they are being recorded, and what the whole run has shown about their lines. */
 import type {
+  Arrival,
   ExecutedLine,
   LineAction,
   LineFact,
@@ -46,8 +47,9 @@ export interface DraftLine {
   before?: { readonly name: string; readonly text: string };
   /** The functions that compute the arguments of a send run after its line has begun, up to this `order`. */
   sentAtOrder?: number;
-  /** The latest `order` at which the line has sent each of its messages, or received it. */
+  /** The `order` of each send or arrival of its messages. */
   readonly messageOrders: number[];
+  arrivals?: Arrival[];
   /** The latest `order` when the statement had ended, and its values were read. */
   storedAtOrder?: number;
   waited?: Nanoseconds;

@@ -60,6 +60,7 @@ export function finishDraft(draft: Draft, run: RunRecords): Execution {
       visits,
       origins: origins.map(findMergedOrder),
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
+      ...(draftLine.arrivals && { arrivals: draftLine.arrivals }),
       ...(isFalse && { isFalse }),
       ...(draftLine.waited !== undefined && { waited: draftLine.waited }),
       ...(draftLine.isWaiting && { isWaiting: true }),
@@ -147,6 +148,7 @@ function continuesLine(first: ExecutedLine, second: ExecutedLine): boolean {
     toLineKey(first) === toLineKey(second) &&
     first.thread === second.thread &&
     !beginsNewPass &&
+    !first.isResumed &&
     !second.isResumed
   );
 }
@@ -170,6 +172,7 @@ function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedLine {
     origins: [...new Set([...(first.origins ?? []), ...(second.origins ?? [])])],
   };
   if (takesSecondAction && second.action !== undefined) merged.action = second.action;
+  if (second.arrivals !== undefined) merged.arrivals = [...(first.arrivals ?? []), ...second.arrivals];
   if (second.retry !== undefined) merged.retry = second.retry;
   if (second.waited !== undefined) merged.waited = (first.waited ?? 0) + second.waited;
   if (second.isWaiting) merged.isWaiting = true;

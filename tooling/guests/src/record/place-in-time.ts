@@ -50,7 +50,7 @@ function splitIfOvertaken(
 ): ExecutedLine[] {
   const { statement, storedAtOrder = 0, messageOrders, sentAtOrder = 0 } = draft;
   const storeOrder = statement.writes.length > 0 ? storedAtOrder : 0;
-  const end = Math.max(storeOrder, draft.returnsReply ? 0 : sentAtOrder);
+  const end = Math.max(storeOrder, sentAtOrder);
   if (end <= draft.order) return [line];
   const overtaker = own.findLast(
     ({ thread, order = 0 }) => thread !== line.thread && draft.order < order && order <= end,
@@ -61,15 +61,22 @@ function splitIfOvertaken(
   // A reply stays with the request that it answers.
   const firstLate = isLate(sentAtOrder) ? messageOrders.findIndex(isLate) : line.messages.length;
   const hasLateValues = isLate(storedAtOrder);
-  const { waited: _waited, isWaiting: _isWaiting, ...fields } = line;
+  const { waited: _waited, isWaiting: _isWaiting, ...withoutWait } = line;
+  function takeMessages(messages: readonly number[]): Pick<ExecutedLine, "messages" | "arrivals"> {
+    return { messages, arrivals: line.arrivals?.filter(({ id }) => messages.includes(id)) ?? [] };
+  }
   return [
-    { ...line, messages: line.messages.slice(0, firstLate), values: hasLateValues ? [] : line.values },
     {
-      ...fields,
+      ...withoutWait,
+      ...takeMessages(line.messages.slice(0, firstLate)),
+      values: hasLateValues ? [] : line.values,
+    },
+    {
+      ...line,
+      ...takeMessages(line.messages.slice(firstLate)),
       // It lies between two lines that have begun.
       order: end + 0.5,
       isResumed: true,
-      messages: line.messages.slice(firstLate),
       values: hasLateValues ? line.values : [],
       facts: [],
       visits: [],

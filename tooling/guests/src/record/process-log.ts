@@ -23,7 +23,7 @@ export class ProcessLog {
   readonly waits: Waits;
   readonly #drafts: Draft[] = [];
   /** The line that sent each request, by its `msg_id`. */
-  readonly #requests = new Map<unknown, DraftLine>();
+  readonly #requests = new Map<unknown, { readonly caller: DraftLine; readonly sentOrder: number }>();
   /** The execution that handles each request, by its sender and `msg_id`. */
   readonly #handlers = new Map<string, Draft>();
   #stalls: Stall[] = [];
@@ -44,22 +44,27 @@ export class ProcessLog {
   receive(id: number | undefined): Draft {
     this.#hasReceived = true;
     const message = id === undefined ? undefined : this.run.messages.get(id);
-    const caller = message && this.#requests.get(bodyField(message, "in_reply_to"));
-    if (message === undefined || caller === undefined) return this.createDraft(message);
+    const request = message && this.#requests.get(bodyField(message, "in_reply_to"));
+    if (message === undefined || request === undefined) return this.createDraft(message);
+    const { caller, sentOrder } = request;
     const isFromCallee = caller.messages.some((sent) => this.run.messages.get(sent)?.dest === message.src);
     if (!isFromCallee) return this.createDraft(message);
     caller.messages.push(message.id);
-    caller.messageOrders.push(this.run.lineCount);
+    const order = ++this.run.lineCount;
+    caller.messageOrders.push(order);
+    caller.arrivals ??= [];
+    caller.arrivals.push({ id: message.id, sentOrder, order });
     return caller.draft;
   }
 
   noteSend(line: DraftLine, message: SendEvent): void {
     line.messages.push(message.id);
-    line.messageOrders.push(this.run.lineCount);
-    line.sentAtOrder = this.run.lineCount;
+    const sentOrder = ++this.run.lineCount;
+    line.messageOrders.push(sentOrder);
+    line.sentAtOrder = sentOrder;
     const id = bodyField(message, "msg_id") ?? null;
     const isReply = (bodyField(message, "in_reply_to") ?? null) !== null;
-    if (id !== null && !isReply) this.#requests.set(id, line);
+    if (id !== null && !isReply) this.#requests.set(id, { caller: line, sentOrder });
   }
 
   /** Returns a stand-in for the unknown line that is sending a message now. */

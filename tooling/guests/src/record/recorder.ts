@@ -98,8 +98,10 @@ export class Recorder {
     if (event.kind === "fault" && event.fault.fault === "exited") {
       const draft = this.#processes.get(event.node)?.latestDraft;
       if (draft !== undefined) draft.crashedAt = event.at;
+      this.#logs.get(event.node)?.waits.noteExit();
     }
     if (event.kind !== "send") return;
+    if (typeOf(event) === "init_ok") this.#logs.get(event.src)?.waits.noteInitialized();
     this.#records.messages.set(event.id, event);
     this.#processes.get(event.src)?.noteSend(event);
   }

@@ -36,6 +36,23 @@ it("gives a line the time until its thread begins the next, or until the recordi
   expect(lines.map(({ isWaiting }) => isWaiting)).toEqual([undefined, undefined, true]);
 });
 
+it("ends all waits when the process exits", () => {
+  const { log, run } = createProcess();
+  const line = run(createStatement(1), 1);
+  log.waits.noteExit();
+  run(createStatement(2), 5);
+  log.waits.endAll();
+  expect([line.waited, line.isWaiting]).toEqual([SECOND, undefined]);
+});
+
+it("counts the wait of a handler that never answers init", () => {
+  const { log, run } = createProcess();
+  const init = log.createDraft({ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type: "init" } });
+  const line = run(createStatement(1), 10, init);
+  log.waits.endAll();
+  expect(line.isWaiting).toBe(true);
+});
+
 it("takes no preemption for a wait", () => {
   const { log, run } = createProcess();
   const paused = run(createStatement(1), 1);
@@ -52,6 +69,7 @@ it("gives no line the time in which a dispatcher waits for its next message", ()
     0,
     log.createDraft({ kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type: "init" } }),
   );
+  log.waits.noteInitialized();
   const lines = [run(createStatement(2), 1), run(read, 1), run(createStatement(2), 0)];
   expect(lines.filter(({ waited }) => waited !== undefined)).toEqual([]);
 });

@@ -24,6 +24,8 @@ export class Waits {
   /** The loops that have waited for their first item, such as one over a channel, by `toLineKey`. */
   readonly #waitingLoops = new Set<string>();
   #latestThread = 0;
+  /** Until a node has answered `init`, it may as well be stuck in that handler as wait for the next message. */
+  #isInitialized = false;
 
   constructor(run: Pick<RunRecords, "now" | "plumbing">) {
     this.#run = run;
@@ -31,6 +33,18 @@ export class Waits {
 
   noteInit({ statement, thread }: DraftLine): void {
     this.#dispatchers.set(statement, thread);
+  }
+
+  noteInitialized(): void {
+    this.#isInitialized = true;
+  }
+
+  /** Nothing waits in a process that has ended, least of all the line that has crashed it. */
+  noteExit(): void {
+    for (const [thread, { isCertain }] of this.#stops) {
+      if (isCertain) this.end(thread);
+    }
+    this.#stops.clear();
   }
 
   /** Notes that the line's thread stands at it from now on. */
@@ -89,6 +103,6 @@ export class Waits {
   }
 
   #isDispatch({ statement, thread }: DraftLine): boolean {
-    return this.#dispatchers.get(statement) === thread;
+    return this.#isInitialized && this.#dispatchers.get(statement) === thread;
   }
 }

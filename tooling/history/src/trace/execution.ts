@@ -97,10 +97,45 @@ export type ExecutedLine = SourceLocation & {
   readonly values: readonly { readonly name: string; readonly text: string; readonly before?: string }[];
   /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */
   readonly messages: readonly number[];
+  /** When those replies arrived. A line that does not wait for them has gone on by then. */
+  readonly arrivals?: readonly Arrival[];
   readonly facts: readonly LineFact[];
   /** The visits by which the story's steps name this execution of the line. */
   readonly visits: readonly Visit[];
 };
+
+/** A reply to a line's request. The send and the arrival have an `order`, as lines do. */
+export type Arrival = { readonly id: number; readonly sentOrder: number; readonly order: number };
+
+/** A reply that arrived only after further lines had begun. */
+export type LateReply = {
+  readonly id: number;
+  readonly sender: ExecutedLine;
+  /** The last line to begin before it arrived. */
+  readonly after: ExecutedLine;
+};
+
+/** @param lines - some of an execution's, in the order of time */
+export function listLateReplies(lines: readonly ExecutedLine[]): LateReply[] {
+  const replies = lines.flatMap((sender) =>
+    (sender.arrivals ?? []).map((arrival) => ({ ...arrival, sender })),
+  );
+  const late: LateReply[] = [];
+  for (const reply of replies.sort((a, b) => a.order - b.order)) {
+    const { id, sender } = reply;
+    const after = lines.findLast(({ order = 0 }) => reply.sentOrder < order && order < reply.order);
+    if (after !== undefined && after !== sender) late.push({ id, sender, after });
+  }
+  return late;
+}
+
+/** Returns the id of the reply that arrived right before a line began, as it does before a callback. */
+export function findPrecedingReply({ lines }: Execution, line: ExecutedLine): number | undefined {
+  const end = line.order ?? 0;
+  const start = lines.findLast(({ order = 0, role }) => order < end && role !== "plumbing")?.order ?? 0;
+  const arrivals = lines.flatMap(({ arrivals }) => arrivals ?? []).sort((a, b) => a.order - b.order);
+  return arrivals.findLast(({ order }) => start < order && order < end)?.id;
+}
 
 /** Names one execution of a line: the latest that the node, or that goroutine of it, had begun by a time. */
 export type Visit = SourceLocation & {

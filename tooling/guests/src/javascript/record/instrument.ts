@@ -144,18 +144,22 @@ class Instrumenter {
       parameter.type === "Identifier" ? parameter.name : [],
     );
     const entry = `const ${nameCall(scope)} = ${nameCall(outer)}.enter(${node.async}, [${parameters}]);`;
+    // If an `await` throws out of the function, no further statement tells that it has stopped waiting.
+    const opening = node.async ? "try{" : "";
+    const closing = node.async ? `}finally{${nameCall(scope)}.resume()}` : "";
     const { body } = node;
     if (body.type === "BlockStatement") {
       const directivesEnd = body.body.findLast((statement) => "directive" in statement)?.end;
-      this.#output.appendLeft(directivesEnd ?? body.start + 1, `;${entry}`);
+      this.#output.appendLeft(directivesEnd ?? body.start + 1, `;${entry}${opening}`);
+      this.#output.appendRight(body.end - 1, closing);
     } else {
       // The parentheses of `() => ({})` lie outside of the body's node.
       const start = this.#arrowEnds.findLast((end) => end <= body.start) ?? body.start;
-      const prefix = `{${entry}${this.#renderLine(body, scope)};const ${HOOKS_GLOBAL}Result = (`;
+      const prefix = `{${entry}${opening}${this.#renderLine(body, scope)};const ${HOOKS_GLOBAL}Result = (`;
       this.#wrap(
         { start, end: node.end },
         prefix,
-        `);${this.#renderResults(body, scope)};return ${HOOKS_GLOBAL}Result}`,
+        `);${this.#renderResults(body, scope)};return ${HOOKS_GLOBAL}Result${closing}}`,
       );
     }
     visit(body, scope);

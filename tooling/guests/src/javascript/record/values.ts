@@ -29,7 +29,8 @@ export function printValue(value: unknown, depth = 0): string | null {
   if (typeof value === "string")
     return JSON.stringify(value.length > MAX_TEXT_LENGTH ? `${value.slice(0, MAX_TEXT_LENGTH)}…` : value);
   if (typeof value !== "object" || value === null) return String(value);
-  if (depth >= MAX_DEPTH || types.isProxy(value) || types.isPromise(value)) return null;
+  if (depth >= MAX_DEPTH || types.isProxy(value)) return null;
+  if (types.isPromise(value)) return "Promise";
 
   const print = (element: unknown): string => printValue(element, depth + 1) ?? "…";
   if (types.isNativeError(value)) return `${findErrorName(value)}(${print(peek(value, "message"))})`;

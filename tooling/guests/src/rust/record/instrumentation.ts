@@ -76,9 +76,9 @@ export class RustInstrumentation implements ProcessInstrumentation {
 
   locate(effect: Effect): SourceLocation | undefined {
     this.#threads.noteSend();
-    this.#recorder?.noteWrite(this.#running);
-    if (effect[2] === undefined) return undefined;
-    const stack = this.#readStack(effect, 2);
+    const stack = effect[2] === undefined ? undefined : this.#readStack(effect, 2);
+    this.#recorder?.noteWrite(this.#running, stack ?? []);
+    if (stack === undefined) return undefined;
     this.#recorder?.addCall(this.#running, stack);
     return this.#senders.find(readString(effect, 1), stack);
   }

@@ -1,5 +1,5 @@
 /** Sorts the basic blocks of a Rust process into executions. A block stands for the statements at its start. */
-import { getOrAdd, type SendEvent } from "@gossip-glomers/history";
+import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
 import {
   covers,
   createSendStatement,
@@ -38,7 +38,7 @@ export class ProcessRecorder implements ProcessObserver {
   readonly #threads = new Map<number, Thread>();
   #initialization: Draft | undefined;
   /** The latest write to stdout. The message is sent once its line is complete. */
-  #write: { readonly draft: Draft | null; readonly thread: number } | undefined;
+  #write: { readonly draft: Draft | null; readonly thread: number; readonly stack: Stack } | undefined;
 
   constructor(log: ProcessLog, table: StatementTable) {
     this.attribution = new Attribution(log);
@@ -101,19 +101,20 @@ export class ProcessRecorder implements ProcessObserver {
     this.#log.waits.notePreemption(FIRST_THREAD + thread);
   }
 
-  noteWrite(thread: number): void {
+  noteWrite(thread: number, stack: Stack): void {
     // A thread without lines only writes for others, as that of tokio's stdout does.
     const isWriter = this.#threads.get(thread)?.hasLines !== true;
     const draft = isWriter ? this.attribution.findCause() : this.attribution.find(thread);
-    this.#write = { draft, thread };
+    this.#write = { draft, thread, stack };
   }
 
   noteSend(message: SendEvent): void {
     if (this.#write === undefined) return;
-    const { draft, thread } = this.#write;
+    const { draft, thread, stack } = this.#write;
     this.attribution.noteSend(draft);
     this.stalls.noteSend(thread, message);
-    const line = draft && this.#findSender(draft, thread, message);
+    // If the line that built the message is unknown, the stack still proves which one has printed it.
+    const line = draft && this.#findSender(draft, thread, message.source ?? findCall(stack)?.source);
     if (line) this.#log.noteSend(line, message);
   }
 
@@ -123,7 +124,7 @@ export class ProcessRecorder implements ProcessObserver {
     if (draft !== null) draft.isIncomplete = true;
   }
 
-  #findSender(draft: Draft, thread: number, { source }: SendEvent): DraftLine {
+  #findSender(draft: Draft, thread: number, source: SourceLocation | undefined): DraftLine {
     const { lines } = draft;
     if (source === undefined) return this.#log.addUnknownLine(draft, FIRST_THREAD + thread);
     const listed = lines.findLast(({ statement }) => covers(statement, source));
