@@ -2,7 +2,7 @@
 
 import { phrase } from "@gossip-glomers/diagnostics";
 import { parseTrace } from "@gossip-glomers/history";
-import { describeExecution, describeFact, OTHER_PASS_NOTE } from "@gossip-glomers/report/terminal";
+import { describeExecution, describeFact } from "@gossip-glomers/report/terminal";
 import { expect, test } from "vitest";
 import {
   ADDS_AT_TWO_NODES,
@@ -88,9 +88,36 @@ test("a returned reply is cited with the line that ran, and not with a function 
 
 test("the handling of another peer's reply is not passed off as that of a lost message", async () => {
   const { out } = await runFixture("retries-twice.mjs", [...CUT_OFF_LONG, "--verbose"]);
-  expect(out).toMatch(toPattern(`return confirm(peer); // ${OTHER_PASS_NOTE}`));
-  expect(out).toMatch(toPattern(`confirmed.add(peer); // ${OTHER_PASS_NOTE}`));
-  expect(out.match(/tries -= 1.*/g)?.join() ?? "").not.toContain(OTHER_PASS_NOTE);
+  expect(out).toContain("tries -= 1");
+  expect(out).not.toMatch(/return confirm\(peer\)|confirmed\.add/);
+});
+
+test("a reply that nobody awaits stands below the lines that ran before it, and so does a returned one", async () => {
+  const source = `import { answer, ask, on } from "./wire.mjs";
+    async function sum() {
+      ask("lin-kv", { type: "write", key: "seen", value: 1 });
+      await ask("lin-kv", { type: "read", key: "sum" });
+      return 99;
+    }
+    async function read() {
+      return { value: await sum() };
+    }
+    on.add = answer;
+    on.read = async (request) => answer(request, await read());`;
+  const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(out).toMatch(toPattern(":3 ", "→ lin-kv write", ":4 ", ":3 ← write_ok", ":5 ", "→ c2 read_ok"));
+});
+
+test("an await that has thrown is no longer waiting", async () => {
+  const source = `import { answer, on } from "./wire.mjs";
+    async function fail() {
+      await new Promise((_, reject) => setTimeout(reject, 100));
+    }
+    on.add = answer;
+    on.read = (request) => fail().catch(() => answer(request, { value: 99 }));`;
+  const { out } = await runFixture("merges.mjs", TWO_ADDS, () => source);
+  expect(out).toContain("waited 100 ms");
+  expect(out).not.toContain("still waiting");
 });
 
 test.each([

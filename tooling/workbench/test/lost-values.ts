@@ -82,7 +82,7 @@ export function testMistakes(mistakes: readonly Mistake[]): void {
         "has that line on the screen, with its values, and no innocent one",
         async () => {
           const { code, out, lines } = await runFixture(file, args);
-          const listed = [...out.matchAll(/^ {2}[ ⋮] \S+:(\d+) /gm)].map(
+          const listed = [...out.matchAll(/^[ ▶] [ ⋮] \S+:(\d+) /gm)].map(
             ([, line]) => lines[Number(line) - 1],
           );
           expect(code, out).toBe(1);

@@ -1,11 +1,5 @@
 /** The subject of a failure. Its story, its quotes of the log and its listing of code all follow this. */
-import {
-  bodyField,
-  type ClientRequest,
-  clientRequests,
-  printExactJson,
-  type Run,
-} from "@gossip-glomers/history";
+import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import type { StepFields } from "./story.ts";
 
@@ -14,8 +8,6 @@ export interface Subject {
   readonly key?: string | undefined;
   /** The lost value, as it is printed. */
   readonly value?: string | undefined;
-  /** The id of the request that sent the record to its log, if the failure is about one record. */
-  readonly write?: number | undefined;
   /** The request whose reply did not come in time. */
   readonly waiting?: ClientRequest | undefined;
 }
@@ -30,7 +22,6 @@ export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly 
   return {
     key,
     value: headline.id === "value-missing" ? headline.params.value : undefined,
-    write: findSend(run, key, getText(params, "value")),
     waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
   };
 }
@@ -38,14 +29,6 @@ export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly 
 function findPolledKey(steps: readonly StepFields[]): string | undefined {
   const wrong = steps.find(({ isWrong }) => isWrong)?.phrase;
   return wrong?.id === "step-poll-reply" ? getText(wrong.params.content.params, "key") : undefined;
-}
-
-/** @param value as it is printed */
-function findSend(run: Run, key: string | undefined, value: string | undefined): number | undefined {
-  if (key === undefined || value === undefined) return undefined;
-  const sendsRecord = ({ request }: ClientRequest): boolean =>
-    bodyField(request, "key") === key && printExactJson(bodyField(request, "msg") ?? null) === value;
-  return clientRequests(run).find(sendsRecord)?.request.id;
 }
 
 function getText(params: unknown, name: string): string | undefined {

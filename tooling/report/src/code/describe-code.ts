@@ -52,9 +52,9 @@ export function describeExecution(
 }
 
 /** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
-export function listMessageNotes(line: ExecutedLine, node: string, run: Run | null): string[] {
+export function listMessageNotes(ids: readonly number[], node: string, run: Run | null): string[] {
   const notes: string[] = [];
-  for (const id of line.messages) {
+  for (const id of ids) {
     const message = run?.messages.get(id);
     if (message === undefined) continue;
     const direction = message.src === node ? `→ ${message.dest}` : "←";

@@ -5,7 +5,14 @@
  * which lines last changed the state that the sender read.
  */
 import type { Subject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, isService, type Run, typeOf } from "@gossip-glomers/history";
+import {
+  bodyField,
+  type ExecutedLine,
+  type Execution,
+  isService,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { listSubjectNames } from "./follow-subject.ts";
 import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
@@ -43,9 +50,7 @@ export function findSource(
   const candidates: (Source & { readonly evidence: readonly number[] })[] = [];
   for (const execution of executions) {
     if (execution === sender || (isSetup(execution, run) && !hasLeftEmpty(execution, sender))) continue;
-    // The write of the record matters even if it came too late for the sender.
-    const isWrite = execution.message === subject.write;
-    const lines = listStatements(execution).filter(({ order = end }) => order < end || isWrite);
+    const lines = listStatements(execution).filter(({ order = end }) => order < end);
     const origin = lines.findLast(isOrigin);
     if (origin === undefined && execution.isWitness !== true) continue;
     const store = origin ?? lines.findLast((line) => originPlaces.has(formatSource(line)));
@@ -54,6 +59,7 @@ export function findSource(
       isTurn(line) && listSubjectNames(line, { value: subject.value }).length > 0;
     const refusal = execution.isWitness === true ? lines.findLast(isRefusal) : undefined;
     const anchor =
+      lines.findLast(dropsValue) ??
       refusal ??
       store ??
       findLastEffect(
@@ -66,7 +72,6 @@ export function findSource(
     const isWriter = isStore(anchor) || callsServer(anchor, run);
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
-      isWrite,
       execution.node === sender.node,
       execution.wasGivenValue === true,
       execution.isWitness === true,
@@ -97,17 +102,47 @@ export function findRetry(
 }
 
 /**
- * Whether the sender only shows the symptom. It has merely passed on what the source left in the state, or it answers
- * without a value that the source was given, and was not seen to keep.
+ * Tells where a value went wrong: in the execution that sent it, unless the recording clears that. A read that computes
+ * its answer from what the source has stored is the one case in which it cannot tell.
  */
-export function isCleared(sender: Execution, source: Source, run: Run, { value }: Subject): boolean {
-  const { wasGivenValue, node, lines } = source.execution;
-  const isKept = lines.some(({ effect }) => effect === "keeps");
+export function findCulprits(
+  sender: Execution,
+  source: Source | undefined,
+  run: Run,
+  { value }: Subject,
+): Execution[] {
   const isRead = getType(sender, run) === "read";
-  if (value !== undefined && isRead && wasGivenValue === true && node === sender.node && !isKept) return true;
+  const isRelay = isRead && relaysService(sender, run);
+  if (source === undefined) return isRelay ? [] : [sender];
+  const { execution, anchor } = source;
   const shapesValue = (line: ExecutedLine): boolean =>
     line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
-  return source.isRead && !listStatements(sender).some(shapesValue);
+  const isCleared = isRelay || (source.isRead && !listStatements(sender).some(shapesValue));
+  const isProven =
+    anchor.effect === "erases" ||
+    dropsValue(anchor) ||
+    (isSetup(execution, run) && hasLeftEmpty(execution, sender));
+  if (isCleared || isProven) return [execution];
+  if (!isRead) return [sender];
+  const wasGiven = value !== undefined && execution.wasGivenValue === true && execution.node === sender.node;
+  if (!wasGiven) return [execution, sender];
+  return execution.lines.some(({ effect }) => effect === "keeps") ? [sender] : [execution];
+}
+
+function dropsValue({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "not-decoded" || kind === "assertion-fails");
+}
+
+/** Whether a handler's last message has the value of the one before, which came from a service. */
+function relaysService({ lines }: Execution, run: Run): boolean {
+  const [told, reply] = lines
+    .flatMap(({ messages }) => messages)
+    .slice(-2)
+    .map((id) => run.messages.get(id));
+  if (told === undefined || reply === undefined || !isService(told.src)) return false;
+  return (
+    typeof bodyField(told, "value") === "number" && bodyField(told, "value") === bodyField(reply, "value")
+  );
 }
 
 /** A visit of a store says more than another if only it has changed the target, unless it was for another value. */

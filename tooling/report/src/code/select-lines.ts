@@ -6,10 +6,18 @@
  * the subject.
  */
 import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, groupBy, type Run, type Visit } from "@gossip-glomers/history";
+import {
+  type ExecutedLine,
+  type Execution,
+  findLastExchange,
+  findPrecedingReply,
+  groupBy,
+  type Run,
+  type Visit,
+} from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { keepSubjectPasses } from "./follow-subject.ts";
-import { findErasure, findRetry, findSource, isCleared } from "./follow-value.ts";
+import { findCulprits, findErasure, findRetry, findSource } from "./follow-value.ts";
 import { hasFact, isNamed, isStalled, isTurn, listStatements, toFoldKey } from "./lines.ts";
 
 /** The failure that a listing explains. */
@@ -23,6 +31,8 @@ interface Focus {
   readonly subject: Subject;
   /** The ids of the story's messages, the most important first. */
   readonly cited: readonly number[];
+  /** The message of the marked step. */
+  readonly marked: number | undefined;
 }
 
 export interface Excerpt {
@@ -33,13 +43,14 @@ export interface Excerpt {
   readonly anchor: ExecutedLine;
   /** A loop that starts goroutines runs ahead of them, so its values may be those of another pass. */
   readonly ambiguousLines: ReadonlySet<ExecutedLine>;
-  /** Lines of other threads that only some passes ran, such as the handling of another peer's reply. */
-  readonly concurrentLines: ReadonlySet<ExecutedLine>;
 }
 
 /** Returns the ids of the messages that a step is about. */
-export function listStepMessages({ message, operation }: StoryStep, run: Run | null): number[] {
-  const request = operation === undefined ? undefined : run?.operationEvents.get(operation)?.request;
+export function listStepMessages({ message, operation, role }: StoryStep, run: Run | null): number[] {
+  const event = operation === undefined ? undefined : run?.operationEvents.get(operation);
+  // An operation may have several requests, of which only the last can lack its reply.
+  const unanswered = run && event && role === "silence" ? findLastExchange(run, event.op).request : undefined;
+  const request = unanswered?.id ?? event?.request;
   return [message, request].filter((id) => id !== undefined);
 }
 
@@ -63,7 +74,7 @@ export function findExecutions(
   return [...new Set([...visitors, ...crashed, ...handlers, ...senders])];
 }
 
-function isSameVisit(a: Visit, b: Visit | undefined): boolean {
+export function isSameVisit(a: Visit, b: Visit | undefined): boolean {
   if (b === undefined || formatSource(a) !== formatSource(b)) return false;
   return a.node === b.node && a.by === b.by && a.goroutine === b.goroutine;
 }
@@ -81,7 +92,7 @@ export function selectExcerpts(
     ...steps,
   ];
   const cited = ranked.flatMap(({ message }) => message ?? []);
-  const focus = { run, subject, cited };
+  const focus = { run, subject, cited, marked: steps.find(({ isGuilty }) => isGuilty)?.message };
   const stall = selectStall(executions, focus);
   if (stall.length > 0) return stall;
   const lastHandler = selectLastHandler(steps, executions, focus);
@@ -170,13 +181,14 @@ export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean 
 /** Follows a value from the execution that sent it back to the one that stored, dropped or erased it. */
 function followValue(sender: Excerpt, executions: readonly Execution[], focus: Focus): Excerpt[] {
   const { run, subject } = focus;
-  const erasure = findErasure(executions);
-  const source = erasure ?? findSource(sender.execution, executions, run, subject);
-  if (source === undefined) return [sender];
-  const { execution, anchor } = source;
-  const excerpts = [...foldLoops(execution, listStatements(execution), focus, anchor)];
-  if (erasure !== undefined || isCleared(sender.execution, source, run, subject)) return excerpts;
-  return [...excerpts, sender].sort(compareByAnchor);
+  const source = findErasure(executions) ?? findSource(sender.execution, executions, run, subject);
+  return findCulprits(sender.execution, source, run, subject)
+    .flatMap((execution) =>
+      execution === source?.execution
+        ? foldLoops(execution, listStatements(execution), focus, source.anchor)
+        : sender,
+    )
+    .sort(compareByAnchor);
 }
 
 function compareByAnchor(a: Excerpt, b: Excerpt): number {
@@ -199,30 +211,39 @@ function findActor(step: StoryStep, executions: readonly Execution[], run: Run):
 function foldLoops(
   execution: Execution,
   allLines: readonly ExecutedLine[],
-  { run, subject, cited }: Focus,
-  proposed: ExecutedLine | undefined = findAnchor(execution, allLines, cited),
+  focus: Focus,
+  proposed: ExecutedLine | undefined = findAnchor(execution, allLines, focus),
 ): readonly Excerpt[] {
   if (proposed === undefined) return [];
+  const { run, subject, cited } = focus;
   const isPinned = (line: ExecutedLine): boolean =>
     isNamed(line) || isStalled(line) || line.messages.some((id) => cited.includes(id));
   const lines = keepSubjectPasses(allLines, subject, run, isPinned);
   const anchor = moveAnchor(proposed, lines);
   const pivot = findPivot(lines, anchor, cited);
   const pivotIndex = lines.indexOf(pivot);
-  const firstPassIndex = lines.findIndex((line) => formatSource(line) === formatSource(pivot));
+  const firstPassIndex = lines.findIndex((line) => toFoldKey(line) === toFoldKey(pivot));
 
   const shown = new Set([anchor, pivot, ...lines.filter(isNamed)]);
-  const passes = lines.filter((line) => formatSource(line) === formatSource(pivot));
-  const passCount = passes.length;
+  const passes = lines.filter((line) => toFoldKey(line) === toFoldKey(pivot));
   const parentThreads = listParentThreads(execution, passes);
   const indexes = new Map(lines.map((line, index) => [line, index]));
   const indexOf = (line: ExecutedLine): number => indexes.get(line) ?? -1;
+  const ownLines = execution.lines.filter(({ role }) => role !== "plumbing");
+  const starts = new Map(ownLines.toReversed().map((line) => [line.thread, line]));
+  const firstArrival = Math.min(...passes.flatMap(({ arrivals = [] }) => arrivals.map(({ order }) => order)));
+  const ownThreads = new Set([pivot.thread]);
+  const siblingThreads = new Set<ExecutedLine["thread"]>();
+  for (const [thread, start] of starts) {
+    const reply = pivot.arrivals && findPrecedingReply(execution, start);
+    if (reply !== undefined && pivot.messages.includes(reply)) ownThreads.add(thread);
+    if (formatSource(start) === formatSource(starts.get(pivot.thread) ?? pivot)) siblingThreads.add(thread);
+  }
   const ambiguousLines = new Set<ExecutedLine>();
-  const concurrentLines = new Set<ExecutedLine>();
   for (const visits of groupBy(lines, toFoldKey).values()) {
     if (visits.some((line) => shown.has(line))) continue;
     if (visits.some(({ isResumed }) => isResumed)) continue;
-    const inThread = visits.filter(({ thread }) => thread === pivot.thread);
+    const inThread = visits.filter(({ thread }) => ownThreads.has(thread));
     const repeats = inThread.length > 0 ? inThread : visits;
     const before = repeats.findLast((line) => indexOf(line) < pivotIndex);
     const after = repeats.find((line) => indexOf(line) > pivotIndex);
@@ -231,11 +252,16 @@ function foldLoops(
     const nearest = precedesPivot ? (before ?? after) : (after ?? before);
     const picked = nearest !== undefined && hasFact(nearest) ? nearest : (repeats.find(hasFact) ?? nearest);
     if (picked === undefined) continue;
+    if (inThread.length === 0 && passes.length > 1) {
+      // A line that only some passes ran in other threads, such as the callback of another peer's reply.
+      const followsReplies = visits.length > 1 && visits.every(({ order = 0 }) => order > firstArrival);
+      const isCallback = !parentThreads.has(picked.thread) || (followsReplies && pivot.isWaiting === true);
+      const isForOthers =
+        siblingThreads.has(picked.thread) || (!precedesPivot && visits.length < passes.length && isCallback);
+      if (isForOthers && !hasFact(picked) && picked.messages.length === 0) continue;
+      if (visits.length > 1) ambiguousLines.add(picked);
+    }
     shown.add(picked);
-    if (passCount > 1 && inThread.length === 0 && visits.length > 1) ambiguousLines.add(picked);
-    const isConcurrent = inThread.length === 0 && !precedesPivot && !parentThreads.has(picked.thread);
-    if (isConcurrent && visits.length < passCount && picked.messages.length === 0)
-      concurrentLines.add(picked);
   }
   // The two halves of a line are listed from the same pass.
   for (const first of [...shown]) {
@@ -244,9 +270,7 @@ function foldLoops(
     const second = lines.slice(indexOf(first)).find(isSecondHalf);
     if (second !== undefined) shown.add(second);
   }
-  return [
-    { execution, lines: lines.filter((line) => shown.has(line)), anchor, ambiguousLines, concurrentLines },
-  ];
+  return [{ execution, lines: lines.filter((line) => shown.has(line)), anchor, ambiguousLines }];
 }
 
 /** An anchor in another key's pass yields to the same line in the subject's or, if that skipped it, to the nearest. */
@@ -276,9 +300,8 @@ function findPivot(
   anchor: ExecutedLine,
   cited: readonly number[],
 ): ExecutedLine {
-  const linesBySource = groupBy(lines, formatSource);
-  const isRepeated = (line: ExecutedLine): boolean =>
-    (linesBySource.get(formatSource(line))?.length ?? 0) > 1;
+  const linesBySource = groupBy(lines, toFoldKey);
+  const isRepeated = (line: ExecutedLine): boolean => (linesBySource.get(toFoldKey(line))?.length ?? 0) > 1;
   if (isRepeated(anchor)) return anchor;
   // The body of an `if` may have run in one pass only.
   const isInLoop = (line: ExecutedLine, index: number): boolean => {
@@ -298,12 +321,13 @@ function findPivot(
 function findAnchor(
   { crashedAt }: Execution,
   lines: readonly ExecutedLine[],
-  cited: readonly number[],
+  { cited, marked }: Focus,
 ): ExecutedLine | undefined {
   const named = lines.findLast(isNamed);
   if (named !== undefined) return named;
-  if (crashedAt !== null) return lines.at(-1);
-  const senders = cited.flatMap((id) => lines.filter(({ messages }) => messages.includes(id)));
+  // The last line before a crash is the one that failed, unless the story blames a request.
+  const ids = crashedAt === null ? cited : cited.filter((id) => id === marked);
+  const senders = ids.flatMap((id) => lines.filter(({ messages }) => messages.includes(id)));
   return senders[0] ?? lines.at(-1);
 }
 

@@ -54,7 +54,7 @@ it("lists a loop in the pass of the guilty step, and marks the gaps around it", 
     "  n0 handles message 1  (⋮ marks skipped lines)",
     "  ⋮ a.go:2  sum := 0",
     "  ⋮ a.go:3  for key {  // key = 1",
-    "    a.go:4  read(key)",
+    "▶   a.go:4  read(key)",
     "    a.go:5  sum += share  // sum = 2",
     "  ⋮ a.go:6  reply(sum)",
   ]);
@@ -103,7 +103,7 @@ it("marks each line that is left out within a handler, and the passes after its 
   const execution = createExecution("n0", 1, [plumbing, createLine(2), plumbing, ...passes, plumbing]);
   expect(list([createStep({ message: 10, isGuilty: true })], [execution]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
-    "  ⋮ a.go:4  read(key)",
+    "▶ ⋮ a.go:4  read(key)",
     "  ⋮",
   ]);
 });
@@ -170,7 +170,7 @@ it("lists the whole execution that awaited the message before a silence", () => 
   const steps = [createStep({ node: "seq-kv", to: "n0", message: 8, isGuilty: true, precedesSilence: true })];
   expect(list(steps, [awaiting]).slice(1)).toEqual([
     "    a.go:2  sum := 0",
-    "    a.go:4  read(key)",
+    "▶   a.go:4  read(key)",
     "    a.go:5  sum += share",
   ]);
 });
@@ -222,19 +222,64 @@ it("lists the pass that skipped its work after a message of the story, and not t
   expect(rows).toContain("    a.go:4  read(key)  // offset = 3");
 });
 
-it("lists the handler that wrote the failure's record, though it ran on another node", () => {
-  const writers = ["n0", "n1"].map((node, index) => ({
-    ...createExecution(node, 2 + index, [createLine(5, { role: "major", order: index })]),
-    at: 1,
-    isWitness: true,
-  }));
-  const reader = createExecution("n0", 1, [createLine(6, { messages: [20], order: 9 })]);
-  const steps = [createStep({ role: "answer", message: 20, isWrong: true })];
-  const rows = list(steps, [...writers, reader], { key: "8", write: 3 });
-  expect(rows.filter((row) => row.includes("handles"))).toEqual([
-    "  n1 handles message 3",
-    "  n0 handles message 1",
+describe("for a wrong reply that is computed from a store", () => {
+  const writer = createExecution("n0", 2, [createLine(5, { role: "major", order: 1 })]);
+  const steps = [createStep({ role: "answer", message: 20, isWrong: true, isGuilty: true })];
+
+  function listHandled(type: string, source = writer, fields: Partial<ExecutedLine> = {}) {
+    const reply = createLine(6, { action: "compute", messages: [20], order: 9, origins: [1], ...fields });
+    const run = runOfEvents([
+      { kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type } },
+      { kind: "send", at: 0, id: 19, src: "seq-kv", dest: "n0", body: { type: "read_ok", value: 5 } },
+      { kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: `${type}_ok`, value: 5 } },
+    ]);
+    const code = { sources: [], executions: [{ ...source, at: 1 }, createExecution("n0", 1, [reply])] };
+    const [listing = ""] = renderExecutedLines({ steps, subject: {} }, code, run, createStyle(false));
+    return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
+  }
+
+  it("lists the marked step's execution, and the store too only for a read", () => {
+    expect(listHandled("poll")).toEqual(["1"]);
+    expect(listHandled("read")).toEqual(["2", "1"]);
+  });
+
+  it("lists only the execution that was seen to drop a value", () => {
+    const facts = [{ kind: "not-decoded", name: "values" }] as const;
+    const lines = writer.lines.map((line) => ({ ...line, facts }));
+    expect(listHandled("read", { ...writer, lines })).toEqual(["2"]);
+  });
+
+  it("never lists a read that only passes on a service's value", () => {
+    expect(listHandled("read", writer, { messages: [19, 20] })).toEqual(["2"]);
+    expect(listHandled("read", writer, { messages: [19, 20], origins: [] })).toEqual([]);
+  });
+});
+
+it("lists the callback of the marked request's reply, and not that of another", () => {
+  const call = (thread: number, order: number, arrival: number): ExecutedLine => {
+    const arrivals = [{ id: 20 + thread, sentOrder: order + 1, order: arrival }];
+    return createLine(4, { thread, order, messages: [10 + thread, 20 + thread], arrivals });
+  };
+  const execution = createExecution("n0", 1, [
+    call(1, 1, 5),
+    call(2, 3, 7),
+    createLine(2, { thread: 3, order: 6 }),
+    createLine(1, { thread: 4, order: 8, role: "minor" }),
+    createLine(5, { thread: 4, order: 9 }),
   ]);
+  expect(list([createStep({ message: 12, isGuilty: true })], [execution]).slice(1)).toEqual([
+    "▶ ⋮ a.go:4  read(key)",
+    "  ⋮ a.go:5  sum += share",
+  ]);
+});
+
+it("counts the messages of a line for which there is no room", () => {
+  const ids = [10, 11, 12, 13, 14];
+  const body = { type: "read", key: "a key that takes much room" };
+  const run = runOfEvents(ids.map((id) => ({ kind: "send", at: 0, id, src: "n0", dest: "lin-kv", body })));
+  const code = { sources: [], executions: [createExecution("n0", 1, [createLine(4, { messages: ids })])] };
+  const failure = { steps: [createStep({ message: 10 })], subject: {} };
+  expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(/→ .*→ .*, 3 more$/);
 });
 
 describe("for a value that a read lacks", () => {
@@ -264,9 +309,9 @@ describe("for a value that a read lacks", () => {
     return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
   }
 
-  it("lists the handler that was given it, and the read only if that handler has kept it", () => {
+  it("lists the handler that was given it, or the read if that handler has kept it", () => {
     expect(listHandled(createCode({}))).toEqual(["1"]);
-    expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["1", "3"]);
+    expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["3"]);
   });
 
   it("lists only the handler that erased it, and draws its message", () => {
@@ -285,7 +330,7 @@ it("notes a message on no line, if its sender is unknown", () => {
   const code = { sources: [{ file: "a.go", text: SOURCE.join("\n") }], executions: [execution] };
   const failure = { steps: [createStep({ message: 20, isGuilty: true })], subject: {} };
   expect(renderExecutedLines(failure, code, run, createStyle(false))[0]).toMatch(
-    /sum := 0\n +\(line unknown\) +→ c1 add_ok$/,
+    /sum := 0\n▶ +\(line unknown\) +→ c1 add_ok$/,
   );
 });
 

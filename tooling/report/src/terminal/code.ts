@@ -1,6 +1,15 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
-import { findSubject, listFailedSetupSteps, type Story } from "@gossip-glomers/diagnostics";
-import { type ExecutedLine, type Execution, hasPlace, type Run, type RunCode } from "@gossip-glomers/history";
+import { findSubject, listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  type ExecutedLine,
+  type Execution,
+  groupBy,
+  hasPlace,
+  listLateReplies,
+  type Run,
+  type RunCode,
+} from "@gossip-glomers/history";
+import { citeExecutedLines } from "../code/cite-lines.ts";
 import {
   describeExecution,
   describeFact,
@@ -13,9 +22,16 @@ import {
   usesMessageId,
 } from "../code/describe-code.ts";
 import { hasFact, isStore, toFoldKey } from "../code/lines.ts";
-import { type Excerpt, type Failure, selectExcerpts } from "../code/select-lines.ts";
+import {
+  type Excerpt,
+  type Failure,
+  findExecutions,
+  isSameVisit,
+  selectExcerpts,
+} from "../code/select-lines.ts";
 import { formatSource, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
+import { ROOT_CAUSE_MARKER } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
 import { wrapText } from "./text.ts";
 
@@ -24,7 +40,6 @@ const GAP = "  ";
 /** Precedes a line that did not run right after the one above it, such as one of a later pass of a loop. */
 const SKIP_MARKER = "⋮ ";
 const SKIP_LEGEND = "  (⋮ marks skipped lines)";
-export const OTHER_PASS_NOTE = "perhaps for another call";
 const NOTE_SEPARATOR = ", ";
 /** A note that is cut shorter than this would say nothing. */
 const MIN_NOTE_LENGTH = 32;
@@ -61,7 +76,8 @@ function addHeading(listing: readonly string[]): string[] {
 export function renderExecutedLines(failure: Failure, code: RunCode, run: Run, style: Style): string[] {
   const excerpts = selectExcerpts(failure, code.executions, run);
   if (excerpts.length === 0) return describeUnhandled(failure, code);
-  return [renderListing(excerpts, code, run, style).join("\n")];
+  const marked = citeExecutedLines(failure.steps, code, run).find(({ isGuilty }) => isGuilty);
+  return [renderListing(excerpts, marked, code, run, style).join("\n")];
 }
 
 /** Without any execution, the recording may have failed, and shows nothing. */
@@ -77,16 +93,27 @@ interface Notes {
   readonly values: readonly string[];
 }
 
-const NO_NOTES: Notes = { messages: [], values: [] };
-
-function renderListing(excerpts: readonly Excerpt[], code: RunCode, run: Run, style: Style): string[] {
+function renderListing(
+  excerpts: readonly Excerpt[],
+  marked: StoryStep | undefined,
+  code: RunCode,
+  run: Run,
+  style: Style,
+): string[] {
   const { columns, palette } = style;
   const places = excerpts.flatMap(({ lines }) => lines.map((line) => clean(formatPlace(line))));
   const placeWidth = Math.max(...places.map(({ length }) => length));
+  function renderPlace(line: ExecutedLine, ids: readonly number[], hasGap = false): string {
+    const isMarked =
+      ids.some((id) => id === marked?.message) ||
+      line.visits.some((visit) => isSameVisit(visit, marked?.visit));
+    const markers = (isMarked ? ROOT_CAUSE_MARKER : INDENT) + (hasGap ? SKIP_MARKER : INDENT);
+    return markers + clean(formatPlace(line)).padEnd(placeWidth) + GAP;
+  }
   const rows: string[] = [];
   let needsLegend = style.omitsLegends !== true;
   for (const excerpt of excerpts) {
-    const { execution, lines, ambiguousLines, concurrentLines } = excerpt;
+    const { execution, lines, ambiguousLines } = excerpt;
     const showsMessageId = lines.some((line) => usesMessageId(code, line));
     const description = describeExecution(execution, run, { showsMessageId });
     const title = truncate(clean(description), columns - INDENT.length);
@@ -94,20 +121,29 @@ function renderListing(excerpts: readonly Excerpt[], code: RunCode, run: Run, st
     const hasLegend = needsLegend && gaps.includes(true) && (INDENT + title + SKIP_LEGEND).length <= columns;
     needsLegend &&= !hasLegend;
     rows.push(INDENT + palette.bold(title) + (hasLegend ? palette.dim(SKIP_LEGEND) : ""));
+    const lateReplies = listLateReplies(lines).filter(({ sender }) => !ambiguousLines.has(sender));
+    const describe = (ids: readonly number[]): string[] =>
+      listMessageNotes(ids, execution.node, run).map(clean);
     let valuesAbove: readonly string[] = [];
     for (const [index, line] of lines.entries()) {
-      const place =
-        INDENT + (gaps[index] ? SKIP_MARKER : INDENT) + clean(formatPlace(line)).padEnd(placeWidth) + GAP;
-      const messages = listMessageNotes(line, execution.node, run).slice(0, MAX_MESSAGE_NOTES).map(clean);
-      const values = listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove);
-      let notes: Notes = {
-        messages,
+      const isKnown = !ambiguousLines.has(line);
+      const ids = line.messages.filter((id) => isKnown && !lateReplies.some((late) => late.id === id));
+      const values = isKnown
+        ? listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove)
+        : [];
+      const notes = {
+        messages: describe(ids),
         values: [...listWaitNotes(listVisits(line, execution)), ...values.map(clean)],
       };
-      if (ambiguousLines.has(line)) notes = NO_NOTES;
-      if (concurrentLines.has(line)) notes = { ...notes, values: [OTHER_PASS_NOTE, ...notes.values] };
-      rows.push(...renderLine(line, place, notes, code, style));
-      valuesAbove = ambiguousLines.has(line) ? [] : listValueNotes(line, code);
+      rows.push(...renderLine(line, renderPlace(line, ids, gaps[index]), notes, code, style));
+      valuesAbove = isKnown ? listValueNotes(line, code) : [];
+      const arrived = lateReplies.filter(({ after }) => after === line);
+      for (const [sender, replies] of groupBy(arrived, (reply) => reply.sender)) {
+        const replyIds = replies.map(({ id }) => id);
+        const place = renderPlace(sender, replyIds);
+        const room = Math.max(columns - place.length, MIN_CODE_COLUMNS);
+        rows.push(place + palette.dim(fitNotes({ messages: describe(replyIds), values: [] }, room)));
+      }
     }
     if (gaps[lines.length]) rows.push(INDENT + SKIP_MARKER.trimEnd());
     if (execution.isIncomplete) rows.push(INDENT + INDENT + palette.dim(INCOMPLETE_NOTE));
@@ -174,24 +210,28 @@ function renderFacts({ facts }: ExecutedLine, margin: string, width: number, { p
   return rows.map((row) => margin + palette.red(row));
 }
 
-/** Shortens the longest notes. If that is not enough, it drops the messages, and then the last values. */
-function fitNotes({ messages, values }: Notes, width: number): string {
-  const notes = [...messages, ...values];
+/** Shortens the longest notes. If that is not enough, it only counts the last messages, and then drops the last values. */
+function fitNotes({ messages, values }: Notes, width: number, kept = MAX_MESSAGE_NOTES): string {
+  const rest = messages.length > kept && kept > 0 ? [`${messages.length - kept} more`] : [];
+  const notes = [...messages.slice(0, kept), ...rest, ...values];
   if (notes.length === 0) return "";
   for (let length = Math.max(width, MIN_NOTE_LENGTH); length >= MIN_NOTE_LENGTH; length--) {
     const joined = notes.map((note) => truncate(note, length)).join(NOTE_SEPARATOR);
     if (joined.length <= width) return joined;
   }
-  if (messages.length > 0) return fitNotes({ messages: messages.slice(0, -1), values }, width);
+  if (kept > 0) return fitNotes({ messages, values }, width, kept - 1);
   // A value that does not fit even by itself must not take the later ones with it.
   const oversized = values.findIndex((value) => Math.min(value.length, MIN_NOTE_LENGTH) > width);
-  return fitNotes({ messages, values: values.toSpliced(oversized, 1) }, width);
+  return fitNotes({ messages, values: values.toSpliced(oversized, 1) }, width, 0);
 }
 
 /** Quotes the lines that sent the messages of a story. Returns one paragraph, or none. */
 export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
   // The story of a race or a deadlock quotes its own lines.
   if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
+  // If the marked step was recorded and is not listed, its code only shows the symptom.
+  if (steps.some((step) => step.isGuilty && findExecutions(step, code.executions, null).length > 0))
+    return [];
   const rows = new Set<string>();
   const guiltyRows = new Set<string>();
   for (const { source, isGuilty } of steps) {

@@ -33,7 +33,7 @@ export {
   renderCheck,
   renderCheckTable,
 } from "./check-report.ts";
-export { OTHER_PASS_NOTE, renderCode, renderSetupCode } from "./code.ts";
+export { renderCode, renderSetupCode } from "./code.ts";
 export { describeMixedRow } from "./conversation.ts";
 export { describeMeasures } from "./describe-measures.ts";
 export { hasFailed, renderDoctor, renderDoctorJson, type Section } from "./doctor.ts";

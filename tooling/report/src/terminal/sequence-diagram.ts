@@ -18,7 +18,7 @@ const MIN_SENTENCE_COLUMNS = 36;
 const LANE_WIDTH = 6;
 const NARROW_LANE_WIDTH = 4;
 
-const ROOT_CAUSE_MARKER = "▶ ";
+export const ROOT_CAUSE_MARKER = "▶ ";
 const NO_MARKER = "  ";
 const NO_BREAK_SPACE = "\u00a0";
 

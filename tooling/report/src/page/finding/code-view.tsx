@@ -95,7 +95,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
               </td>
               <td class="notes">
                 {[
-                  ...listMessageNotes(line, node, run),
+                  ...listMessageNotes(line.messages, node, run),
                   ...listWaitNotes([line]),
                   ...listValueNotes(line, code),
                 ].join("\n")}
