@@ -132,14 +132,14 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
 
   test("shows the pass of a loop that panics", async () => {
     const out = await testFromAbove("overrun");
-    expect(out).toMatch(/index := offset \+ passes \/\/ index = 50 \S+ squares\[index\] = /);
+    expect(out).toMatch(/index := offset \+ passes \/\/ index = 50 ▶ \S+ squares\[index\] = /);
     expect(out).not.toContain("index = 0");
   });
 
   test("shows how a goroutine that handles no message got from its Lock to its deadlock", async () => {
     const out = await testFromAbove("background-deadlock");
-    const lockAt = (at: number): string => `${describeTimer(at)} ${ANY_WORD} mu.Lock()`;
-    expect(out).toMatch(toPattern(lockAt(0.3e9), "continue", lockAt(0.6e9)));
+    const lockAt = (at: number, mark = ""): string => `${describeTimer(at)} ${mark} ${ANY_WORD} mu.Lock()`;
+    expect(out).toMatch(toPattern(lockAt(0.3e9), "continue", lockAt(0.6e9, "▶")));
   });
 
   const BUSY = "-w unique-ids --concurrency 4 --rate 300 --time-limit 2 --preempt 10";
