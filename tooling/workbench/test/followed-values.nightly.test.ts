@@ -64,6 +64,6 @@ test.skipIf(!hasGo)(
         return nil`,
       );
     const { out } = await runFixture("main.go", TWO_ADDS, edit);
-    expect(out).toMatch(/from c\d: read\n.*time\.AfterFunc.*n0 runs at .*wrong := sum \+ 100/s);
+    expect(out).toMatch(/from c\d: read\b.*time\.AfterFunc.*n0 runs at .*wrong := sum \+ 100/s);
   },
 );
