@@ -3,7 +3,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { readTrace } from "@gossip-glomers/history/store";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { createTempDirectory, glomers } from "./glomers.ts";
+import { createTempDirectory, glomers, glomersInChild } from "./glomers.ts";
+import { echoNode, SHORT_ECHO, writeFiles } from "./javascript-programs.ts";
 import { expectShown, readFindings } from "./wording.ts";
 
 const directory = createTempDirectory();
@@ -56,4 +57,12 @@ test("a throw in a timer is put down to no message", async () => {
   const { events } = readTrace(join(folder, "store/latest"));
   const timer = { lines: [{ line: MISTAKE_LINE }] };
   expect(events.find(({ kind }) => kind === "fault")).toMatchObject({ fault: { timer } });
+});
+
+test("a timer that remembers its call keeps no earlier timer alive", async () => {
+  const tick = "(function tick(batch) { setTimeout(tick, 20, Array(200_000).fill(0)); })();";
+  const { path } = writeFiles({ "main.mjs": echoNode(tick) });
+  const limit = { GLOMERS_MEMORY_MB: "100" };
+  const { code, err } = await glomersInChild(limit, path, ...SHORT_ECHO, "--module", "main.mjs");
+  expect({ code, err }).toEqual({ code: 0, err: "" });
 });

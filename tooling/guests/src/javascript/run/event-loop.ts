@@ -14,6 +14,9 @@ import type { ProcessSystem } from "./process-system.ts";
 import type { SourceLocator } from "./source-locator.ts";
 import { BIN_ADVICE, UnsupportedError } from "./unsupported.ts";
 
+/** Shorter timers take no stack. A node that polls sets so many that their stacks would cost more than the run. */
+const MIN_RPC_TIMEOUT: Nanoseconds = milliseconds(20);
+
 /**
  * An immediate takes no time, but a chain of them must, or a program that polls with `setImmediate` would stop
  * the clock. Beyond this length, each link takes a millisecond.
@@ -100,12 +103,12 @@ export class EventLoop {
    * an RPC that nobody awaits times out, the error's stack has none of the author's lines.
    */
   prepareTimer(delay: Nanoseconds): (fire: () => void) => Scheduled {
-    const listLines = this.#locator?.captureOwnLines();
-    if (listLines === undefined) return (fire) => this.setTimer(delay, fire);
+    if (this.#locator === null) return (fire) => this.setTimer(delay, fire);
+    const lines = delay < MIN_RPC_TIMEOUT ? [] : this.#locator.listOwnLines();
     const createdAt = this.#system.now();
     return (fire) =>
       this.setTimer(delay, () => {
-        this.#describeTimer = () => ({ age: this.#system.now() - createdAt, lines: listLines() });
+        this.#describeTimer = () => ({ age: this.#system.now() - createdAt, lines });
         fire();
       });
   }

@@ -151,13 +151,11 @@ export class SourceLocator {
     return this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
   }
 
-  /** Takes the stack, and returns a function that lists the author's lines on it. Few stacks are ever asked for those. */
-  captureOwnLines(): () => readonly SourceLocation[] {
-    const sites = captureCallSites();
-    return () =>
-      this.#selectFrames(sites)
-        .filter(({ isDependency, site }) => !isDependency && !isAwaiting(site))
-        .map(toLocation);
+  /** Lists the author's lines on the stack. Unlike call sites, they keep none of the program's objects alive. */
+  listOwnLines(): readonly SourceLocation[] {
+    return this.#captureFrames()
+      .filter(({ isDependency }) => !isDependency)
+      .map(toLocation);
   }
 
   /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */
