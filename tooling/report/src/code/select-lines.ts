@@ -12,6 +12,7 @@ import {
   findLastExchange,
   findPrecedingReply,
   groupBy,
+  isService,
   type Run,
   type Visit,
 } from "@gossip-glomers/history";
@@ -182,7 +183,11 @@ export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean 
 function followValue(sender: Excerpt, executions: readonly Execution[], focus: Focus): Excerpt[] {
   const { run, subject } = focus;
   const source = findErasure(executions) ?? findSource(sender.execution, executions, run, subject);
-  return findCulprits(sender.execution, source, run, subject)
+  const culprits = findCulprits(sender.execution, source, run, subject);
+  // A read that passes on a service's value is still at fault if that value is the marked step, as a stale one is.
+  const marked = run.messages.get(focus.marked ?? -1);
+  if (culprits.length === 0 && marked !== undefined && isService(marked.src)) return [sender];
+  return culprits
     .flatMap((execution) =>
       execution === source?.execution
         ? foldLoops(execution, listStatements(execution), focus, source.anchor)

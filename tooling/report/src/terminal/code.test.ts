@@ -226,7 +226,7 @@ describe("for a wrong reply that is computed from a store", () => {
   const writer = createExecution("n0", 2, [createLine(5, { role: "major", order: 1 })]);
   const steps = [createStep({ role: "answer", message: 20, isWrong: true, isGuilty: true })];
 
-  function listHandled(type: string, source = writer, fields: Partial<ExecutedLine> = {}) {
+  function listHandled(type: string, source = writer, fields: Partial<ExecutedLine> = {}, told = steps) {
     const reply = createLine(6, { action: "compute", messages: [20], order: 9, origins: [1], ...fields });
     const run = runOfEvents([
       { kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type } },
@@ -234,7 +234,7 @@ describe("for a wrong reply that is computed from a store", () => {
       { kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: `${type}_ok`, value: 5 } },
     ]);
     const code = { sources: [], executions: [{ ...source, at: 1 }, createExecution("n0", 1, [reply])] };
-    const [listing = ""] = renderExecutedLines({ steps, subject: {} }, code, run, createStyle(false));
+    const [listing = ""] = renderExecutedLines({ steps: told, subject: {} }, code, run, createStyle(false));
     return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
   }
 
@@ -252,6 +252,11 @@ describe("for a wrong reply that is computed from a store", () => {
   it("never lists a read that only passes on a service's value", () => {
     expect(listHandled("read", writer, { messages: [19, 20] })).toEqual(["2"]);
     expect(listHandled("read", writer, { messages: [19, 20], origins: [] })).toEqual([]);
+  });
+
+  it("lists a read that passes on a stale value, which is the marked step", () => {
+    const stale = [createStep({ node: "seq-kv", message: 19, isGuilty: true })];
+    expect(listHandled("read", writer, { messages: [19, 20], origins: [] }, stale)).toEqual(["1"]);
   });
 });
 
