@@ -123,7 +123,7 @@ function addQuotes(finding: Finding, added: readonly Phrase[]): Finding {
 
 function leadCauseWith(finding: Finding, lead: Phrase): Finding {
   const { story, phrases } = finding;
-  // What a fault did to a message is not the cause if the failure needs no fault. The summary still has it.
+  // If the failure needs no fault, a fault's effect on a message is not its cause. The summary still has it.
   const because = lead.id === "fails-without-faults" ? [lead] : fitWordLimit(lead, ...story.phrases.because);
   const summary = phrases.summary.toSpliced(1, 0, lead);
   return {

@@ -42,7 +42,7 @@ interface Wanted {
   readonly wait?: Wait | undefined;
 }
 
-/** What a story is about, as it is printed. */
+/** The subject of a story, as it is printed. */
 export interface Subject {
   readonly key?: string | undefined;
   /** A value that a read lacks. */

@@ -83,7 +83,7 @@ export type ExecutedLine = SourceLocation & {
   readonly isWaiting?: boolean;
   /** Set on the second half of a line that stored or sent something only after other threads had run. */
   readonly isResumed?: boolean;
-  /** What a store did with the story's missing value. It `erases` only if the wrong reply was made from its target. */
+  /** A store's effect on the story's missing value. It `erases` only if the wrong reply was made from its target. */
   readonly effect?: "keeps" | "erases";
   /** The goroutine, thread or task, or the call of an `async` function. */
   readonly thread?: number;

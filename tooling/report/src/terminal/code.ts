@@ -229,9 +229,9 @@ function fitNotes({ messages, values }: Notes, width: number, kept = MAX_MESSAGE
 export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { columns }: Style): string[] {
   // The story of a race or a deadlock quotes its own lines.
   if (phrases.quotes?.some(({ repeats }) => repeats === "code")) return [];
-  // If the marked step was recorded and is not listed, its code only shows the symptom.
-  if (steps.some((step) => step.isGuilty && findExecutions(step, code.executions, null).length > 0))
-    return [];
+  // If the marked step is a reply that was recorded and is not listed, its code only shows the symptom.
+  const markedReplies = steps.filter(({ isGuilty, role }) => isGuilty && role === "answer");
+  if (markedReplies.some((step) => findExecutions(step, code.executions, null).length > 0)) return [];
   const rows = new Set<string>();
   const guiltyRows = new Set<string>();
   for (const { source, isGuilty } of steps) {
