@@ -123,10 +123,17 @@ export function findCulprits(
     dropsValue(anchor) ||
     (isSetup(execution, run) && hasLeftEmpty(execution, sender));
   if (isCleared || isProven) return [execution];
-  if (!isRead) return [sender];
+  if (!isRead) return removesValue(anchor, value) ? [execution] : [sender];
   const wasGiven = value !== undefined && execution.wasGivenValue === true && execution.node === sender.node;
   if (!wasGiven) return [execution, sender];
   return execution.lines.some(({ effect }) => effect === "keeps") ? [sender] : [execution];
+}
+
+/** Whether a line's target held the value before, and no longer does, as when a queue is cleared. */
+function removesValue({ values }: ExecutedLine, value: string | undefined): boolean {
+  if (value === undefined) return false;
+  const holdsValue = (text: string): boolean => text.split(/[\s,[\]{}()]+/).includes(value);
+  return values.some(({ text, before = "" }) => holdsValue(before) && !holdsValue(text));
 }
 
 function dropsValue({ facts }: ExecutedLine): boolean {

@@ -234,7 +234,12 @@ describe("for a wrong reply that is computed from a store", () => {
       { kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: `${type}_ok`, value: 5 } },
     ]);
     const code = { sources: [], executions: [{ ...source, at: 1 }, createExecution("n0", 1, [reply])] };
-    const [listing = ""] = renderExecutedLines({ steps: told, subject: {} }, code, run, createStyle(false));
+    const [listing = ""] = renderExecutedLines(
+      { steps: told, subject: { value: "27" } },
+      code,
+      run,
+      createStyle(false),
+    );
     return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
   }
 
@@ -242,6 +247,20 @@ describe("for a wrong reply that is computed from a store", () => {
     expect(listHandled("poll")).toEqual(["1"]);
     expect(listHandled("read")).toEqual(["2", "1"]);
   });
+
+  it.each([
+    { before: "[5, 27]", handled: "2" },
+    { before: "[5, 127]", handled: "1" },
+  ])(
+    "lists the execution that cleared a queue only if that held the value: $before",
+    ({ before, handled }) => {
+      const lines = writer.lines.map((line) => ({
+        ...line,
+        values: [{ name: "queue", text: "[]", before }],
+      }));
+      expect(listHandled("broadcast", { ...writer, lines })).toEqual([handled]);
+    },
+  );
 
   it("lists only the execution that was seen to drop a value", () => {
     const facts = [{ kind: "not-decoded", name: "values" }] as const;
