@@ -13,3 +13,9 @@ export function detectNodeVersion(): string {
   const { status, stdout } = spawnSync("node", ["--version"], { env, encoding: "utf8" });
   return status === 0 ? stdout.trim().replace(/^v/, "") : process.versions.node;
 }
+
+/** Node runs TypeScript without a flag since 22.18 and 23.6. */
+export function stripsTypes(nodeVersion: string): boolean {
+  const [major = 0, minor = 0] = nodeVersion.split(".").map(Number);
+  return major > 23 || (major === 23 && minor >= 6) || (major === 22 && minor >= 18);
+}

@@ -8,6 +8,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { buildSweepCommand, SWEEP_OFFER } from "../cli/sweep-offer.ts";
 import { renderEmptyNode } from "./empty-node.ts";
 import { exercises } from "./exercises.ts";
+import { stripsTypes } from "./node-version.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
 
 export const languageNames = ["js", "ts", "python", "go", "ruby", "rust"] as const;
@@ -121,12 +122,6 @@ export function resolveLanguage(name: TemplateName, nodeVersion: string): Langua
   if (!language.program.endsWith(".ts") || stripsTypes(nodeVersion)) return language;
   const program = name === "library" ? "dist/bin.js" : "node.js";
   return { ...language, program, buildCommand: "npm install && npm run build" };
-}
-
-/** Node runs TypeScript without a flag since 22.18 and 23.6. */
-function stripsTypes(nodeVersion: string): boolean {
-  const [major = 0, minor = 0] = nodeVersion.split(".").map(Number);
-  return major > 23 || (major === 23 && minor >= 6) || (major === 22 && minor >= 18);
 }
 
 /** The path of a file in `templates/`, or generated text. */

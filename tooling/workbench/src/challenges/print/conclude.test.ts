@@ -1,6 +1,7 @@
+import { chmodSync } from "node:fs";
 import { join } from "node:path";
 import { PARTS } from "@gossip-glomers/engine";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
 import { createProject } from "../../program/files/project.fixture.ts";
 import { JAVASCRIPT_LANGUAGE } from "../../program/runtimes/javascript.ts";
@@ -18,6 +19,30 @@ it("latencies are measured in real time by test, which remembers no --bin", () =
     `  glomers test ${part.args} --store 'my runs' --bin node.mjs -- --tree`,
   ]);
 });
+
+it.each([
+  { version: "20.20.2", shebang: "node", isOffered: false },
+  { version: "22.18.0", shebang: "node", isOffered: true },
+  { version: "20.20.2", shebang: "bun", isOffered: true },
+])(
+  "real time is offered only if TypeScript starts: under $shebang, with Node $version in the shell",
+  ({ version, shebang, isOffered }) => {
+    const part = PARTS.find(({ id }) => id === "3d");
+    if (part === undefined) throw new Error("there is no part 3d");
+    const directory = createProject({
+      "node.ts": `#!/usr/bin/env ${shebang}\n`,
+      "bin/node": `#!/bin/sh\necho v${version}\n`,
+    });
+    chmodSync(join(directory, "bin/node"), 0o755);
+    vi.stubEnv("PATH", join(directory, "bin"));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const subject = { kind: "module", file: "node.ts", args: [] } as const;
+    const program = { subject, path: join(directory, "node.ts"), language: JAVASCRIPT_LANGUAGE };
+    const context = { directory, output: createRecordedOutput() };
+    const lines = listRealTimeCommand(part, program, { store: [], args: [] }, context);
+    expect(lines).toHaveLength(isOffered ? 1 : 0);
+  },
+);
 
 it.each([
   ["official", "Challenge 3c failed."],

@@ -11,6 +11,7 @@ import {
   mayBeJavaScript,
 } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../../files.ts";
+import { detectNodeVersion, stripsTypes } from "../../new/node-version.ts";
 import { isCommandLine } from "../command-line.ts";
 import { hasExecuteBit } from "../files/source-tree.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
@@ -150,9 +151,10 @@ function mayBeTransformed(
 }
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {
-  return statSync(path).isFile() && hasShebang(path)
-    ? { ...subject, file: displayPath(path, directory) }
-    : null;
+  if (!statSync(path).isFile() || !hasShebang(path)) return null;
+  const needsTypeStripping = TYPESCRIPT.test(path) && PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES));
+  if (needsTypeStripping && !stripsTypes(detectNodeVersion())) return null;
+  return { ...subject, file: displayPath(path, directory) };
 }
 
 async function findSource(bin: Subject, directory: string): Promise<string | null> {
