@@ -6,7 +6,12 @@
  */
 import { isClient, isService, SERVICES } from "@gossip-glomers/history";
 import { layouts } from "@gossip-glomers/protocol/topology";
-import { FAULT_KINDS, LATENCY_DISTRIBUTIONS, SEQ_KV_POLICIES } from "@gossip-glomers/simulator/vocabulary";
+import {
+  DEFAULT_START_DATE,
+  FAULT_KINDS,
+  LATENCY_DISTRIBUTIONS,
+  SEQ_KV_POLICIES,
+} from "@gossip-glomers/simulator/vocabulary";
 import { parseScript, type ScriptContext } from "../script/notation.ts";
 import { parseWorkloadReference } from "../workloads/registry.ts";
 import { MAX_CLIENTS, MAX_KEYS, MAX_NODES, MAX_TXN_LENGTH, positiveIntegerUpTo } from "./limits.ts";
@@ -171,7 +176,7 @@ export const runOptions = {
     flags: "--even-turns",
     alsoIn: ["challenges", "sweep"],
     description:
-      "give each operation to the client that has been idle longest, as older releases did; by default the first client gets a double share, as in Maelstrom. Other defaults have changed too, so to repeat a stored run, use the command on its page",
+      "give each operation to the client that has been idle longest; by default the first client gets a double share, as in Maelstrom",
   }),
   // It has no fallback, which the header of every trace would record.
   startDate: option({
@@ -179,7 +184,7 @@ export const runOptions = {
     flags: "--start-date <day>",
     alsoIn: ["challenges", "sweep", "explore"],
     parse: parseDay,
-    description: "day on which the nodes' wall clock starts in virtual time; 2026-01-01 in older releases",
+    description: `day on which the nodes' wall clock starts in virtual time; ${DEFAULT_START_DATE} by default`,
   }),
   timeLimitSeconds: option({
     flags: "--time-limit <s>",
