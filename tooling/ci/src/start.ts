@@ -10,7 +10,7 @@ import { delimiter } from "node:path";
 const NEXT_STEPS = `
 What next?
   Solve them yourself     npm install --global --ignore-scripts .
-                          glomers new ~/glomers/echo --lang python --empty
+                          glomers new ~/glomers/echo --library --empty
   Learn in the browser    ./glomers play
   Run ours in real time   npx -y pnpm@12 start --real
   Run ours on Maelstrom   ./glomers maelstrom install && ./glomers maelstrom challenges

@@ -217,7 +217,8 @@ async function checkGlomers(project: string): Promise<void> {
     "test -w echo --bin echo.py --node-count 1 --time-limit 1",
     "Everything looks good!",
   );
-  if (canTest("python3")) await followReadme(project);
+  await followReadme(project, "--library", "server.ts");
+  if (canTest("python3")) await followReadme(project, "--lang python", "node.py");
   await testShim(project);
   await expectOutput(project, "challenges 1 3c 4 --virtual --seed 1", "3 parts passed.");
   await expectOutput(project, "demo", "file://");
@@ -241,24 +242,29 @@ async function checkGlomers(project: string): Promise<void> {
   await runGuideExamples(Object.fromEntries(examples), project);
 }
 
-/** Takes the README's first steps: the empty template for Python fails, and passes once it is written. */
-async function followReadme(project: string): Promise<void> {
+/**
+ * Takes the README's first steps: the empty template fails, and passes once it is written.
+ *
+ * @param template - the options of `glomers new` that choose it
+ * @param source - the file with its handlers
+ */
+async function followReadme(project: string, template: string, source: string): Promise<void> {
   const glomers = binPath(project, "glomers");
   const home = mkdtempSync(join(folder, "home-"));
-  // With a cache of its own, the packed runner must pass the self-test.
+  // With a cache of its own, the packed runner for Python must pass the self-test.
   const environment = { ...env, XDG_CACHE_HOME: join(home, "cache"), XDG_STATE_HOME: join(home, "state") };
-  await run(glomers, "new echo --lang python --empty".split(" "), home);
-  await run(glomers, "new solved --lang python".split(" "), home);
+  await run(glomers, `new echo ${template} --empty`.split(" "), home);
+  await run(glomers, `new solved ${template}`.split(" "), home);
 
   async function expectVerdict(expected: string): Promise<void> {
     const command = ["-c", '"$0" challenges 1 --json || [ $? = 1 ]', glomers];
     const output = await run("sh", command, join(home, "echo"), environment);
     const [{ verdict, program, movedRuns }] = JSON.parse(output).tests;
     if (verdict !== expected || program.kind !== "module" || movedRuns !== undefined)
-      throw new Error(`Python's template should have ${expected} in virtual time, but: ${output}`);
+      throw new Error(`The template of ${template} should have ${expected} in virtual time, but: ${output}`);
   }
   await expectVerdict("failed");
-  copyFileSync(join(home, "solved/node.py"), join(home, "echo/node.py"));
+  copyFileSync(join(home, "solved", source), join(home, "echo", source));
   await expectVerdict("passed");
 }
 

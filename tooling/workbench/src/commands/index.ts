@@ -95,13 +95,13 @@ messages. glomers runs a cluster of your nodes, cuts its network, and shows
 the message and the line of code that caused a failure.
 
 Start here. Each pass names the next command.
-  glomers new echo --lang go --empty
+  glomers new echo --library --empty
   cd echo
   glomers challenges 1 --watch`;
 
 export const programHelp = `
 Examples:
-  glomers new my-node --library                           start a node on our TypeScript library
+  glomers new echo --lang go --empty                      start in Go instead of TypeScript
   glomers test -w echo --bin ./echo.py --time-limit 5     test a program in any language
   glomers challenges 3d --bin ./my-node                   run an official challenge on it
   glomers play --bin ./my-node                            watch it in a browser, and cut its network

@@ -16,18 +16,21 @@ import {
 } from "../new/project.ts";
 import { writeProject } from "../new/write-project.ts";
 
+const LIBRARY_ADVICE = `The playground and our write-ups use our library, whose calls differ from this template's.
+To start on that library, pass --library in place of --lang ts. It needs no install.`;
+
 export const create = defineCommand({
   description: "Creates a folder with a small node, its first test, and a README that shows how to run them.",
   operands: [["<folder>", "the folder to make"]],
   options: {
+    library: flag({
+      flags: "--library",
+      description: "write it in TypeScript on our library, as in the playground; it needs no install",
+    }),
     language: option({
       flags: "--lang <name>",
       parse: oneOf(languageNames),
-      description: `language: ${languageNames.join(", ")}; js if omitted`,
-    }),
-    library: flag({
-      flags: "--library",
-      description: "write it in TypeScript on our library, with typed messages and key-value clients",
+      description: `language: ${languageNames.join(", ")}; js if omitted. ts is TypeScript without our library`,
     }),
     workload: option({
       flags: "-w, --workload <name>",
@@ -41,8 +44,8 @@ export const create = defineCommand({
     }),
   },
   help: `Examples:
-  glomers new echo --lang go --empty                         the start of challenge 1
-  glomers new echo --library --empty                         the same in TypeScript, on our library
+  glomers new echo --library --empty                         the start of challenge 1, in TypeScript
+  glomers new echo --lang go --empty                         the same in Go
   glomers new my-node                                        an echo node in JavaScript
   glomers new my-node --lang python --workload broadcast
 
@@ -61,8 +64,7 @@ Exit codes:
     writeProject(project, folder, context);
     const fileNames = [...new Set([...project.files.keys()].map(abbreviatePath))].join(", ");
     const lines = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`, ""];
-    if (template === "ts")
-      lines.push("Add --library for a node on our library, which has the types of all messages.", "");
+    if (template === "ts") lines.push(LIBRARY_ADVICE, "");
     if (part !== undefined) {
       const { output } = context;
       lines.push(`It is for ${namePart(part)}.`, ...renderGoal(part, output), offerTask(part, output), "");
