@@ -69,6 +69,7 @@ export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-m
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours, truncate } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";
+export { nameAnomaly } from "./wording/phenomena.ts";
 export {
   type HistoryValue,
   historyValue,

@@ -41,7 +41,7 @@ describe.skipIf(!hasGo)("a Go program in virtual time", { timeout: GO_BUILD_TIME
     const { out } = await glomers(path, "test", ...options.split(" "), ...faults, "--", "once");
     const checked = await glomers(path, "check", "store/latest");
     for (const report of [out, checked.out]) {
-      expect(report).toContain("Without faults, the same run fails only for a data race.");
+      expect(report).toContain("In a healthy cluster, the same run fails only for a data race.");
       expect(report).toMatch(/^▶ .* but the message is lost/m);
     }
   });

@@ -1,6 +1,7 @@
 /** Clients take turns as Maelstrom's do, except in the repeat of a run in which they did not. */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { phrase, render } from "@gossip-glomers/diagnostics";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
@@ -28,7 +29,7 @@ describe("a node that loses one of two values in a row", () => {
     const options = "--time-limit 2 --seed 4";
     expect((await testNode(options)).code).toBe(exitCode.valid);
     const { out } = await testNode(`${options} --at '0.01-0.02s cut n4'`);
-    expect(out).toContain("without any fault");
+    expect(out).toContain(render(phrase("fails-without-faults")));
   });
 });
 

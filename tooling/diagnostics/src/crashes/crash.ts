@@ -3,7 +3,7 @@
  * from its last output and its messages:
  *
  *     n0 crashed: "panic: assignment to entry in nil map".     the error (logs/stack-trace.ts)
- *     The innermost frame in its own code is main.go:38.       where it was raised
+ *     The error arose at main.go:38.                           where it was raised
  *     It had not answered a broadcast from c2 yet.             the message in hand (fatal-message.ts)
  *
  * If the error is that of a call, the call replaces the message in hand (failed-call.ts).

@@ -89,7 +89,7 @@ function runWithDeadMainLoop(): RunBuilder {
 
 test("an error that a node logged before it fell silent is quoted", () => {
   expect(explain(runWithDeadMainLoop()).text).toContain(
-    'After its last reply, n1 wrote to stderr: "KeyError: 4". The innermost frame in its own code is node.py:9.',
+    'After its last reply, n1 wrote to stderr: "KeyError: 4". The error arose at node.py:9.',
   );
 });
 

@@ -204,6 +204,6 @@ test("a message that is repeated while virtual time stands still is a storm, eve
     });
   }
   const storm = run.diagnose(checkSetFull).find(({ kind }) => kind === "flood");
-  expect(storm?.story.headline).toBe("Message storm: virtual time stood still for the last 2000 messages.");
+  expect(storm?.story.headline).toBe("Message storm: the nodes sent 2000 messages without a pause.");
   expect(storm?.story.because).toContain("n0 sent lin-kv the same message 2000 times");
 });

@@ -273,7 +273,7 @@ describe("a missing reply", () => {
     generate(run.wait(200), "n0", 1);
     run.timeOut(call);
     expect(run.diagnose(checkUniqueIds)[0]?.story.because).toContain(
-      `n0 wrote to stderr: "KeyError: 'x'". The innermost frame in its own code is node.py:9.`,
+      `n0 wrote to stderr: "KeyError: 'x'". The error arose at node.py:9.`,
     );
     expect(run.diagnose(checkUniqueIds)[0]?.traits).toEqual({ explainsWait: true, mayBeDueToLoad: false });
   });

@@ -32,3 +32,21 @@ export const PHENOMENA = {
 } as const;
 
 export type Phenomenon = keyof typeof PHENOMENA;
+
+/** Elle adds suffixes to Adya's codes, as in G-single-item-realtime. */
+const WORDS_BY_CODE_PREFIX = [
+  ["G0", "write cycle"],
+  ["G1a", "aborted read"],
+  ["G1b", "intermediate read"],
+  ["G1c", "circular information flow"],
+  ["G-single", "single anti-dependency cycle"],
+  ["G-nonadjacent", "non-adjacent anti-dependency cycle"],
+  ["G2", "anti-dependency cycle"],
+  ["PL-", "dependency cycle"],
+] as const;
+
+/** Puts words to an anomaly's code, as in "intermediate read (G1b)". A name such as "lost-update" needs none. */
+export function nameAnomaly(name: string): string {
+  const words = WORDS_BY_CODE_PREFIX.find(([prefix]) => name.startsWith(prefix))?.[1];
+  return words === undefined ? name : `${words} (${name})`;
+}

@@ -22,7 +22,15 @@ test.each<[Phrase, string]>([
     phrase("error-uncaught", { nodes: ["n1"], count: 2, text: "oops", frame: null }),
     'n1 did not catch 2 errors like "oops".',
   ],
-  [phrase("fails-without-faults"), "The run also fails without any fault."],
+  [phrase("fails-without-faults"), "The run also fails in a healthy cluster."],
+  [
+    phrase("detail-elle-names", { names: ["G1b", "G0-realtime", "lost-update"] }),
+    "Elle's names: intermediate read (G1b), write cycle (G0-realtime), lost-update",
+  ],
+  [
+    phrase("reply-unrequested", { node: "n0", client: "c1", type: "" }),
+    "n0 sent c1 a message without a type, but c1 had never asked for that.",
+  ],
   [phrase("stored-verdict"), "The verdict and the explanation are the stored ones."],
   [
     phrase("stored-verdict-without-findings"),
@@ -35,7 +43,7 @@ test.each<[Phrase, string]>([
 
   [
     phrase("final-request-unanswered", { node: "n0", type: "echo" }),
-    "n0 did not serve an echo request at the end, without any fault.",
+    "n0 did not serve an echo request at the end, in a healthy cluster.",
   ],
   [phrase("value-missing", ABSENT), "No client ever read 7, although it was acknowledged."],
   [

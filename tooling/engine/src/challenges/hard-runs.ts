@@ -1,5 +1,5 @@
 /**
- * The short, hard runs that precede a challenge's official one.
+ * The hard runs: the brief runs that precede a challenge's official one.
  *
  * An official run is long and gentle: it has no latency, and its keys seldom collide. Most bugs show within a
  * few hundred operations once requests overlap, a partition falls at a known time, or seq-kv is stale.

@@ -80,9 +80,7 @@ test("names the author's frame of a crash at startup, and does not blame the mac
   const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr } as const;
   const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
   const error = new SetupError("n0", "exited", []);
-  expect(explainCrash(error, run)).toContain(
-    '"KeyError: 3". The innermost frame in its own code is node.py:4.',
-  );
+  expect(explainCrash(error, run)).toContain('"KeyError: 3". The error arose at node.py:4.');
   expect(mayBeSlowStart(error, run)).toBe(false);
 });
 

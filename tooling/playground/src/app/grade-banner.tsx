@@ -35,8 +35,8 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
       };
     case "official":
       return {
-        condition: "In the challenge’s own test",
-        introduction: "The short run went well, but not this longer one, the challenge’s own test.",
+        condition: "In the official run",
+        introduction: "The short run went well, but not this longer one, the official run.",
       };
   }
 }
@@ -48,11 +48,11 @@ export function GradeBanner(props: Props): JSX.Element {
   return (
     <p class="grade">
       <span>
-        The short run went well. Now harder runs, and the challenge’s own test: {grading.passedRuns} of{" "}
-        {grading.totalRuns} runs done
+        The short run went well. Now the hard runs, which provoke common bugs, and the official run:{" "}
+        {grading.passedRuns} of {grading.totalRuns} runs done
       </span>
       <progress
-        aria-label="The challenge’s own test"
+        aria-label="The hard runs and the official run"
         max={grading.totalRuns}
         value={grading.passedRuns + grading.runProgress}
       />

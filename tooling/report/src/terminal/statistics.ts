@@ -1,5 +1,6 @@
 /** Renders the statistics of a run: operations, latencies, messages, and the names of its anomalies. */
 
+import { nameAnomaly } from "@gossip-glomers/diagnostics";
 import { formatMetric, type JudgedRun, lookup, lookupNumber, type Path } from "@gossip-glomers/engine/data";
 import type { Latencies } from "@gossip-glomers/engine/stored";
 import { type Datum, type DatumRecord, EdnList, isVector, Keyword } from "@gossip-glomers/history";
@@ -108,10 +109,10 @@ function describeStatistics(results: DatumRecord, statistics: readonly Statistic
 /** The fields of results.edn that list anomalies: one for transactions, one for kafka. */
 const ANOMALY_FIELDS = ["anomaly-types", "bad-error-types"] as const;
 
-/** Returns a line such as `Anomalies   G-single-item, G1b`, so that the anomalies can be looked up. */
+/** Returns a line such as `Anomalies   intermediate read (G1b)`, so that the anomalies can be looked up. */
 export function renderAnomalyNames(results: DatumRecord, palette: Palette): readonly string[] {
   const names = ANOMALY_FIELDS.flatMap((field) => listKeywords(lookup(results, ["workload", field]) ?? null));
-  return names.length === 0 ? [] : [palette.dim(renderField("Anomalies", names.join(", ")))];
+  return names.length === 0 ? [] : [palette.dim(renderField("Anomalies", names.map(nameAnomaly).join(", ")))];
 }
 
 function listKeywords(datum: Datum): readonly string[] {

@@ -51,7 +51,7 @@ export const challenges = defineCommand({
     "Runs the Gossip Glomers challenges on your program, and holds it to the official limits. It finds the program " +
     "for each part in this folder, or remembers the one that you name. In a folder without code, it tests this project's solutions, which " +
     "must also meet stricter targets.\n" +
-    "A part's official run is the Maelstrom test on its page. Before it come the hard runs: short tests that force what " +
+    "A part's official run is the Maelstrom test on its page. Before it come the hard runs: brief runs that force what " +
     "it does only by chance, such as a partition at a bad moment.\n" +
     "In virtual time the clock is simulated and skips every wait. In real time the nodes are ordinary processes.\n" +
     "Arguments after -- are passed to your program.",

@@ -72,9 +72,19 @@ export function toResultProgram(
 /** Names the program before any of it runs. */
 export function announceProgram(program: ChosenProgram, context: Context): void {
   context.results?.setProgram(toResultProgram(program.subject, program.origin));
-  const line = `Program  ${describeProgram(program)}`;
+  const line = `Program  ${nameTemplateNode(program) ?? describeProgram(program)}`;
   if (program.origin === "named") context.output.print(line);
   else printChoice(line, context);
+}
+
+/**
+ * Whoever has made a folder with `glomers new` expects its node to run, and needs no reason. Returns null for any other
+ * program, and if there is more to say: a rival was passed over, or the owner's command has added arguments.
+ */
+function nameTemplateNode({ guess }: ChosenProgram): string | null {
+  if (!guess?.isTemplate || guess.evidence?.kind === "command") return null;
+  const hasRival = guess.evidence?.kind === "template" && guess.evidence.rival !== null;
+  return hasRival ? null : guess.candidate.entry;
 }
 
 /** With `--json`, stdout shows nothing until the end, and the user has not typed these commands. */

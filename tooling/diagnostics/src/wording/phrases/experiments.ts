@@ -32,14 +32,14 @@ export const EXPERIMENT_WORDING = {
   /** Without a single needed kind, several kinds each suffice for the failure. */
   "passes-without-faults": ({ faults }: Faults): string => {
     const variants = faults.map((fault) => `without ${FAULT_NOUNS[fault]}`);
-    return `The same run passes ${variants.length === 0 ? "without any fault" : joinWithAnd(variants)}.`;
+    return `The same run passes ${variants.length === 0 ? "in a healthy cluster" : joinWithAnd(variants)}.`;
   },
   "faults-unofficial": ({ faults }: Faults): string =>
     `No official challenge has ${faults.map((fault) => FAULT_NOUNS[fault]).join(" or ")}.`,
   "faults-kept": "The shrinker could not remove its faults.",
-  "fails-without-faults": "The run also fails without any fault.",
-  "fails-otherwise-without-faults": "Without faults, the same run fails in another way.",
-  "races-without-faults": "Without faults, the same run fails only for a data race.",
-  "undecided-without-faults": "The run does not pass without faults either.",
+  "fails-without-faults": "The run also fails in a healthy cluster.",
+  "fails-otherwise-without-faults": "In a healthy cluster, the same run fails in another way.",
+  "races-without-faults": "In a healthy cluster, the same run fails only for a data race.",
+  "undecided-without-faults": "The run does not pass in a healthy cluster either.",
   "passes-without-preemption": "The same run passes without preemption (--preempt 0).",
 } as const;

@@ -14,7 +14,7 @@ interface TwoReads {
 
 export const FINAL_PHASE_WORDING = {
   "final-request-unanswered": (p: { node: string; type: string }): string =>
-    `${p.node} did not serve ${withArticle(p.type)} request at the end, without any fault.`,
+    `${p.node} did not serve ${withArticle(p.type)} request at the end, in a healthy cluster.`,
   "final-commit-unlisted": (p: { node: string; key: string }): string =>
     `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>

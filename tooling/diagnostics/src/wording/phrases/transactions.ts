@@ -1,6 +1,6 @@
 /** The wording of findings about transactions. */
 import { endSentence, formatTimes, nameOrIt } from "../english.ts";
-import { PHENOMENA, type Phenomenon } from "../phenomena.ts";
+import { nameAnomaly, PHENOMENA, type Phenomenon } from "../phenomena.ts";
 import type { HistoryValue, Phrase, Renderer } from "../phrase.ts";
 import { formatReadResult, type ReadResult } from "../read-result.ts";
 import { formatOperand } from "../values.ts";
@@ -167,9 +167,10 @@ export const TRANSACTION_WORDING = {
 
   // Details
   "detail-phenomenon": (p: { phenomenon: Phenomenon }): string => PHENOMENA[p.phenomenon],
-  "detail-elle-names": (p: { names: readonly string[] }): string => `Elle's names: ${p.names.join(", ")}`,
+  "detail-elle-names": (p: { names: readonly string[] }): string =>
+    `Elle's names: ${p.names.map(nameAnomaly).join(", ")}`,
   "detail-violated-model": (p: { name: string; model: string }): string =>
-    `Anomaly: ${p.name}. It violates ${p.model}.`,
+    `Anomaly: ${nameAnomaly(p.name)}. It violates ${p.model}.`,
   "anomaly-allowed": "The consistency model of this run allows that.",
   "detail-allowed-by-model":
     "Elle does not look for this under the consistency model that was asked for; under a stronger one it does.",

@@ -60,7 +60,7 @@ export function shortenPath(file: string): string {
 
 export const TRIAGE_WORDING = {
   "raised-at": (p: { node: string; file: string; line: number }): string =>
-    `The innermost frame in its own code is ${shortenPath(p.file)}:${p.line}.`,
+    `The error arose at ${shortenPath(p.file)}:${p.line}.`,
   "exited-silently": (p: { node: string; status: number }): string =>
     `${p.node} exited with status ${p.status}, and logged nothing.`,
   "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
@@ -104,7 +104,7 @@ export const TRIAGE_WORDING = {
     `${p.node} printed its answer to ${p.client} without a newline, so it was never read.`,
   /** `type` is the type of the reply. */
   "reply-unrequested": (p: { node: string; client: string; type: string }): string =>
-    `${p.node} sent ${p.client} ${withArticle(p.type)}, but ${p.client} had never asked for that.`,
+    `${p.node} sent ${p.client} ${nameMessage(p.type)}, but ${p.client} had never asked for that.`,
 
   "never-succeeded": (p: { type: string; attemptCount: number }): string =>
     `No ${p.type} ever succeeded, of ${pluralize(p.attemptCount, "attempt")}.`,
@@ -135,8 +135,11 @@ export const TRIAGE_WORDING = {
     return `The error comes from ${nameMessage(p.type)} that ${sender} sent to ${p.callee}, and nothing caught it.`;
   },
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
-  "reply-has-wrong-type": ({ node, type, found }: WrongValue): string =>
-    `${node}'s answer to ${withArticle(type)} has the type ${formatBodyValue(found)}, not "${type}_ok".`,
+  "reply-has-wrong-type": ({ node, type, found }: WrongValue): string => {
+    const answer = `${node}'s answer to ${withArticle(type)}`;
+    if (found.json === "null") return `${answer} has no "type", which must be "${type}_ok".`;
+    return `${answer} has the type ${formatBodyValue(found)}, not "${type}_ok".`;
+  },
   "reply-lacks-field": (p: { node: string; type: string; name: string }): string =>
     `${p.node}'s answer to ${withArticle(p.type)} lacks the field "${p.name}".`,
   "reply-has-extra-field": (p: { node: string; type: string; name: string }): string =>
@@ -157,7 +160,7 @@ export const TRIAGE_WORDING = {
   "message-storm": (p: { count: number }): string =>
     `Message storm: the nodes sent ${p.count} messages per operation.`,
   "standstill-storm": (p: { count: number }): string =>
-    `Message storm: virtual time stood still for the last ${p.count} messages.`,
+    `Message storm: the nodes sent ${p.count} messages without a pause.`,
   "retries-never-answered": (p: { type: string }): string =>
     `No ${p.type} request between nodes was ever answered.`,
   "still-resending": (p: { from: string; to: string; count: number }): string =>

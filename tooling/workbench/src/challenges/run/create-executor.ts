@@ -153,7 +153,7 @@ function summarizeHardRuns(hardRuns: readonly ExecutedRun[], isWatching: boolean
   if (racing !== undefined) return renderEarlyHeadline(racing.run.outcome);
   if (hardRuns.length === 0 || hardRuns.some(({ evidence }) => evidence.excuse === "too short")) return null;
   const next = isWatching
-    ? "Saving a file cancels the official one."
-    : "Now comes the challenge's official one.";
-  return `✓ The short tests have passed. ${next}`;
+    ? "Saving a file cancels the official run."
+    : "Now comes the challenge's official run.";
+  return `✓ The hard runs have passed. ${next}`;
 }

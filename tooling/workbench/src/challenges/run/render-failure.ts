@@ -116,7 +116,7 @@ function describeBasis(id: string, hardRun: PlannedRun, isVerbose: boolean): str
     return `${page} asks that the nodes also stay correct under partitions. ${hardRun.difference}`;
   }
   if (isVerbose && hardRun.name !== "process")
-    return `This short run does what the official run may do, but seldom does. ${hardRun.difference}`;
+    return `This hard run does what the official run may do, but seldom does. ${hardRun.difference}`;
   return hardRun.difference;
 }
 
