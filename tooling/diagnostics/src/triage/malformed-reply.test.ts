@@ -37,7 +37,7 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
     'with "e30=" in "msgs". It also has a field that does not belong there, "offsets". It must be',
   ],
   [SEND, { type: "send", offset: 3 }, 'a send has the type "send", not "send_ok".'],
-  [SEND, { offset: 3 }, 'a send has no "type", which must be "send_ok".'],
+  [SEND, { offset: 3 }, 'a send lacks the field "type", which must be "send_ok".'],
 ])("says what is wrong with the reply to %j: %j", (request, reply, expected) => {
   const run = new RunBuilder();
   run.replyMalformed(run.call("n0", request), reply);

@@ -8,6 +8,7 @@
 import { renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expandToWholeRun, involvesFault, isUnexplained, type StoryView } from "@gossip-glomers/diagnostics";
+import type { RunOutcome } from "@gossip-glomers/engine";
 import type { ShrunkRun } from "@gossip-glomers/report/terminal";
 import { withExperiments } from "../run/experiments.ts";
 import { listFaultNames, withoutFaults } from "../run/fault-options.ts";
@@ -32,6 +33,8 @@ interface Surroundings {
   readonly version: string;
   /** Is called if there is anything to wait for. */
   readonly onStart: () => void;
+  /** Is called after a trial. The search may end before its budget does. */
+  readonly onBudgetUsed?: (fraction: number) => void;
 }
 
 /**
@@ -41,11 +44,12 @@ interface Surroundings {
 export async function shrinkForReport(
   found: CompletedRun,
   folder: string,
-  { signal, version, onStart }: Surroundings,
+  surroundings: Surroundings,
 ): Promise<ShrunkRun | null> {
+  const { signal, version, onStart } = surroundings;
   if (found.subject.kind === "bin" || signal.aborted || !needsSmallRun(found)) return null;
   onStart();
-  const small = await shrinkAndExplain(found, signal);
+  const small = await shrinkAndExplain(found, surroundings);
   if (small?.outcome.kind !== "judged" || signal.aborted) return null;
 
   const shrunkFolder = join(folder, SHRUNK_FOLDER);
@@ -56,10 +60,14 @@ export async function shrinkForReport(
   return { judged: small.outcome.judged, code: readCodeFile(shrunkFolder) };
 }
 
-async function shrinkAndExplain(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
+async function shrinkAndExplain(
+  found: CompletedRun,
+  surroundings: Surroundings,
+): Promise<CompletedRun | null> {
+  const { signal } = surroundings;
   const faultless = await repeatWithoutFaults(found, signal);
   const mayShrink = faultless !== null || lacksCause(found);
-  const small = (mayShrink ? await findSmallRun(faultless ?? found, signal) : null) ?? faultless;
+  const small = (mayShrink ? await findSmallRun(faultless ?? found, surroundings) : null) ?? faultless;
   return small && withExperiments(await withSourceLines(small, { signal }), signal);
 }
 
@@ -72,11 +80,15 @@ async function repeatWithoutFaults(found: CompletedRun, signal: AbortSignal): Pr
   return kind !== undefined && kind === findLeadingError(found.outcome)?.kind ? run : null;
 }
 
-async function findSmallRun(found: CompletedRun, signal: AbortSignal): Promise<CompletedRun | null> {
-  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, BUDGET, {
-    signal,
-    mutesOutput: true,
-  });
+async function findSmallRun(
+  found: CompletedRun,
+  { signal, onBudgetUsed }: Surroundings,
+): Promise<CompletedRun | null> {
+  function judgeTrial(outcome: RunOutcome): boolean {
+    onBudgetUsed?.(trials.budgetUsed);
+    return showsSameFailure(found.outcome, outcome);
+  }
+  const trials = new Trials(judgeTrial, found, BUDGET, { signal, mutesOutput: true });
   // Other seeds seldom make a run much shorter, so they are tried only if even the page could not show it.
   const { run } = await shrink(found, trials, (candidate) => fits(candidate, "full-report"));
   const isSmaller = hasShrunk(

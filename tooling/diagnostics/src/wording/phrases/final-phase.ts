@@ -18,7 +18,7 @@ export const FINAL_PHASE_WORDING = {
   "final-commit-unlisted": (p: { node: string; key: string }): string =>
     `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
-    `${p.node} never showed ${p.writer}'s write to key ${p.key}, made at the end without faults.`,
+    `${p.node} never showed ${p.writer}'s write to key ${p.key}, though the cluster was healthy.`,
   "final-overwrite-unread": (p: { node: string; writer: string }): string =>
     `That write was an overwrite: ${p.node} still returned the older value, which ${p.writer} had written.`,
   "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>

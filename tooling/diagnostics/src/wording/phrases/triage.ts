@@ -137,7 +137,7 @@ export const TRIAGE_WORDING = {
   "sent-without-type": (p: { node: string }): string => `${p.node} sent it a body with no "type" in it.`,
   "reply-has-wrong-type": ({ node, type, found }: WrongValue): string => {
     const answer = `${node}'s answer to ${withArticle(type)}`;
-    if (found.json === "null") return `${answer} has no "type", which must be "${type}_ok".`;
+    if (found.json === "null") return `${answer} lacks the field "type", which must be "${type}_ok".`;
     return `${answer} has the type ${formatBodyValue(found)}, not "${type}_ok".`;
   },
   "reply-lacks-field": (p: { node: string; type: string; name: string }): string =>

@@ -1,6 +1,7 @@
 /** Connects the runs of a plan to a program on one clock, to the store and to the line of progress. */
 import { tmpdir } from "node:os";
 import { dirname, resolve } from "node:path";
+import { pluralize } from "@gossip-glomers/diagnostics";
 import {
   buildRepeatCommand,
   type PlannedRun,
@@ -21,7 +22,7 @@ import type { RunControls } from "../../run/run-test.ts";
 import { createBuiltInTest } from "../../run/test.ts";
 import { listNodes } from "../part-options.ts";
 import type { ExecutedRun } from "./execute-plan.ts";
-import { observeRun, type ProgressListener } from "./part-progress.ts";
+import { captionRun, observeRun, type PartProgress, type ProgressListener } from "./part-progress.ts";
 import type { BackgroundControls } from "./run-beside.ts";
 import type { PartContext, PartTask } from "./task.ts";
 
@@ -74,6 +75,7 @@ export function createExecutor(
     onProgress({
       stage: `${planned.name} run`,
       known,
+      caption: captionRun(task.part, planned),
       text: "",
       ...(planned.kind !== "hard" && { fraction: 0 }),
     });
@@ -94,15 +96,23 @@ export function createExecutor(
     // The official arguments stay in the order of the challenge's page.
     const words = ["test", ...(planned.kind === "hard" ? toTestArguments(options) : args), ...storeArguments];
 
+    const caption = captionRun(task.part, planned);
+    function report(progress: PartProgress): void {
+      if (planned.name === current?.name) onProgress({ ...progress, known, caption });
+    }
     async function beforeJudging() {
       await background?.beforeJudging();
       // Nobody reads the verdict of a watch's round that was cancelled, and judging a long run takes seconds.
       if (watch !== undefined) signal.throwIfAborted();
+      // Judging blocks this thread, so the line cannot change until the verdict.
+      report({
+        stage: `${planned.name} run`,
+        text: `done; checking ${pluralize(counter.operations, "operation")}…`,
+        isOnlyForTerminal: true,
+      });
       return {};
     }
-    const { observer, trace: counter } = observeRun(planned, options, (progress) => {
-      if (planned.name === current?.name) onProgress({ ...progress, known });
-    });
+    const { observer, trace: counter } = observeRun(planned, options, report);
     function write(event: TraceEvent): void {
       counter.write(event);
       crashWatch?.write(event);

@@ -56,7 +56,19 @@ export async function explainVerdict(
       ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.screenShortfalls.join("; ")}`)
       : null;
   onProgress({ known, text: SEEKING_CAUSE });
-  const run = await withExperiments(await addLinesToFailure(shown, signal), signal);
+  function showStep(step: number, activity: string): void {
+    onProgress({
+      known,
+      stage: SEEKING_CAUSE,
+      text: `step ${step} of 3: ${activity}`,
+      isOnlyForTerminal: true,
+    });
+  }
+  showStep(1, "finding the lines that sent messages");
+  const runWithLines = await addLinesToFailure(shown, signal);
+  showStep(2, "trying variants of the run");
+  const run = await withExperiments(runWithLines, signal);
+  showStep(3, "following your code");
   const folder = shown.save(run);
   const { planned, evidence } = shown;
   const objection = findObjection(verdict, runs, run);
@@ -67,8 +79,10 @@ export async function explainVerdict(
   writePartFile(folder, { ...part, finding: outcome === "failed" ? lead : null });
   await saveCode(lead?.kind === "disqualified" ? withOnlyFinding(run, lead) : run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
+  const onBudgetUsed = (fraction: number) =>
+    onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true });
   const shrunk = (await isWorthShrinking())
-    ? await shrinkForReport(run, folder, { signal, version, onStart })
+    ? await shrinkForReport(run, folder, { signal, version, onStart, onBudgetUsed })
     : null;
 
   const racingRun = evidence.isOnlyRace

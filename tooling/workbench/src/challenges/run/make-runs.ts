@@ -16,7 +16,7 @@ import type { TestSubject } from "../../program/resolved-subject.ts";
 import { createExecutor } from "./create-executor.ts";
 import { type Execution, executePlan, listEvidence, type Position, type Runner } from "./execute-plan.ts";
 import { makeAttempts } from "./make-attempts.ts";
-import type { ProgressListener } from "./part-progress.ts";
+import { captionRun, type ProgressListener } from "./part-progress.ts";
 import { createProcessRun, type ProcessRun } from "./process-run.ts";
 import { createProcessRunner, type ProcessRunner } from "./process-runner.ts";
 import type { PartContext, PartTask } from "./task.ts";
@@ -91,7 +91,15 @@ export async function makeRuns(
   }
 
   async function openRunner({ planned, earlier }: Position, conditions: Conditions): Promise<Runner | null> {
-    if (planned.name === "process") return runners.processRun ?? null;
+    if (planned.name === "process") {
+      // The run may have to wait for a build of its own.
+      onProgress({
+        caption: captionRun(part, planned),
+        text: "preparing the process run…",
+        isOnlyForTerminal: true,
+      });
+      return runners.processRun ?? null;
+    }
     const processRun = plan.find(({ name }) => name === "process");
     const isRepeat = conditions.clock !== "virtual" || conditions.control !== null;
     if (isRepeat) await runners.processRun?.close();

@@ -1,5 +1,12 @@
 /** The progress of a challenge, and its text for a terminal and for a pipe. */
-import { formatMetric, MessageCounter, type PlannedRun, type TestOptions } from "@gossip-glomers/engine";
+import {
+  formatMetric,
+  MessageCounter,
+  type Part,
+  type PlannedRun,
+  planRuns,
+  type TestOptions,
+} from "@gossip-glomers/engine";
 import { type Progress, seconds } from "@gossip-glomers/simulator";
 import { formatProgress, renderBar } from "../../run/progress.ts";
 import type { RunControls } from "../../run/run-test.ts";
@@ -9,26 +16,40 @@ import type { Decision } from "../part-result.ts";
 export interface PartProgress {
   /** A sentence on what the runs so far have shown. The result replaces it, so that there is one verdict. */
   readonly known?: string | null;
-  /** The name of the run in progress. */
+  /** Explains the stage in a terminal, as long as nothing is known. */
+  readonly caption?: string | null;
+  /** The name of the run in progress, or other long work. */
   readonly stage?: string;
-  /** How much of a long run is done. */
+  /** How much of a long stage is done. */
   readonly fraction?: number;
   readonly text: string;
   /** A line that is printed, and stays. */
   readonly notice?: string;
   /** Is sent once, before the work of explaining it. */
   readonly decision?: Decision;
+  /** Marks a step that is too small for the log of a pipe. */
+  readonly isOnlyForTerminal?: boolean;
 }
 
 /** Is called about once a second. */
 export type ProgressListener = (progress: PartProgress) => unknown;
+
+/** Says what a run is for, since a learner first meets its name here. The official run follows a summary instead. */
+export function captionRun(part: Part, { name, kind }: PlannedRun): string | null {
+  if (name === "process") return "Last, your program runs as an ordinary process, to confirm the pass.";
+  if (kind === "follow-up") return "Some requests had no answer, so one more run has no partitions.";
+  if (kind === "official") return null;
+  const hardRuns = planRuns(part).filter((run) => run.kind === "hard");
+  const position = hardRuns.findIndex((run) => run.name === name) + 1;
+  return `Hard run ${position} of ${hardRuns.length}. Hard runs are brief, and provoke common bugs.`;
+}
 
 /** Reports the progress of one run. The official run also has its messages per operation so far. */
 export function observeRun(
   { name, kind }: PlannedRun,
   { timeLimitSeconds }: TestOptions,
   onProgress: ProgressListener,
-): Required<Pick<RunControls, "observer" | "trace">> {
+): Required<Pick<RunControls, "observer">> & { readonly trace: MessageCounter } {
   const timeLimit = seconds(timeLimitSeconds);
   const counter = new MessageCounter();
   let previous: Progress | null = null;
@@ -49,12 +70,13 @@ export function observeRun(
 
 /** @param label - the part's id, padded */
 export function renderForTerminal(label: string, progress: PartProgress, columns: number): string {
-  const { known = null, stage, fraction, text } = progress;
+  const { known, caption, stage, fraction, text } = progress;
+  const heading = known ?? caption ?? null;
   const line = joinFields([stage, fraction === undefined ? undefined : renderBar(fraction), text]);
   // The line is truncated, so that it takes one row however its figures change.
-  if (known === null) return `${label}${line}`.slice(0, columns);
+  if (heading === null) return `${label}${line}`.slice(0, columns);
   const indented = `${" ".repeat(label.length)}${line}`;
-  return `${label}${known}\n${indented.slice(0, columns)}`;
+  return `${label}${heading}\n${indented.slice(0, columns)}`;
 }
 
 export function renderForPipe(label: string, { stage, text }: Pick<PartProgress, "stage" | "text">): string {

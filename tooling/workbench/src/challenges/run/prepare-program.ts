@@ -17,7 +17,7 @@ export async function prepareProgram(
   { store, isVirtualOnly }: { readonly store: string; readonly isVirtualOnly: boolean },
   context: Context,
 ): Promise<BuiltProgram> {
-  const program = await resolveProgram(chosen, store, context);
+  const program = await showLoading(() => resolveProgram(chosen, store, context), context);
   const { origin, language, inputs } = program;
   const passes =
     inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(parts, inputs.scope)];
@@ -28,10 +28,16 @@ export async function prepareProgram(
   const isFromFolder = origin === "guessed" || origin === "configured";
   // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
-  else if (language !== null && isFromFolder) await compile();
+  else if (language !== null && isFromFolder) await showLoading(compile, context);
 
   await rememberIfNamed(program, parts, context);
   return { ...program, inputs: comparableInputs };
+}
+
+/** To find and compile the sources of a large project takes seconds. */
+function showLoading<Result>(load: () => Promise<Result>, { output }: Context): Promise<Result> {
+  output.status("Loading the program…");
+  return load().finally(() => output.status(null));
 }
 
 async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Promise<void> {

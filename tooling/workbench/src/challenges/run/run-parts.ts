@@ -10,9 +10,10 @@ import type { ChallengesOptions } from "../command-options.ts";
 import { createErrorResult, type PartResult, type PartResults } from "../part-result.ts";
 import { runPartInChild } from "./child-process.ts";
 import { FailureOrder } from "./failure-order.ts";
-import { type ProgressListener, renderForTerminal } from "./part-progress.ts";
+import type { ProgressListener } from "./part-progress.ts";
 import { type Explain, runPart } from "./run-part.ts";
 import { type PartSlot, scheduleParts } from "./schedule-parts.ts";
+import { StatusBoard } from "./status-board.ts";
 
 /** In real time, nodes mostly wait, so a core can serve more than one challenge. */
 const JOBS_PER_CORE = 1.5;
@@ -112,13 +113,13 @@ async function addReports(
 ): Promise<PartResults> {
   const completed = new Map(results);
   for (const [id, explain] of postponed) {
-    const report = await explain((progress) =>
-      output.status(renderForTerminal(`${id}  `, progress, output.columns)),
+    const board = new StatusBoard(output);
+    const report = await explain((progress) => board.update(`${id}  `, progress)).finally(() =>
+      board.close(),
     );
     const result = results.get(id);
     if (result?.kind === "decided") completed.set(id, { ...result, report });
   }
-  output.status(null);
   return completed;
 }
 

@@ -15,12 +15,8 @@ import { Semaphore } from "../../run/semaphore.ts";
 import { listNodes } from "../part-options.ts";
 import type { DecidedPart, Decision, PartResult, PartResults, TimedResult } from "../part-result.ts";
 import { OrderedPrinter } from "./ordered-printer.ts";
-import {
-  type PartProgress,
-  type ProgressListener,
-  renderForPipe,
-  renderForTerminal,
-} from "./part-progress.ts";
+import { type PartProgress, type ProgressListener, renderForPipe } from "./part-progress.ts";
+import { StatusBoard } from "./status-board.ts";
 import type { PartContext } from "./task.ts";
 
 /** Fits the longest id, `3d+f`, and a gap. */
@@ -76,15 +72,9 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
 ): Promise<PartResults> {
   const results = new Map<string, TimedResult>();
   const { green, red, yellow } = picocolors.createColors(output.colours);
-  const progressById = new Map<string, PartProgress>();
-
-  function showStatus(): void {
-    const lines = [...progressById].map(([id, progress]) =>
-      renderForTerminal(id.padEnd(ID_COLUMN_WIDTH), progress, output.columns),
-    );
-    if (tasks.length > 1) lines.push(`${results.size} of ${tasks.length} parts finished`);
-    output.status(lines.join("\n"));
-  }
+  const board = new StatusBoard(output, () =>
+    tasks.length > 1 ? [`${results.size} of ${tasks.length} parts finished`] : [],
+  );
 
   async function runPart(
     task: Task,
@@ -120,8 +110,8 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
         lastPrintedAt = performance.now();
         printShortfalls(progress.decision);
       }
-      progressById.set(part.id, progress);
-      showStatus();
+      board.update(label, progress);
+      if (progress.isOnlyForTerminal) return;
       if (output.interactive || !isSlow || performance.now() - lastPrintedAt < PIPE_INTERVAL_MS) return;
       lastPrintedAt = performance.now();
       const { known = null } = progress;
@@ -144,7 +134,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
       print(renderForPipe(label, { text: `testing ${part.what}` }));
     const slot = { overlapsWith, onProgress, waitUntilAlone };
     const result = { ...(await run(task, slot)), tookMs: performance.now() - start };
-    progressById.delete(part.id);
+    board.remove(label);
     results.set(part.id, result);
     if (result.kind === "error" && !isOnlyReport) printLine(red("✗"), result.error);
     if (result.kind === "interrupted")
@@ -159,7 +149,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
       }
       if (!defersFailures && report.text !== "") print(`\n${report.text}\n`);
     }
-    showStatus();
+    board.draw();
   }
 
   const freeJobs = new Semaphore(jobs);
@@ -198,8 +188,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   await Promise.all([
     ...soloTasks.map((task) => schedule(task, jobs, ownOverlap)),
     ...parallelTasks.map((task) => schedule(task, 1, sharedOverlap)),
-  ]);
-  output.status(null);
+  ]).finally(() => board.close());
   return results;
 }
 

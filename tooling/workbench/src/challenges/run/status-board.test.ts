@@ -1,0 +1,30 @@
+import { PARTS, planRuns } from "@gossip-glomers/engine";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
+import { captionRun } from "./part-progress.ts";
+import { StatusBoard } from "./status-board.ts";
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+it("counts the seconds of a step that reports nothing, until it is closed", () => {
+  const output = createRecordedOutput({ interactive: true });
+  const board = new StatusBoard(output);
+  board.update("2  ", { text: "starting nodes" });
+  vi.advanceTimersByTime(3_000);
+  expect(output.statuses.at(-1)).toBe("2  starting nodes   for 3 s");
+  board.update("2  ", { caption: "Why.", stage: "smoke run", text: "checking" });
+  expect(output.statuses.at(-1)).toBe("2  Why.\n   smoke run   checking");
+  board.close();
+  vi.advanceTimersByTime(3_000);
+  expect(output.statuses.at(-1)).toBeNull();
+});
+
+it("numbers the hard runs of a part, and does not count the process run among them", () => {
+  const part = PARTS.find(({ id }) => id === "3c");
+  if (part === undefined) throw new Error("there is no part 3c");
+  const captions = planRuns(part, { processRun: "always" }).map((run) => captionRun(part, run) ?? "");
+  const positions = captions.flatMap((caption) => /^Hard run (\d of \d)/.exec(caption)?.[1] ?? []);
+  expect(positions).toEqual(positions.map((_, index) => `${index + 1} of ${positions.length}`));
+  expect(positions.length).toBeGreaterThan(1);
+});

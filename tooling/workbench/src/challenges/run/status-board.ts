@@ -1,0 +1,55 @@
+/** The status of the parts in progress, in a terminal. A step that reports nothing for a while shows its seconds. */
+import type { Output } from "../../cli/context.ts";
+import { type PartProgress, renderForTerminal } from "./part-progress.ts";
+
+const REDRAW_INTERVAL_MS = 1_000;
+
+/** A run in real time reports every second, and has its own clock on the line. */
+const MIN_SILENCE_SECONDS = 2;
+
+interface Entry {
+  readonly progress: PartProgress;
+  readonly reportedAtMs: number;
+}
+
+export class StatusBoard {
+  readonly #output: Output;
+  readonly #renderFooter: () => readonly string[];
+  readonly #entries = new Map<string, Entry>();
+  readonly #timer: NodeJS.Timeout | undefined;
+
+  constructor(output: Output, renderFooter: () => readonly string[] = () => []) {
+    this.#output = output;
+    this.#renderFooter = renderFooter;
+    if (output.interactive) this.#timer = setInterval(() => this.draw(), REDRAW_INTERVAL_MS).unref();
+  }
+
+  /** @param label - the part's id, padded */
+  update(label: string, progress: PartProgress): void {
+    this.#entries.set(label, { progress, reportedAtMs: performance.now() });
+    this.draw();
+  }
+
+  /** The caller draws the board again, once it has printed the part's result. */
+  remove(label: string): void {
+    this.#entries.delete(label);
+  }
+
+  draw(): void {
+    const lines = [...this.#entries].map(([label, entry]) =>
+      renderForTerminal(label, withSilence(entry), this.#output.columns),
+    );
+    this.#output.status([...lines, ...this.#renderFooter()].join("\n"));
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+    this.#output.status(null);
+  }
+}
+
+function withSilence({ progress, reportedAtMs }: Entry): PartProgress {
+  const seconds = Math.floor((performance.now() - reportedAtMs) / 1000);
+  if (seconds < MIN_SILENCE_SECONDS) return progress;
+  return { ...progress, text: `${progress.text}   for ${seconds} s`.trimStart() };
+}
