@@ -71,7 +71,7 @@ export * from "./challenges/metrics.ts";
 export { findNarrowPass, type NarrowPass } from "./challenges/narrow-pass.ts";
 export { getOfficialOptions } from "./challenges/official-options.ts";
 export { type PlannedRun, type ProcessRunNeed, planRuns } from "./challenges/plan.ts";
-export { getTask, type Task } from "./challenges/tasks.ts";
+export { COURSE_ENDING, getTask, type Task } from "./challenges/tasks.ts";
 export * from "./options/command-line.ts";
 export { noteOtherWorkloadsOptions, usesRecovery } from "./options/ineffective-options.ts";
 export * from "./options/option.ts";

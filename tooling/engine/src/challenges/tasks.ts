@@ -1,6 +1,7 @@
 /**
- * What each official part asks of a learner, and its hints. The terminal and the playground both show these texts,
- * so they name no language and no library. Limits are in `challenges.ts`, and example messages in the protocol's reference.
+ * What each official part asks of a learner, its hints, and what it teaches. The terminal and the playground both show
+ * these texts, so they name no language and no library. Limits are in `challenges.ts`, and example messages in the
+ * protocol's reference.
  *
  * The texts have two marks: `code`, and a *term* where it is defined.
  */
@@ -21,6 +22,11 @@ export interface Task {
   readonly idea: string;
   /** The last hint gives the steps of a solution. The playground shows edits of its starter code instead. */
   readonly outline: readonly string[];
+  /**
+   * Follows a pass. It names the usual solution in the field's terms, why it works, and what it costs. Any node that
+   * passes gets it, so it must not claim that the learner wrote that solution.
+   */
+  readonly summary: string;
 }
 
 const TOPOLOGY =
@@ -84,6 +90,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Take the field `echo` from the body of the request.",
       "Reply with a body whose `type` is `echo_ok`, and whose field `echo` has that value.",
     ],
+    summary:
+      "A function that answers a message is a *request handler*. Every challenge works like this: a node reacts to messages, and all that anyone can know about it is what it sends.",
   },
   "2": {
     goal: "Clients ask three nodes for ids. An id may be any JSON value, such as a number or a string, and no two may ever be equal. A node must answer even while the network cuts it off from the others. Such a cut is called a *partition*.",
@@ -101,6 +109,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Keep a counter in the node, and increase it for each `generate`. If handlers run in threads, increase and read it under one lock.",
       'Reply with a string of the node’s name and the counter, such as `"n0-7"`.',
     ],
+    summary:
+      "One solution splits the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold something that changes with every start, such as the time.",
   },
   "3a": {
     goal: "Clients give your node numbers with `broadcast`, one at a time, in the field `message`. With `read`, they ask for all the numbers so far, the last time after a pause at the end of the run.",
@@ -117,6 +127,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "On `read`, reply with `read_ok`, and the set as a list in the field `messages`.",
       "On `topology`, reply with `topology_ok`.",
     ],
+    summary:
+      "The usual solution is a *grow-only set*. Adding a number twice changes nothing, so adding is *idempotent*, and the order does not matter either. The next parts depend on both properties.",
   },
   "3b": {
     goal: "Now there are five nodes. A client gives each number to only one of them. By the end, all five must have it.",
@@ -132,6 +144,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       'When a number arrives that is not in the set yet, add it, and send it to each neighbour in a message of your own, such as `{"type":"gossip","message":7}`.',
       "Handle `gossip` like `broadcast`, but do not reply to it.",
     ],
+    summary:
+      "One solution is *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
   },
   "3c": {
     goal: "For a while, some nodes are cut off from the rest, and messages across this partition are lost. Every node must still get every number in the end, and must answer reads from its own memory.",
@@ -148,6 +162,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "If no reply comes within a second, send it again. Never give up.",
       "Do that in the background, with a task or a thread for each neighbour and number, so that no reply has to wait for it.",
     ],
+    summary:
+      "One solution is to retry, for *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
   },
   "3d": {
     goal: "Now there are 25 nodes, and each message takes 100 ms. Every node must still get every number, even after a partition. But numbers must now spread quickly, and with few messages.",
@@ -160,6 +176,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "The hub’s neighbours are all other nodes. Every other node has only the hub as its neighbour.",
       "Pass a new number on to all neighbours at once, except the one that it came from. Keep the retries of 3c.",
     ],
+    summary:
+      "One solution replaces the grid with a *star*: two hops at most, and one message per node. The *topology* decides both delay and cost. The price is redundancy: while the hub is cut off, no number spreads. Another is a *full mesh*, in which the node that gets a number from a client tells all others itself.",
   },
   "3e": {
     goal: "The same 25 nodes must now get by with fewer than 20 messages per client request, and reads count as requests, too. In return, numbers may take longer to arrive.",
@@ -172,6 +190,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Put a new number on those lists, instead of sending it.",
       "Every 300 ms, send each list that is not empty as one message, and start a new list. Retry that message until it is acknowledged, as before.",
     ],
+    summary:
+      "The usual solution is *batching*. However many numbers arrive, each neighbour gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
   },
   "4": {
     goal: "Clients add a `delta` to a counter on three nodes. In the end, all must know the total. The nodes share a *key-value store*, `seq-kv`, in which they can keep the counter.",
@@ -194,6 +214,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       'On `read`, first make the store catch up: write to a second key, such as `sync`, a value that has never been written before, such as the node’s name with a count (`"n0-17"`). Writing the same value again changes nothing, and so does not help.',
       "After that write, read `total`, and reply with it.",
     ],
+    summary:
+      "A read followed by a write is two steps, and another node’s write between them is overwritten: a *lost update*. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
   },
   "5a": {
     goal: "Clients append messages to logs, each of which has a key. `send` appends a message and returns its position in the log, the *offset*. `poll` reads a log from an offset on. `commit_offsets` saves how far a client has read.",
@@ -208,6 +230,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "On `poll`, reply for each key with the `[index, message]` pairs from the given offset on.",
       "On `commit_offsets`, store each offset, unless the stored one is higher. On `list_committed_offsets`, reply with the stored offsets of the given keys.",
     ],
+    summary:
+      "This is an *append-only log*, as in Kafka. Offsets put a log’s messages in one order that never changes, so a consumer needs to remember only a single number. On one node, that order comes for free.",
   },
   "5b": {
     goal: "Now there are two nodes. A message may be sent to one node and read from the other, at the same offset. Both nodes can reach `lin-kv`, a store whose answers are never out of date.",
@@ -223,6 +247,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "On `poll`, read each key’s list from the store, and reply as in 5a.",
       "Keep each committed offset in the store too, under `committed/` and its key.",
     ],
+    summary:
+      "One solution lets a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is given out twice. Every request then costs at least one round trip.",
   },
   "5c": {
     goal: "The same two nodes must keep the same promises, but with fewer messages than your node of 5b needs. Requests to the store and its replies count as messages.",
@@ -236,6 +262,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "The leader keeps everything in memory, and handles all four requests as in 5a.",
       "The other node sends each request on to the leader, as a request of its own, and gives the fields of the leader’s reply to its client.",
     ],
+    summary:
+      "One solution makes one node the *leader*. It orders all messages in its own memory, so nothing conflicts and nothing is retried. But it is a *single point of failure*: a node that cannot reach it cannot answer. Replacing a leader safely is what consensus protocols such as Raft are for.",
   },
   "6a": {
     goal: 'A *transaction* is a list of reads and writes that belong together, such as `[["r", 1, null], ["w", 1, 6]]`: read key 1, then write 6 to it. The answer is the same list, with the value that was read in place of `null`.',
@@ -251,6 +279,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Go through the steps in order. For `w`, store the value. For `r`, put the stored value, if there is one, in place of `null`.",
       "Reply with `txn_ok`, and all steps in the field `txn`.",
     ],
+    summary:
+      "This is a transactional key-value store. If the handler never awaits anything, transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
   },
   "6b": {
     goal: "Now there are two nodes, and the network between them breaks. Each node must answer every request, even when it cannot reach the other: the system is *totally available*. While the network is whole, each write must reach the other node.",
@@ -268,6 +298,8 @@ const TASKS: Readonly<Record<string, Task>> = {
       'Send each write to the other node in a message of your own, such as `{"type":"replicate","key":1,"value":6}`. Reply to the client without waiting for the other node.',
       "On `replicate`, store the value.",
     ],
+    summary:
+      "The usual solution is *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Copies can differ for good if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, prevent that.",
   },
   "6c": {
     goal: "Nobody may see a value that its transaction went on to replace. That is called *read committed*, and is the challenge’s own test. Better still, nobody sees only some of a transaction’s writes, which is called *atomic visibility*.",
@@ -289,8 +321,17 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Afterwards, send the whole list to the other node in one `replicate` message. Reply to the client without waiting for the other node.",
       "On `replicate`, store all of the writes, in order and without interruption.",
     ],
+    summary:
+      "One solution replicates each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",
   },
 };
+
+/** Follows the summary of the last part. */
+export const COURSE_ENDING = {
+  text: "That was the last part of the challenges. In none of them did your nodes have to agree on one order of operations while some nodes fail. That problem is *consensus*, and *Raft* is an algorithm that solves it.",
+  /** The page about Raft, as a path in the repository. */
+  guide: "docs/guides/replicated-system.md",
+} as const;
 
 /** @throws {Error} if there is no such official part */
 export function getTask(id: string): Task {

@@ -1,8 +1,8 @@
 /** The progress or result of grading, above the explanation of the displayed run. */
+import { COURSE_ENDING, getTask } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { describeFailure, explainMissedGoal, type GradingRun } from "../lessons/grading.ts";
-import { getGuide } from "../lessons/guides.ts";
-import { getNextStep, type Step } from "../lessons/steps.ts";
+import { getNextStep, getPart, type Step } from "../lessons/steps.ts";
 import { CheckMark } from "./check-mark.tsx";
 import type { DisplayedRun } from "./displayed-run.ts";
 import { Markup } from "./markup.tsx";
@@ -96,7 +96,6 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
   const nextStep = getNextStep(step);
   const doesDisplayedRunFail = displayed !== null && describeFailure(displayed.response) !== null;
   const warning = grading.warning ?? (displayed === null ? null : explainMissedGoal(displayed.response));
-  const { summary, packageName } = getGuide(step);
   return (
     <>
       <p class="grade">
@@ -119,8 +118,14 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
         )}
       </p>
       <p class="step-summary">
-        <Markup text={summary} /> This project’s full solution is in <code>packages/{packageName}</code>.
+        <Markup text={getTask(step.id).summary} /> Our write-up is in{" "}
+        <code>packages/{getPart(step).challenge}</code>.
       </p>
+      {nextStep === null && (
+        <p class="step-summary">
+          <Markup text={COURSE_ENDING.text} /> To read and test it, see <code>{COURSE_ENDING.guide}</code>.
+        </p>
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** For each step, the hints that a learner can ask for, and the summary that follows the solution. */
+/** For each step, the hints that a learner can ask for. */
 import { getTask } from "@gossip-glomers/engine";
 import type { Step } from "./steps.ts";
 
@@ -14,13 +14,6 @@ interface PlaygroundGuide {
   readonly api: Hint;
   /** The edit to the starter code. */
   readonly solution: Hint;
-  /**
-   * Names the usual solution in the field's terms, why it works, and what it costs. Any node that passes sees
-   * it, so it must not claim that the learner wrote that one.
-   */
-  readonly summary: string;
-  /** The folder in `packages/` with this project's full solution. */
-  readonly packageName: string;
 }
 
 /** The first two hints suit any language, and come from the engine's task. */
@@ -36,9 +29,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       code: "console.log(request);",
     },
     solution: { text: 'Replace `"hello"` with `request.echo`.' },
-    summary:
-      "A function that answers a message is a *request handler*. Every step works like this: a node reacts to messages, and all that anyone can know about it is what it sends.",
-    packageName: "echo",
   },
   "2": {
     api: { text: "`node.id` is the node’s name, such as n0. No two nodes have the same name." },
@@ -46,16 +36,10 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Make the id from both the name and the count.",
       code: "return { id: `${node.id}-${count}` };",
     },
-    summary:
-      "One solution splits the ids into disjoint ranges, one per node. That needs no *coordination*, so a partition cannot stop it. A node that restarted would count from 1 again, which is why real ids also hold something that changes with every start, such as the time.",
-    packageName: "unique-ids",
   },
   "3a": {
     api: { text: "`seen` is a JavaScript `Set`. Its method `add` ignores a value that it already has." },
     solution: { text: "In `broadcast`, add the number to the set.", code: "seen.add(message);" },
-    summary:
-      "The usual solution is a *grow-only set*. Adding a number twice changes nothing, so adding is *idempotent*, and the order does not matter either. The next steps depend on both properties.",
-    packageName: "broadcast",
   },
   "3b": {
     api: {
@@ -66,9 +50,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Declare `let neighbours: readonly string[] = [];` beside `seen`. Then use these two handlers:",
       code: "topology({ topology }) {\n  neighbours = topology[node.id] ?? [];\n},\nbroadcast({ message }) {\n  if (seen.has(message)) return;\n  seen.add(message);\n  for (const neighbour of neighbours) {\n    node.send(neighbour, broadcast.broadcast, { message });\n  }\n},",
     },
-    summary:
-      "One solution is *flooding*, the simplest kind of *gossip*: news spreads from node to node. The set does two jobs: it answers reads, and it detects duplicates, without which a number would circle forever. Each message is sent once, so this works only while none is lost.",
-    packageName: "broadcast",
   },
   "3c": {
     api: {
@@ -79,9 +60,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Add this function before `node.serve`, and call it instead of `node.send`.",
       code: 'function sendUntilAcknowledged(neighbour: string, message: Json): void {\n  function send(): void {\n    const reply = node.rpc(neighbour, broadcast.broadcast, { message }, { timeoutMs: 10_000 });\n    reply.then(() => resending.cancel()).catch(() => node.log.debug("no acknowledgement"));\n  }\n  const resending = node.every(1_000, send);\n  send();\n}',
     },
-    summary:
-      "One solution is to retry, for *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
-    packageName: "broadcast",
   },
   "3d": {
     api: {
@@ -92,9 +70,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "In `topology`, ignore the grid, and make the first node the hub of a star.",
       code: "const [hub = node.id] = node.nodeIds;\nneighbours = node.id === hub ? node.peers : [hub];",
     },
-    summary:
-      "One solution replaces the grid with a *star*: two hops at most, and one message per node. The *topology* decides both delay and cost. The price is redundancy: while the hub is cut off, no number spreads. Another is a *full mesh*, in which the node that gets a number from a client tells all others itself.",
-    packageName: "broadcast",
   },
   "3e": {
     api: {
@@ -105,9 +80,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Let `sendUntilAcknowledged` send a list of `values` as `gossip`. In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
       code: "const batches = new Map<string, Json[]>();\n\nfunction receive(value: Json, src: string): void {\n  if (seen.has(value)) return;\n  seen.add(value);\n  for (const neighbour of neighbours) {\n    if (neighbour === src) continue;\n    const batch = batches.get(neighbour) ?? [];\n    batch.push(value);\n    batches.set(neighbour, batch);\n  }\n}\n\nnode.every(400, () => {\n  for (const [neighbour, batch] of batches) sendUntilAcknowledged(neighbour, batch);\n  batches.clear();\n});\n\nnode.on(gossip, ({ values }, { src }) => {\n  for (const value of values) receive(value, src);\n  return {};\n});",
     },
-    summary:
-      "The usual solution is *batching*. However many numbers arrive, each neighbour gets at most one message per interval. The interval trades latency for cost, as it does in most databases and message queues.",
-    packageName: "broadcast",
   },
   "4": {
     api: {
@@ -118,16 +90,10 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Replace the body of `add` with one update, and await it.",
       code: 'await kv.update("total", (total = 0) => total + delta);',
     },
-    summary:
-      "The starter code had a *lost update*: a read followed by a write is two steps, and another node’s write between them is overwritten. One solution is *compare-and-set*, with which the store checks and writes in one step, and the slower node retries: *optimistic concurrency control*. Another gives each node a key that only it writes, and adds the keys up: a *grow-only counter*.",
-    packageName: "g-counter",
   },
   "5a": {
     api: { text: "After `push`, an array’s `length` is one more than the index of its last element." },
     solution: { text: "In `send`, subtract 1.", code: "return { offset: log.length - 1 };" },
-    summary:
-      "This is an *append-only log*, as in Kafka. Offsets put a log’s messages in one order that never changes, so a consumer needs to remember only a single number. On one node, that order comes for free.",
-    packageName: "kafka",
   },
   "5b": {
     api: {
@@ -138,9 +104,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "This is the body of `send`. In the other three handlers, read with `readOr` and change with `update`. Both clients use one store, so give their keys different prefixes.",
       code: "const log = await logs.update(`log/${key}`, (current = []) => [...current, msg]);\nreturn { offset: log.length - 1 };",
     },
-    summary:
-      "One solution lets a *linearizable* store order the messages: it behaves like a single copy, on which each operation takes effect at one instant. Of two concurrent appends, only one compare-and-set succeeds, so no offset is given out twice. Every request then costs at least one round trip.",
-    packageName: "kafka",
   },
   "5c": {
     api: {
@@ -151,9 +114,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Go back to the maps and handlers of 5a, with which step 5b starts. Then begin each of the four handlers like this one:",
       code: "send({ key, msg }) {\n  if (isFollower()) return node.rpc(getLeader(), kafka.send, { key, msg });",
     },
-    summary:
-      "One solution makes one node the *leader*. It orders all messages in its own memory, so nothing conflicts and nothing is retried. But it is a *single point of failure*: a node that cannot reach it cannot answer. Replacing a leader safely is what consensus protocols such as Raft are for.",
-    packageName: "kafka",
   },
   "6a": {
     api: {
@@ -163,9 +123,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Remove the line that throws, and answer `null` instead.",
       code: 'results.push(["r", key, current ?? null]);',
     },
-    summary:
-      "This is a transactional key-value store. If the handler never awaits anything, transactions run one after another, which makes them *serializable*. With a second node, that no longer comes for free.",
-    packageName: "txn",
   },
   "6b": {
     api: {
@@ -176,9 +133,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Send each write to the peers without waiting, and store the writes that arrive.",
       code: "// In txn, after registers.set:\nfor (const peer of node.peers) node.send(peer, replicate, { key, value });\n// Before node.serve:\nnode.on(replicate, ({ key, value }) => {\n  registers.set(key, value);\n  return {};\n});",
     },
-    summary:
-      "The usual solution is *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Copies can differ for good if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, prevent that.",
-    packageName: "txn",
   },
   "6c": {
     api: {
@@ -189,9 +143,6 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "Let `sendUntilAcknowledged` send a list, as `{ writes }`. In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
       code: "// After the loop in txn:\nfor (const peer of node.peers) sendUntilAcknowledged(peer, writes);\n// Instead of the old node.on:\nnode.on(replicate, ({ writes }) => {\n  for (const write of writes) apply(write);\n  return {};\n});",
     },
-    summary:
-      "One solution replicates each transaction’s *write set* as a unit. That rules out *intermediate reads* and *fractured reads*, and still needs no waiting. It is not serializable: two nodes can each overwrite a value without seeing the other’s write. Preventing that needs coordination, and so costs availability.",
-    packageName: "txn",
   },
 };
 

@@ -1,12 +1,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { getGuide } from "./guides.ts";
 import { getSolution } from "./sources.ts";
-import { CHALLENGE_STARTS, STEPS } from "./steps.ts";
+import { CHALLENGE_STARTS, getPart, STEPS } from "./steps.ts";
 
 test.each(STEPS)("the solution of step $id is the file in its package", (step) => {
   const file = step.id === "1" ? "server.ts" : `parts/${step.id}.ts`;
-  const url = new URL(`../../../../packages/${getGuide(step).packageName}/src/${file}`, import.meta.url);
+  const url = new URL(`../../../../packages/${getPart(step).challenge}/src/${file}`, import.meta.url);
   expect(getSolution(step)).toBe(readFileSync(url, "utf8"));
 });
 
