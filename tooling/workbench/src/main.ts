@@ -10,6 +10,7 @@ import { detectCliName, setCliName } from "./cli/cli-name.ts";
 import type { Context } from "./cli/context.ts";
 import { type ExitCode, exitCode } from "./cli/exit-code.ts";
 import { Interruption } from "./cli/interruption.ts";
+import { readKeyInTerminal } from "./cli/keyboard.ts";
 import { createProcessOutput } from "./cli/process-output.ts";
 import { selectInTerminal } from "./cli/select.ts";
 import { runAndReport } from "./commands/run-and-report.ts";
@@ -36,7 +37,8 @@ const context: Context = {
   installDirectory: fileURLToPath(new URL(".", import.meta.url)),
   drawSeed,
   readFile: readInputFile,
-  ...(canAsk && { select: (question, choices) => selectInTerminal(question, choices, forceExit) }),
+  select: canAsk ? (question, choices) => selectInTerminal(question, choices, forceExit) : undefined,
+  readKey: canAsk ? readKeyInTerminal : undefined,
 };
 
 // A clone's `start` script sets the variable if the user's own Node is too old for the command that we would detect.

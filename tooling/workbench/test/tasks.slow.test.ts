@@ -1,14 +1,17 @@
 /** The terminal states each part's task, gives its hints, and shows a learner's progress in one place. */
 
-import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { getWorkload } from "../src/challenges/part-options.ts";
 import { recordResults } from "../src/challenges/passed-parts.ts";
+import { COURSE } from "../src/challenges/print/next-step.ts";
 import { namePart, renderGoal, renderHint, renderTask } from "../src/challenges/print/render-task.ts";
 import { getPart } from "../src/challenges/results.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";
 import { allowProcessRun, createTempDirectory, environment, glomers } from "./glomers.ts";
+import { runInProcess } from "./in-process.ts";
 
 allowProcessRun();
 
@@ -37,23 +40,23 @@ function copyFolder(): string {
 const list = async (folder: string, ...args: readonly string[]): Promise<string> =>
   (await glomers(folder, "challenges", "--list", ...args)).out;
 
-/** Stores a pass as `challenges` does, for a part whose runs would take seconds. */
-async function recordPass(directory: string, id: string): Promise<void> {
+/** Stores a result as `challenges` does, for a part whose runs would take seconds. */
+async function recordResult(directory: string, id: string, outcome: "passed" | "failed"): Promise<void> {
   const subject = { kind: "module", file: "node.mjs", args: [] } as const;
   const context = { directory, env: environment, version: "0.0.0" };
   const store = join(directory, "store");
-  mkdirSync(store);
+  mkdirSync(store, { recursive: true });
   const inputs = await snapshotInputs(subject, store, context);
-  const pass: PartSummary = {
+  const result: PartSummary = {
     part: getPart(id),
-    outcome: "passed",
+    outcome,
     judgement: { shortfalls: [], unjudged: [] },
     measures: new Map(),
     tookMs: 0,
     notes: [],
     screen: { shortfalls: [], notes: [] },
   };
-  recordResults(inputs ?? expect.unreachable(), [pass]);
+  recordResults(inputs ?? expect.unreachable(), [result]);
 }
 
 const SCREEN = { columns: 100, colours: false, interactive: false };
@@ -97,10 +100,44 @@ describe("the task", () => {
   it("that follows a pass is the first that has not passed, here or next door", async () => {
     const folder = copyFolder();
     await glomers(folder, "new", "unique-ids", "-w", "unique-ids");
-    await recordPass(join(folder, "unique-ids"), "2");
+    await recordResult(join(folder, "unique-ids"), "2", "passed");
     const { out } = await glomers(join(folder, "echo"), "challenges", "1");
     expect(out).toContain(namePart(getPart("3a")));
     expect(out).toMatch(/\ncd \.\.\/broadcast && glomers challenges 3a\n$/);
+  });
+});
+
+describe("a pass in a terminal", () => {
+  const pass = async (folder: string): Promise<string> =>
+    (
+      await runInProcess({ env: environment }, join(folder, "echo"), ["challenges", "1"], {
+        interactive: true,
+      })
+    ).out;
+
+  it("names its idea, and counts a part that the grown file now fails", async () => {
+    const folder = copyFolder();
+    await recordResult(join(folder, "broadcast"), "3d", "passed");
+    appendFileSync(join(folder, "broadcast/node.mjs"), "// grown\n");
+    await recordResult(join(folder, "broadcast"), "3d", "failed");
+    const out = await pass(folder);
+    expect(out).toContain("is a request handler");
+    expect(out).toContain(join(import.meta.dirname, "../../../packages/echo/README.md"));
+    expect(out).toContain("2 of 14 parts");
+    expect(out).not.toContain("Raft");
+    expect(out).toMatch(/\nglomers new \.\.\/unique-ids .*\n$/);
+    expect(passOutput).not.toMatch(/request handler|of 14/);
+  });
+
+  it("closes the course if no part is left", async () => {
+    const folder = copyFolder();
+    for (const part of COURSE.slice(1)) {
+      await glomers(folder, "new", part.challenge, "-w", getWorkload(part));
+      await recordResult(join(folder, part.challenge), part.id, "passed");
+    }
+    const out = await pass(folder);
+    expect(out).toMatch(/14 of 14 parts\.\nThe course is complete\..*Raft/s);
+    expect(existsSync(out.trimEnd().split(": ").at(-1) ?? "")).toBe(true);
   });
 });
 

@@ -328,7 +328,7 @@ const TASKS: Readonly<Record<string, Task>> = {
 
 /** Follows the summary of the last part. */
 export const COURSE_ENDING = {
-  text: "That was the last part of the challenges. In none of them did your nodes have to agree on one order of operations while some nodes fail. That problem is *consensus*, and *Raft* is an algorithm that solves it.",
+  text: "No challenge asks nodes to agree on one order of operations while some of them fail. That problem is *consensus*. The algorithm *Raft* solves it, and is a good thing to learn next.",
   /** The page about Raft, as a path in the repository. */
   guide: "docs/guides/replicated-system.md",
 } as const;

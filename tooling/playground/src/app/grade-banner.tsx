@@ -123,7 +123,8 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
       </p>
       {nextStep === null && (
         <p class="step-summary">
-          <Markup text={COURSE_ENDING.text} /> To read and test it, see <code>{COURSE_ENDING.guide}</code>.
+          That was the last step. <Markup text={COURSE_ENDING.text} /> To read and test it, see{" "}
+          <code>{COURSE_ENDING.guide}</code>.
         </p>
       )}
     </>

@@ -17,3 +17,8 @@ export interface ChallengesOptions extends ProgramRequest {
   readonly seed: number | null;
   readonly store: string;
 }
+
+/** Without its hard runs, or with other options, a part is not passed in full. */
+export function isFullTest({ official, testArguments }: ChallengesOptions): boolean {
+  return !official && testArguments.length === 0;
+}

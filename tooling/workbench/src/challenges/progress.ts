@@ -4,7 +4,7 @@
  * A folder's results are always judged as `--list` would judge them there, with that folder's own program and inputs.
  * Seen from above, the same program has another build command and other neighbours, so its digests would not match.
  */
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { isAbsolute, join, relative, resolve } from "node:path";
 import { OptionError, type Part } from "@gossip-glomers/engine";
 import type { PartStatus } from "@gossip-glomers/report/terminal";
@@ -82,24 +82,27 @@ export async function readProgress(
 }
 
 /**
- * Returns the ids of the parts that have passed in any of the folders, even if their code was edited since.
+ * Returns the ids of the parts that any version of their program has passed, in any of the folders. One file grows
+ * through the parts of a challenge, and the node for 3e may fail 3d.
  *
  * @param folders - absolute paths, which need not exist
  */
-export async function listPassedIds(
+export function listSolvedIds(
   parts: readonly Part[],
   folders: readonly string[],
   storeName: string,
   place: Place,
-): Promise<readonly string[]> {
-  const disk = new DiskCache();
-  const standings: Standing[] = [];
-  for (const directory of new Set(folders.filter(existsSync))) {
-    const there = { ...place, directory };
-    const table = chooseForRecordedParts(parts, storeName, there);
-    standings.push(...(await readStandings(table, ".", storeName, there, disk)));
+): readonly string[] {
+  const ids: string[] = [];
+  for (const directory of new Set(folders)) {
+    const store = resolve(directory, storeName);
+    const table = chooseForRecordedParts(parts, storeName, { ...place, directory });
+    for (const { program, parts: ownParts } of listAssignments(table)) {
+      const passedIds = listPasses({ subject: program.subject, directory, store }).map(({ row }) => row);
+      ids.push(...ownParts.map(({ id }) => id).filter((id) => passedIds.includes(id)));
+    }
   }
-  return standings.filter(({ status }) => status === "passed" || status === "changed").map(({ id }) => id);
+  return ids;
 }
 
 /** As within one store, a failure of the present code undoes its pass. */
@@ -162,7 +165,8 @@ function listFoldersBelow(
   return [...folders].filter((folder) => folder !== directory && isWithin(folder, directory));
 }
 
-function listEntries(directory: string): readonly string[] {
+/** Returns the absolute paths of all that is in a folder. */
+export function listEntries(directory: string): readonly string[] {
   try {
     return readdirSync(directory).map((name) => join(directory, name));
   } catch {

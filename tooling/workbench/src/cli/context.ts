@@ -13,6 +13,8 @@ export interface Context {
   readonly watch?: WatchSession;
   /** The working directory. Paths on the command line are relative to it. */
   readonly directory: string;
+  /** The working directory of the user's shell. Present if a key of `--watch` has started this command. */
+  readonly shellDirectory?: string;
   readonly env: NodeJS.ProcessEnv;
   /** The version of `glomers`. */
   readonly version: string;
@@ -26,6 +28,8 @@ export interface Context {
   readonly installDirectory: string;
   /** Lets the user choose with the arrow keys, and returns the index. Absent without a terminal. */
   readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;
+  /** Waits for a key, and returns null if the signal is aborted first. Absent without a terminal. */
+  readonly readKey?: ((signal: AbortSignal) => Promise<string | null>) | undefined;
   /** Generates a seed for a run without `--seed`. */
   drawSeed(): number;
   /** Reads a text file that an option names. */

@@ -5,6 +5,9 @@ export class WatchSession {
   /** Set this once the user's JavaScript has been resolved. Node caches modules and their paths for good. */
   hasStaleModules = false;
 
+  /** Whether the watch has keys. They replace the commands that lead to a hint, or to another part. */
+  hasKeys = false;
+
   /** Tells the watch of a run's folder, which a later round may then replace. */
   readonly claimRun: (folder: string) => void;
 

@@ -29,11 +29,13 @@ import {
   selectParts,
 } from "../challenges/assign/solutions.ts";
 import type { ChallengesOptions } from "../challenges/command-options.ts";
+import { watchCourse } from "../challenges/course/watch-course.ts";
 import { hintOption, printHint } from "../challenges/print/print-hint.ts";
 import { printList } from "../challenges/print/print-list.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
 import { renderProgramTable } from "../challenges/print/render-program-table.ts";
 import { runPrograms } from "../challenges/run/run-programs.ts";
+import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
@@ -45,6 +47,7 @@ import { announceProgram, formatSubject, printChoice } from "../program/describe
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { resultOptions } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
+import { runProgram } from "./command-line.ts";
 
 export const challenges = defineCommand({
   description:
@@ -78,7 +81,11 @@ export const challenges = defineCommand({
       description:
         "run only the parts that your program has not passed with its present code, data, arguments and environment",
     }),
-    watch: flag({ flags: "--watch", description: "run again after each change to your program" }),
+    watch: flag({
+      flags: "--watch",
+      description:
+        "run again after each change to your program. In a terminal, keys give hints and lead to the next part",
+    }),
     verbose: flag({
       flags: "--verbose",
       description: "print the whole report of a failure, and the limits of each part",
@@ -124,7 +131,7 @@ export const challenges = defineCommand({
   acceptsProgramArgs: () => true,
   help: `Examples:
   glomers challenges                       in your repository: run every part that has a program
-  glomers challenges 3b --watch            in a node's folder: run 3b after each change
+  glomers challenges 3b --watch            in a node's folder: run 3b after each change, and go on with keys
   glomers challenges 3b --list             read the task of 3b
   glomers challenges 3b --hint             get its first hint, and with --hint 2 the second
   glomers challenges --list                see which parts have passed, here and in the folders below
@@ -195,10 +202,10 @@ Exit codes:
       );
       for (const assignment of picked) rememberProgram(assignment, context);
       const argv = context.argv.filter((argument) => argument !== "--watch");
-      return watchAndRepeat(
-        { subjects, store: options.store, argv, programArgs: context.programArgs },
-        context,
-      );
+      const command = { subjects, store: options.store, argv, programArgs: context.programArgs };
+      const { readKey } = context;
+      if (readKey === undefined) return watchAndRepeat(command, context);
+      return watchCourse(command, table, options, { readKey, runCommand }, context);
     }
     const remaining = options.changed ? await skipUnchanged(table, options, context) : table;
     if (listAssignments(remaining).length === 0 && listOpenQuestions(remaining).length === 0) {
@@ -208,6 +215,12 @@ Exit codes:
     return runTable(remaining, options, context);
   },
 });
+
+function runCommand(args: readonly string[], context: Context): Promise<ExitCode> {
+  const [argv, programArgs] = splitAtTerminator(args);
+  const commandContext = { ...context, argv, programArgs };
+  return runProgram(args, commandContext, (invocation) => invocation.run(commandContext));
+}
 
 /** @throws {OptionError} if there is no solution, or the store is not writable */
 async function createSolutionTable(options: ChallengesOptions, context: Context): Promise<ProgramTable> {

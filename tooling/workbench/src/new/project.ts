@@ -111,6 +111,11 @@ const LIBRARY: Language = {
 
 export const TEMPLATES: readonly Language[] = [...Object.values(LANGUAGES), LIBRARY];
 
+/** Returns the path of the node's source file in a template's folder. */
+export function getSourceFile(name: TemplateName): string {
+  return (name === "library" ? LIBRARY : LANGUAGES[name]).source;
+}
+
 const LIBRARY_PACKAGES = ["protocol", "kv-client"];
 
 /** The packages in `node_modules` are the copies that `npm install` would make of those in `vendor`. */

@@ -5,12 +5,13 @@
  * cannot make another round is replaced at once, so that the next has started by the time the user saves.
  */
 import { type ChildProcess, fork } from "node:child_process";
+import { once } from "node:events";
 import type { Context } from "../cli/context.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { forwardInterruption } from "../cli/interruption.ts";
 import { requestTask } from "../process/parent-side.ts";
 import { RUNNER_FLAG } from "../process/protocol.ts";
-import type { RoundEnd } from "./serve-rounds.ts";
+import type { RoundEnd, RoundTask, RunnerNote } from "./serve-rounds.ts";
 
 export interface RoundResult {
   readonly code: number;
@@ -18,7 +19,7 @@ export interface RoundResult {
   readonly folders: readonly string[];
 }
 
-interface RunnerOptions extends Pick<Context, "entryPoint" | "interruption"> {
+interface RunnerOptions extends Pick<Context, "entryPoint" | "interruption" | "directory">, RoundTask {
   readonly args: readonly string[];
   /** False if each round needs a new process. */
   readonly mayReuse: boolean;
@@ -28,6 +29,8 @@ export class Runner {
   readonly #options: RunnerOptions;
   #child: ChildProcess;
   #isCancelled = false;
+  /** Resolves once no runner is starting or exiting. */
+  #settled: Promise<unknown> = Promise.resolve();
 
   constructor(options: RunnerOptions) {
     this.#options = options;
@@ -38,7 +41,11 @@ export class Runner {
     if (!this.#child.connected) this.#child = this.#start();
     this.#isCancelled = false;
     const folders: string[] = [];
-    const { code, wasInterrupted, isReusable } = await requestRound(this.#child, folders);
+    const { code, wasInterrupted, isReusable } = await requestRound(
+      this.#child,
+      { hasKeys: this.#options.hasKeys },
+      folders,
+    );
     // A signal that came too late for this round would hit the next one.
     const hasPendingSignal = this.#isCancelled && !wasInterrupted;
     if (!isReusable || hasPendingSignal || !this.#options.mayReuse) {
@@ -56,18 +63,39 @@ export class Runner {
 
   /** Call this between rounds. */
   end(): void {
-    if (this.#child.connected) this.#child.disconnect();
+    if (!this.#child.connected) return;
+    this.#child.disconnect();
+    this.#expect(this.#child, ["exit"]);
+  }
+
+  /**
+   * Call this before the terminal enters raw mode. Node notes the terminal's mode when it starts, and restores that mode
+   * when it exits. So a runner that is starting would later restore raw mode, and one that is exiting would end it.
+   */
+  async waitUntilSettled(): Promise<void> {
+    await this.#settled;
   }
 
   #start(): ChildProcess {
-    const { entryPoint, args } = this.#options;
-    return fork(entryPoint, [RUNNER_FLAG, ...args], { execArgv: [] });
+    const { entryPoint, args, directory } = this.#options;
+    const child = fork(entryPoint, [RUNNER_FLAG, ...args], { execArgv: [], cwd: directory });
+    this.#expect(child, ["message", "exit"]);
+    return child;
+  }
+
+  /** The runners have not settled until the child has emitted one of these events, or has failed to start. */
+  #expect(child: ChildProcess, events: readonly string[]): void {
+    if (child.exitCode !== null || child.signalCode !== null) return;
+    const first = Promise.race(events.map((name) => once(child, name))).catch(() => {});
+    this.#settled = Promise.all([this.#settled, first]);
   }
 }
 
 /** @param folders - receives the folder of each run, also if the runner dies before the round's end */
-async function requestRound(child: ChildProcess, folders: string[]): Promise<RoundEnd> {
-  const end = await requestTask<null, string, RoundEnd>(child, null, (folder) => folders.push(folder));
+async function requestRound(child: ChildProcess, task: RoundTask, folders: string[]): Promise<RoundEnd> {
+  const end = await requestTask<RoundTask, RunnerNote, RoundEnd>(child, task, (note) => {
+    if (note.kind === "stored") folders.push(note.folder);
+  });
   if (end.kind === "finished") return end.result;
   return { code: end.code ?? exitCode.crashed, wasInterrupted: true, isReusable: false };
 }

@@ -8,7 +8,15 @@ import { interruptOnDisconnect, receiveTask, sendToParent } from "../process/chi
 /** A long run leaves hundreds of megabytes behind, which should not stay in use while the user edits. */
 const MAX_KEPT_BYTES = 600 * 2 ** 20;
 
-/** The result of a round. Its task has no data, and its notes are the folders of the runs that it stores. */
+/** The rows that a watch with keys adds below a report: the earlier verdicts, and its prompt. */
+const PROMPT_ROWS = 4;
+
+export interface RoundTask {
+  readonly hasKeys: boolean;
+}
+
+export type RunnerNote = { readonly kind: "started" } | { readonly kind: "stored"; readonly folder: string };
+
 export interface RoundEnd {
   readonly code: number;
   readonly wasInterrupted: boolean;
@@ -22,10 +30,15 @@ export async function serveRounds(
   runCommand: (context: Context) => Promise<ExitCode>,
 ): Promise<ExitCode> {
   const { interruption } = context;
-  const watch = new WatchSession((folder) => void sendToParent({ kind: "note", note: folder }));
-  const output = muteWhenInterrupted(context);
+  const notify = (note: RunnerNote): void => void sendToParent({ kind: "note", note });
+  const watch = new WatchSession((folder) => notify({ kind: "stored", folder }));
+  const output = createRoundOutput(context, watch);
   interruptOnDisconnect(interruption, "interrupted because the watch has ended");
-  while ((await receiveTask(interruption.signal)) !== null) {
+  notify({ kind: "started" });
+  while (true) {
+    const message = await receiveTask<RoundTask>(interruption.signal);
+    if (message === null) break;
+    watch.hasKeys = message.task.hasKeys;
     const code = await runCommand({ ...context, output, watch });
     const { cause } = interruption;
     const isCancelled = cause?.code === exitCode.terminated;
@@ -40,8 +53,8 @@ export async function serveRounds(
   return interruption.cause?.code ?? exitCode.valid;
 }
 
-/** The report of a cancelled round would be about code that no longer exists. */
-function muteWhenInterrupted({ output, interruption }: Context): Output {
+function createRoundOutput({ output, interruption }: Context, watch: WatchSession): Output {
+  // The report of a cancelled round would be about code that no longer exists.
   const isMuted = (): boolean => interruption.cause !== null;
   return {
     interactive: output.interactive,
@@ -50,7 +63,7 @@ function muteWhenInterrupted({ output, interruption }: Context): Output {
       return output.columns;
     },
     get rows() {
-      return output.rows;
+      return watch.hasKeys && output.rows !== undefined ? output.rows - PROMPT_ROWS : output.rows;
     },
     print: (text) => (isMuted() ? output.status(null) : output.print(text)),
     printError: (text) => (isMuted() ? output.status(null) : output.printError(text)),

@@ -32,7 +32,7 @@ const WRITTEN_DATA_NOTE =
   "Files beside the program change during each run, so they start the next one only if they change later. " +
   "Add those that the nodes write to .gitignore.";
 
-interface WatchedCommand {
+export interface WatchedCommand {
   readonly subjects: readonly Subject[];
   readonly store: string;
   /** The command to repeat, without `--watch`. */
@@ -41,6 +41,13 @@ interface WatchedCommand {
   readonly programArgs: readonly string[];
   readonly workloadFile?: string | null;
 }
+
+/**
+ * Talks to the user between two rounds, until the signal is aborted by a change or an interruption.
+ *
+ * @param code - the exit code of the round that has just ended
+ */
+type Prompt = (code: number, signal: AbortSignal) => Promise<"repeat" | "stop">;
 
 interface EndedRound {
   readonly code: number;
@@ -58,13 +65,15 @@ export function watchAndTest(options: TestOptions, workload: Workload, context: 
 }
 
 /**
- * Runs until it is interrupted, and returns the exit code for that signal.
+ * Runs until it is interrupted, and returns the exit code for that signal. If the prompt stops it, the exit code is
+ * that of the last round.
  *
  * @throws {OptionError} if a program that needs no build does not exist at the start
  */
 export async function watchAndRepeat(
   { subjects, store, argv, programArgs, workloadFile = null }: WatchedCommand,
   context: Context,
+  prompt?: Prompt,
 ): Promise<ExitCode> {
   const { output, interruption, directory, entryPoint } = context;
   const storePath = resolve(directory, store);
@@ -80,7 +89,14 @@ export async function watchAndRepeat(
   if (workloadFile !== null) watchedPaths.push(workloadFile);
   const args = [...argv, "--", ...programArgs];
   // A worker loads a workload's file only once.
-  const runner = new Runner({ entryPoint, interruption, args, mayReuse: workloadFile === null });
+  const runner = new Runner({
+    entryPoint,
+    interruption,
+    directory,
+    args,
+    mayReuse: workloadFile === null,
+    hasKeys: prompt !== undefined,
+  });
   const ownRuns = new OwnRuns();
   const earlierRounds: EndedRound[] = [];
   let roundsWithDataChange = 0;
@@ -93,7 +109,10 @@ export async function watchAndRepeat(
         code !== start.code || (expectedData !== null && data !== expectedData);
       output.clearScreen();
       const round = runner.runRound();
-      const change = watcher.waitUntil(hasChanged, interruption.signal);
+      const waitEnd = new AbortController();
+      const change = watcher
+        .waitUntil(hasChanged, AbortSignal.any([interruption.signal, waitEnd.signal]))
+        .then(() => waitEnd.abort());
       // Ctrl-C also ends the wait for a change.
       const isCancelled = await Promise.race([round.then(() => false), change.then(() => true)]);
       if (isCancelled) runner.cancelRound();
@@ -105,15 +124,27 @@ export async function watchAndRepeat(
       if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
       expectedData ??= end.data;
       if (earlierRounds.length > 0) output.print(describeRounds(code, earlierRounds));
-      output.print(describeWait(watchedPaths));
       earlierRounds.unshift({ code, time: new Date().toLocaleTimeString() });
       earlierRounds.splice(MAX_EARLIER_VERDICTS);
-      await change;
+      if (prompt === undefined) {
+        output.print(describeWait(watchedPaths));
+        await change;
+        continue;
+      }
+      await Promise.race([runner.waitUntilSettled(), change]);
+      const choice = await prompt(code, waitEnd.signal).finally(() => waitEnd.abort());
+      if (choice === "stop") return toExitCode(code);
     }
   } finally {
     runner.end();
+    // The next part's watch may follow in this process.
+    await runner.waitUntilSettled();
   }
   return interruption.cause.code;
+}
+
+function toExitCode(code: number): ExitCode {
+  return Object.values(exitCode).find((known) => known === code) ?? exitCode.crashed;
 }
 
 /** Removes `--watch`, and adds each default that the user has not overridden. */

@@ -19,17 +19,21 @@ import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-advice.ts";
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
+import { type ChallengesOptions, isFullTest } from "../command-options.ts";
+import { describeProgress, renderEnding, renderSummary } from "../course/render-course.ts";
+import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
 import { getGoal, getTestArguments, getWorkload, listNodes } from "../part-options.ts";
 import type { DecidedPart, PartResult } from "../part-result.ts";
-import { listPassedIds } from "../progress.ts";
 import type { TestedProgram } from "../run/run-programs.ts";
 import {
-  buildStepCommand,
   findLastMissedPart,
+  formatStep,
   listLaterParts,
-  locateNodeFolder,
+  listSharedWords,
   planNextStep,
+  planStep,
   type SharedWords,
+  toOfficialPart,
 } from "./next-step.ts";
 import { buildHintCommand, namePart, offerTask, renderGoal } from "./render-task.ts";
 
@@ -40,14 +44,15 @@ const COMMAND_INDENT = 2;
  *
  * @param isOnlyPart - whether one part ran alone. The results of several leave no room for the next task.
  */
-export async function concludePass(
+export function concludePass(
   { program, attempts }: TestedProgram,
   results: readonly PartSummary[],
-  sharedWords: SharedWords,
+  options: ChallengesOptions,
   isOnlyPart: boolean,
   context: Context,
-): Promise<readonly string[]> {
+): readonly string[] {
   const { subject, path } = program;
+  const sharedWords = listSharedWords(options);
   const parts = results.map(({ part }) => part);
   const last = parts.at(-1);
   if (last === undefined) return [];
@@ -66,35 +71,26 @@ export async function concludePass(
     const sweep = buildSweepCommand(getWorkload(last), isSingleNode, subject, getCliName());
     lines.push(layOutCommand(`${SWEEP_OFFER}: ${sweep}`, context.output));
   }
-  const laterParts = listLaterParts(last);
-  if (laterParts.length === 0) return [...lines, "", "No challenge comes after this one."];
-  const folders = [context.directory, ...laterParts.map((part) => locateNodeFolder(part, path, context))];
-  const [, store = "store"] = sharedWords.store;
-  const passedIds = await listPassedIds(laterParts, folders, store, context);
-  const [part, ...otherOpenParts] = laterParts.filter(({ id }) => !passedIds.includes(id));
-  if (part === undefined) return [...lines, "", "You have passed all later parts, too."];
-  const { output } = context;
-  const planStepTo = (next: Part): string => buildStepCommand(last, next, program, sharedWords, context);
-  // A part with limits asks only for efficiency, and no later challenge builds on it.
-  const afterLimits = hasLimits(part) ? otherOpenParts.find((other) => !hasLimits(other)) : undefined;
-  const detour =
-    afterLimits === undefined
-      ? []
-      : [layOutCommand(`To skip to challenge ${afterLimits.id}: ${planStepTo(afterLimits)}`, output)];
-  return [
-    ...lines,
-    "",
-    `Next is ${namePart(part)}.`,
-    ...(isOnlyPart ? renderGoal(part, output) : []),
-    offerTask(part, output),
-    ...detour,
-    `To begin ${part.id}:`,
-    layOutCommand(planStepTo(part), output),
-  ];
-}
+  if (context.watch?.hasKeys) return lines;
 
-function hasLimits({ limit }: Part): boolean {
-  return limit !== null && limit.length > 0;
+  const { output } = context;
+  const { next, afterLimits } = planRoute(listOpenLaterParts(last, path, options.store, context));
+  if (output.interactive) {
+    if (isOnlyPart) lines.push("", ...renderSummary(toOfficialPart(last), context));
+    const solved = listSolvedParts(path, isFullTest(options) ? parts : [], options.store, context);
+    lines.push("", describeProgress(solved));
+    if (next === undefined) return [...lines, ...renderEnding(solved, context)];
+  } else lines.push("");
+  if (listLaterParts(last).length === 0) return [...lines, "No challenge comes after this one."];
+  if (next === undefined) return [...lines, "You have passed all later parts, too."];
+  const formatStepTo = (part: Part): string =>
+    formatStep(planStep(last, part, program, sharedWords, context), context);
+  lines.push(`Next is ${namePart(next)}.`);
+  if (isOnlyPart) lines.push(...renderGoal(next, output));
+  lines.push(offerTask(next, output));
+  if (afterLimits !== undefined)
+    lines.push(layOutCommand(`To skip to challenge ${afterLimits.id}: ${formatStepTo(afterLimits)}`, output));
+  return [...lines, `To begin ${next.id}:`, layOutCommand(formatStepTo(next), output)];
 }
 
 function hasRunInRealTime(attempt: PartResult | undefined): boolean {
@@ -141,6 +137,7 @@ export async function concludeFailure(
   const { part } = result;
   const [first] = findings;
   const report = decided?.report;
+  const hasKeys = context.watch?.hasKeys === true;
   const sentences: string[] = [];
   if (decided !== null && verdict !== "unknown") {
     sentences.push(`${stateVerdict(part.id, decided.verdict.run)} ${decided.report.basis}`.trim());
@@ -157,15 +154,13 @@ export async function concludeFailure(
   if (first?.kind === "missed-limit" && report?.status === "valid") {
     const lastMissed = findLastMissedPart(part, new Map(decided?.verdict.metrics));
     const next = planNextStep(lastMissed, program, sharedWords, context);
-    if (next !== null)
-      offers.push(
-        `The results are correct, and only a limit is missed. To skip to challenge ${next.part.id}: ${next.command}`,
-      );
+    const skip = next === null || hasKeys ? "" : ` To skip to challenge ${next.part.id}: ${next.command}`;
+    if (next !== null) offers.push(`The results are correct, and only a limit is missed.${skip}`);
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
   // A user who began with `glomers new` is learning. Others need a hint only if the report stops short of a remedy.
-  if ((program.guess?.isTemplate || report?.withholdsRemedy) && verdict === "failed")
+  if ((program.guess?.isTemplate || report?.withholdsRemedy) && verdict === "failed" && !hasKeys)
     lines.push(labelCommand("Hint", buildHintCommand(part), output));
   if (isExplained && report?.wallClockDay)
     lines.push(labelCommand("Date", describeDate(report.wallClockDay), output));

@@ -11,21 +11,23 @@ import {
 } from "@gossip-glomers/engine";
 import { getCliName, getCliNameIn } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
+import type { TemplateName } from "../../new/project.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
+import type { ChallengesOptions } from "../command-options.ts";
 import { getGoal, getWorkload } from "../part-options.ts";
 
 type Surroundings = Pick<Context, "directory" | "entryPoint" | "env" | "output">;
 
 /** The official parts, in the order of the challenges' pages. */
-const PATH = PARTS.filter(({ limit }) => limit !== null);
+export const COURSE: readonly Part[] = PARTS.filter(({ limit }) => limit !== null);
 
 export function findFirstPart(workload: string): Part | undefined {
-  return PATH.find((part) => getWorkload(part) === workload);
+  return COURSE.find((part) => getWorkload(part) === workload);
 }
 
 /**
@@ -35,14 +37,56 @@ export function findFirstPart(workload: string): Part | undefined {
  * @param folder - as the user would type it
  */
 export function buildLoopCommand(part: Part, folder: string, context: Surroundings): string {
-  const cliName = getCliNameIn(folder, context);
-  // cd would take a leading hyphen for an option.
-  const target = folder.startsWith("-") ? `./${folder}` : folder;
-  return `cd ${shellQuote(target)} && ${cliName} challenges ${part.id}${formatWatchFlag(context)}`;
+  return `${formatCd(folder)} && ${formatCommand(getCliNameIn(folder, context), listLoopWords(part, context))}`;
 }
 
-function formatWatchFlag({ output }: Surroundings): string {
-  return output.interactive ? " --watch" : "";
+/** @param folder - the absolute path of the command's working directory */
+export function formatCommandIn(folder: string, words: readonly string[], context: Surroundings): string {
+  const path = relative(context.directory, folder);
+  if (path === "") return formatCommand(getCliName(), words);
+  return `${formatCd(path)} && ${formatCommand(getCliNameIn(path, context), words)}`;
+}
+
+function formatCd(folder: string): string {
+  // cd would take a leading hyphen for an option.
+  return `cd ${shellQuote(folder.startsWith("-") ? `./${folder}` : folder)}`;
+}
+
+function formatCommand(cliName: string, words: readonly string[]): string {
+  return [cliName, ...words.map(shellQuote)].join(" ");
+}
+
+function listLoopWords(part: Part, { output }: Surroundings): readonly string[] {
+  return ["challenges", part.id, ...(output.interactive ? ["--watch"] : [])];
+}
+
+/** The way to begin a part. Its folder is an absolute path. */
+export type Step = { readonly part: Part } & (
+  | { readonly kind: "stay"; readonly words: readonly string[] }
+  | { readonly kind: "enter"; readonly folder: string }
+  | { readonly kind: "create"; readonly folder: string; readonly template: TemplateName }
+  | { readonly kind: "name program" }
+);
+
+export function formatStep(step: Step, context: Surroundings): string {
+  switch (step.kind) {
+    case "stay":
+      return formatCommand(getCliName(), [...listLoopWords(step.part, context), ...step.words]);
+    case "enter":
+      return buildLoopCommand(step.part, relative(context.directory, step.folder) || ".", context);
+    case "create":
+      return formatCommand(getCliName(), listCreateWords(step, context));
+    case "name program":
+      return `${getCliName()} challenges ${step.part.id} --bin YOUR_PROGRAM`;
+  }
+}
+
+export function listCreateWords(
+  { part, folder, template }: Extract<Step, { kind: "create" }>,
+  { directory }: Surroundings,
+): readonly string[] {
+  const templateWords = template === "library" ? ["--library"] : ["--lang", template];
+  return ["new", relative(directory, folder) || ".", ...templateWords, "-w", getWorkload(part), "--empty"];
 }
 
 export interface NextStep {
@@ -58,6 +102,10 @@ export interface SharedWords {
   readonly args: readonly string[];
 }
 
+export function listSharedWords({ store, flags }: ChallengesOptions): SharedWords {
+  return { store: store === "store" ? [] : ["--store", store], args: flags.args };
+}
+
 /** Returns null after the last challenge. */
 export function planNextStep(
   passed: Part,
@@ -67,21 +115,19 @@ export function planNextStep(
 ): NextStep | null {
   const next = findNextPart(passed);
   if (next === undefined) return null;
-  return { part: next, command: buildStepCommand(passed, next, program, shared, context) };
+  return { part: next, command: formatStep(planStep(passed, next, program, shared, context), context) };
 }
 
-/** Returns the command that leads from a part to any later one. */
-export function buildStepCommand(
+/** Returns the way from a part to any other. */
+export function planStep(
   passed: Part,
   next: Part,
   program: Pick<BuiltProgram, "entry" | "origin" | "path">,
   shared: SharedWords,
   context: Surroundings,
-): string {
+): Step {
   const words = listNextWords(passed, next, program, shared, context);
-  if (words === null) return buildStartCommand(next, program.path, context);
-  const quoted = words.map((word) => ` ${shellQuote(word)}`).join("");
-  return `${getCliName()} challenges ${next.id}${formatWatchFlag(context)}${quoted}`;
+  return words === null ? planStart(next, program.path, context) : { kind: "stay", part: next, words };
 }
 
 /** Passes over the next parts of the same workload, as long as these metrics miss their limits too. */
@@ -99,8 +145,14 @@ export function findNextPart(part: Part): Part | undefined {
 }
 
 export function listLaterParts(part: Part): readonly Part[] {
-  const officialId = part.id.replace("+f", "");
-  return PATH.slice(PATH.findIndex(({ id }) => id === officialId) + 1);
+  return COURSE.slice(COURSE.indexOf(toOfficialPart(part)) + 1);
+}
+
+/** A variant with partitions, such as 3d+f, has the task of its official part. */
+export function toOfficialPart({ id }: Part): Part {
+  const part = COURSE.find((official) => official.id === id.replace("+f", ""));
+  if (part === undefined) throw new Error(`${id} is the variant of no official part`);
+  return part;
 }
 
 /** Returns the options of the next part's command, or null if this folder has no program for it. */
@@ -144,20 +196,16 @@ export function locateNodeFolder(part: Part, oldProgram: string, { directory }: 
 }
 
 /**
- * Returns the command that creates a part's node, or enters its folder if it has one.
+ * Creates a part's node, or enters its folder if it has one.
  *
  * @param program - the absolute path of another node, whose language the new one gets
  */
-export function buildStartCommand(part: Part, program: string, context: Surroundings): string {
-  const { language } = identifyProgram(program);
-  const path = locateNodeFolder(part, program, context);
-  const folder = relative(context.directory, path) || ".";
-  if (findTemplateLanguage(path) !== null) return buildLoopCommand(part, folder, context);
+export function planStart(part: Part, program: string, context: Surroundings): Step {
+  const folder = locateNodeFolder(part, program, context);
+  if (findTemplateLanguage(folder) !== null) return { kind: "enter", part, folder };
   const repository = findRepository(context.directory);
-  if (repository !== null && findOwnProgram(part, { ...context, directory: repository }) !== null) {
-    return buildLoopCommand(part, relative(context.directory, repository), context);
-  }
-  if (language === null) return `${getCliName()} challenges ${part.id} --bin YOUR_PROGRAM`;
-  const template = language === "library" ? "--library" : `--lang ${language}`;
-  return `${getCliName()} new ${shellQuote(folder)} ${template} -w ${getWorkload(part)} --empty`;
+  if (repository !== null && findOwnProgram(part, { ...context, directory: repository }) !== null)
+    return { kind: "enter", part, folder: repository };
+  const { language: template } = identifyProgram(program);
+  return template === null ? { kind: "name program", part } : { kind: "create", part, folder, template };
 }

@@ -7,6 +7,7 @@ import { createProgramTable } from "../assign/assign-programs.ts";
 import { findChallenges } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { readProgress } from "../progress.ts";
+import { toOfficialPart } from "./next-step.ts";
 import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
 
 /** Its value is true if no number follows it. */
@@ -66,9 +67,7 @@ async function chooseAmong(
   options: ChallengesOptions,
   context: Context,
 ): Promise<Part> {
-  // A variant with partitions, such as 3d+f, has the task of its official part.
-  const officialIds = named.map(({ id }) => id.replace("+f", ""));
-  const parts = PARTS.filter(({ id }) => officialIds.includes(id));
+  const parts = [...new Set(named.map(toOfficialPart))];
   const [first] = parts;
   if (first === undefined) throw new Error("a hint needs a part");
   if (parts.length === 1) return first;

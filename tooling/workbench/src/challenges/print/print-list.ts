@@ -21,8 +21,10 @@ import {
   type ProgramTable,
 } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
+import { describeProgress } from "../course/render-course.ts";
+import { listSolvedParts } from "../course/route.ts";
 import { type FolderResult, type Progress, readProgress } from "../progress.ts";
-import { buildStartCommand, type NextStep } from "./next-step.ts";
+import { formatStep, type NextStep, planStart } from "./next-step.ts";
 import { renderProgramTable } from "./render-program-table.ts";
 import { renderTask } from "./render-task.ts";
 
@@ -49,7 +51,7 @@ export async function printList(
   const borrowedIds = isOneTask ? listBorrowedIds(choices ?? new Map(), progress.statuses) : [];
   const table = choices && withoutPrograms(choices, borrowedIds);
   const statuses = new Map([...progress.statuses].filter(([id]) => !borrowedIds.includes(id)));
-  const start = table && planStart(table, elsewhere, context);
+  const start = table && planNewChallenge(table, elsewhere, context);
   const hasTable = table !== null && options.flags.named === null;
 
   const paragraphs: string[] = [];
@@ -68,6 +70,7 @@ export async function printList(
     const isNewChallenge = start?.part.id === first?.id;
     const advice = [
       ...explainChanged(statuses, output),
+      ...(output.interactive && table !== null ? describeCourse(table, options.store, context) : []),
       ...(hasTable && !isNewChallenge ? adviseOnGaps(table) : []),
       ...offerFirstOpenTask(parts, { statuses, elsewhere }),
     ];
@@ -95,7 +98,7 @@ function withoutPrograms(table: ProgramTable, ids: readonly string[]): ProgramTa
 }
 
 /** Leads a learner, whose nodes come from `glomers new`, to the first challenge after those that have one. */
-function planStart(
+function planNewChallenge(
   table: ProgramTable,
   elsewhere: readonly FolderResult[],
   context: Context,
@@ -110,7 +113,8 @@ function planStart(
   if (part === undefined) return null;
   const [template] = new Folder(context).contents.templates.keys();
   if (template === undefined) return null;
-  return { part, command: buildStartCommand(part, resolve(context.directory, template), context) };
+  const step = planStart(part, resolve(context.directory, template), context);
+  return { part, command: formatStep(step, context) };
 }
 
 /** Until something has run, the table has no column for the status. */
@@ -131,6 +135,13 @@ function explainChanged(statuses: Progress["statuses"], { columns }: Output): re
     '"changed": the part has passed, but its code was edited since. Run it again to be sure.',
     columns,
   );
+}
+
+function describeCourse(table: ProgramTable, store: string, context: Context): readonly string[] {
+  const [first] = listAssignments(table);
+  if (first === undefined) return [];
+  const program = resolve(context.directory, first.program.subject.file);
+  return [describeProgress(listSolvedParts(program, [], store, context))];
 }
 
 /** Among the folders of `glomers new`, a part without a program is only one that the learner has yet to begin. */

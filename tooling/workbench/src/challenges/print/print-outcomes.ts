@@ -36,7 +36,7 @@ import { hasStarted, type ProgramOutcome } from "../run/run-programs.ts";
 import { addUnsolvedParts, exitCodeForResults, sortByPart } from "../run/tabulate.ts";
 import { concludeFailure, concludePass, describeBypassedProgram, renderAgain } from "./conclude.ts";
 import { describePart } from "./describe-part.ts";
-import { findNextPart } from "./next-step.ts";
+import { findNextPart, listSharedWords } from "./next-step.ts";
 import { type Headline, listNotes, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
@@ -336,8 +336,8 @@ async function conclude(
   options: Options,
   context: Context,
 ): Promise<readonly string[]> {
-  const { seed, store, flags } = options;
-  const sharedWords = { store: store === "store" ? [] : ["--store", store], args: flags.args };
+  const { seed } = options;
+  const sharedWords = listSharedWords(options);
   if (shown === undefined) {
     notePartialPass(options, context);
     // The next part may be one that was skipped.
@@ -346,7 +346,7 @@ async function conclude(
     const last = leading.at(-1)?.outcome;
     if (last === undefined || !hasStarted(last) || hasQuestions) return [];
     const results = leading.filter(({ outcome }) => outcome === last).map(({ result }) => result);
-    return concludePass(last, results, sharedWords, parts.length === 1, context);
+    return concludePass(last, results, options, parts.length === 1, context);
   }
   const { result, outcome } = shown;
   // Without parts, the command would test the whole repository again.

@@ -63,6 +63,20 @@ export function renderTask(
   screen: Screen,
   startCommand?: string,
 ): string {
+  const commands = [
+    startCommand === undefined
+      ? labelCommand("Run", `${getCliName()} challenges ${part.id}`, screen)
+      : labelCommand("Begin", startCommand, screen),
+    labelCommand("Hint", buildHintCommand(part), screen),
+    labelCommand("Details", `${getCliName()} workloads ${getWorkload(part)}`, screen),
+    labelCommand("Source", `https://fly.io/dist-sys/${part.id}/`, screen),
+    labelCommand("", `Its test has these options of Maelstrom: ${part.args}`, screen),
+  ];
+  return `${renderTaskText(part, status, screen)}\n\n${commands.join("\n")}`;
+}
+
+/** Renders the task without the commands that follow it. */
+export function renderTaskText(part: Part, status: PartStatus | undefined, screen: Screen): string {
   const { goal, details, service, conditions } = getTask(part.id);
   const { bold } = createStyle(screen.colours).palette;
   const workload = getWorkload(part);
@@ -88,15 +102,6 @@ export function renderTask(
   }
   const requirements = [...conditions, ...(part.limit ?? []).map(describeLimit)];
   sections.push([bold("To pass"), ...requirements.flatMap((text) => renderProse(text, screen, "  - "))]);
-  sections.push([
-    startCommand === undefined
-      ? labelCommand("Run", `${getCliName()} challenges ${part.id}`, screen)
-      : labelCommand("Begin", startCommand, screen),
-    labelCommand("Hint", buildHintCommand(part), screen),
-    labelCommand("Details", `${getCliName()} workloads ${workload}`, screen),
-    labelCommand("Source", `https://fly.io/dist-sys/${part.id}/`, screen),
-    labelCommand("", `Its test has these options of Maelstrom: ${part.args}`, screen),
-  ]);
   return sections.map((lines) => lines.join("\n")).join("\n\n");
 }
 
@@ -132,27 +137,31 @@ function describeLimit(requirement: Requirement): string {
 
 /** @param number - from 1 to `HINT_COUNT` */
 export function renderHint(part: Part, number: number, screen: Screen): string {
-  const { question, idea, outline } = getTask(part.id);
-  const { bold } = createStyle(screen.colours).palette;
-  const steps = outline.flatMap((step, index) => renderProse(step, screen, `${index + 1}. `));
-  const texts = [renderProse(question, screen), renderProse(idea, screen), steps];
   const nextTitle = HINT_TITLES[number];
   const ending =
     nextTitle === undefined
       ? `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a key-value store in your language.`
       : layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(part, number + 1)}`, screen);
   return [
-    bold(`Hint ${number} of ${HINT_COUNT} for ${namePart(part)}: ${HINT_TITLES[number - 1]}`),
-    "",
-    ...(texts[number - 1] ?? []),
+    ...renderHintText(part, number, screen),
     "",
     offerTask(part, screen),
     ...(nextTitle === undefined ? renderProse(ending, screen) : [ending]),
   ].join("\n");
 }
 
+/** Renders a hint without the commands that follow it. */
+export function renderHintText(part: Part, number: number, screen: Screen): readonly string[] {
+  const { question, idea, outline } = getTask(part.id);
+  const { bold } = createStyle(screen.colours).palette;
+  const steps = outline.flatMap((step, index) => renderProse(step, screen, `${index + 1}. `));
+  const texts = [renderProse(question, screen), renderProse(idea, screen), steps];
+  const title = `Hint ${number} of ${HINT_COUNT} for ${namePart(part)}: ${HINT_TITLES[number - 1]}`;
+  return [bold(title), "", ...(texts[number - 1] ?? [])];
+}
+
 /** Code keeps its backticks, and a term is bold. The lines after the first are indented as far as the prefix. */
-function renderProse(text: string, { columns, colours }: Screen, prefix = ""): readonly string[] {
+export function renderProse(text: string, { columns, colours }: Screen, prefix = ""): readonly string[] {
   const { bold } = createStyle(colours).palette;
   const styled = text.replace(CODE_OR_TERM, (span, term?: string) =>
     term === undefined ? span : bold(term),

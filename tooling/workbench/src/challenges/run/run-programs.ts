@@ -9,7 +9,7 @@ import { isUnedited } from "../../program/inputs/snapshot.ts";
 import type { BuiltProgram } from "../../program/resolve-program.ts";
 import { findLanguage } from "../../program/runtimes/detect.ts";
 import { type Assignment, listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
-import type { ChallengesOptions } from "../command-options.ts";
+import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import type { PartResults } from "../part-result.ts";
 import { recordResults } from "../passed-parts.ts";
 import { createStoredLookup } from "../stored-baseline.ts";
@@ -151,8 +151,7 @@ function tabulateProgram(
   const { inputs } = assignment.program;
   const results = tabulateParts(assignment.parts, attempts, inputs && createStoredLookup(inputs));
   const falseStart = findFalseStart(assignment.program, results, attempts);
-  // Without its hard runs, or with other options, a part is not passed in full.
-  if (inputs !== null && !options.official && options.testArguments.length === 0) {
+  if (inputs !== null && isFullTest(options)) {
     // After an edit during the run, it is unclear which version the nodes have read.
     recordResults(isUnedited(inputs) ? inputs : { ...inputs, digest: null }, results);
   }

@@ -1,0 +1,63 @@
+/** Renders what only a terminal shows of the course: the idea of a solved part, the progress, and the ending. */
+import { join, resolve } from "node:path";
+import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
+import { isFile } from "@gossip-glomers/history/store";
+import { createStyle, wrapText } from "@gossip-glomers/report/terminal";
+import type { Context, Output } from "../../cli/context.ts";
+import { COURSE } from "../print/next-step.ts";
+import { renderProse } from "../print/render-task.ts";
+
+type Screen = Pick<Output, "columns" | "colours" | "interactive">;
+type Installation = Pick<Context, "installDirectory"> & { readonly output: Screen };
+
+export function renderSummary(part: Part, context: Installation): readonly string[] {
+  const { bold } = createStyle(context.output.colours).palette;
+  return [
+    bold(`The idea of challenge ${part.id}`),
+    ...renderProse(getTask(part.id).summary, context.output, "  "),
+    `Our write-up: ${locatePage(`packages/${part.challenge}/README.md`, context)}`,
+  ];
+}
+
+export function describeProgress(solved: readonly Part[]): string {
+  return `You have solved ${solved.length} of ${COURSE.length} parts.`;
+}
+
+/** Follows a pass after which no later part is open. */
+export function renderEnding(solved: readonly Part[], context: Installation): readonly string[] {
+  const { output } = context;
+  const openIds = COURSE.filter((part) => !solved.includes(part)).map(({ id }) => id);
+  const { bold } = createStyle(output.colours).palette;
+  return [
+    ...(openIds.length === 0
+      ? [bold("The course is complete.")]
+      : wrapText(`No later part is left. Still open: ${openIds.join(", ")}.`, output.columns)),
+    ...renderProse(COURSE_ENDING.text, output),
+    `To read and test Raft: ${locatePage(COURSE_ENDING.guide, context)}`,
+  ];
+}
+
+export function renderCourseList(
+  solved: readonly Part[],
+  current: Part,
+  { colours }: Screen,
+): readonly string[] {
+  const { bold, green } = createStyle(colours).palette;
+  const rows = COURSE.map((part) => {
+    const mark = solved.includes(part) ? green("✓") : " ";
+    const name = `${part.id.padEnd(2)}  ${part.what}`;
+    return part.id === current.id ? `▶ ${mark} ${bold(name)}` : `  ${mark} ${name}`;
+  });
+  return [describeProgress(solved), ...rows];
+}
+
+/**
+ * The package `glomers` has no manual, so only a build in a clone can name a file on this machine.
+ *
+ * @param page - a path in the repository
+ */
+function locatePage(page: string, { installDirectory }: Installation): string {
+  const clone = resolve(installDirectory, "../../..");
+  const isClone = isFile(join(clone, COURSE_ENDING.guide));
+  return isClone ? join(clone, page) : `${page}, in the repository of glomers`;
+}

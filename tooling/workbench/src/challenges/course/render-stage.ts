@@ -1,0 +1,58 @@
+/** Renders what a watch with keys adds below the report of a round. */
+import { relative } from "node:path";
+import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
+import type { Context } from "../../cli/context.ts";
+import { namePart, renderGoal } from "../print/render-task.ts";
+import { describeProgress, renderEnding, renderSummary } from "./render-course.ts";
+import type { Stage } from "./stage.ts";
+
+export interface Key {
+  readonly key: string;
+  readonly label: string;
+}
+
+type Shell = Pick<Context, "directory" | "installDirectory" | "output">;
+
+const KEY_SEPARATOR = "   ";
+
+/** @param isNewPart - whether this is the first round of the part */
+export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): readonly string[] {
+  const { part, hasPassed, solved, isAtEnd, nextStep } = stage;
+  const { output } = shell;
+  if (!hasPassed) {
+    const { bold } = createStyle(output.colours).palette;
+    return isNewPart ? [bold(`Challenge ${part.id}, ${part.what}`), ...renderGoal(part, output)] : [];
+  }
+  const lines = [...renderSummary(part, shell), "", describeProgress(solved)];
+  if (isAtEnd) lines.push(...renderEnding(solved, shell));
+  else if (nextStep !== null)
+    lines.push(`Next is ${namePart(nextStep.part)}.`, ...renderGoal(nextStep.part, output));
+  return lines;
+}
+
+/** The lines that stay at the bottom of the screen, while the watch waits. */
+export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): string {
+  const { columns, colours } = shell.output;
+  const { bold } = createStyle(colours).palette;
+  const lines = ["", describeNextAction(stage, shell)];
+  let width = Number.POSITIVE_INFINITY;
+  // A key stays on one line with its label.
+  for (const { key, label } of keys) {
+    const length = `[${key}] ${label}`.length;
+    const fits = width + KEY_SEPARATOR.length + length <= columns;
+    const start = fits ? `${lines.pop()}${KEY_SEPARATOR}` : "";
+    lines.push(`${start}${bold(`[${key}]`)} ${label}`);
+    width = fits ? width + KEY_SEPARATOR.length + length : length;
+  }
+  return lines.join("\n");
+}
+
+function describeNextAction({ part, hasPassed, sourceFile, nextStep }: Stage, shell: Shell): string {
+  const { bold } = createStyle(shell.output.colours).palette;
+  const formatPath = (path: string): string => bold(escapeControls(relative(shell.directory, path)));
+  const source = sourceFile === null ? "your node" : formatPath(sourceFile);
+  if (!hasPassed) return `To solve ${part.id}, edit ${source}. Each save tests it again.`;
+  if (nextStep === null) return `Each save of ${source} tests it again.`;
+  const creation = nextStep.kind === "create" ? `, in the new folder ${formatPath(nextStep.folder)}` : "";
+  return `Press n to begin ${nextStep.part.id}${creation}.`;
+}

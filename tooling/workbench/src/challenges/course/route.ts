@@ -1,0 +1,68 @@
+/** Finds out how far a learner is in the course of official parts, and where to go next. */
+import { dirname } from "node:path";
+import type { Part } from "@gossip-glomers/engine";
+import type { Context } from "../../cli/context.ts";
+import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
+import { COURSE, listLaterParts, locateNodeFolder } from "../print/next-step.ts";
+import { listEntries, listSolvedIds } from "../progress.ts";
+
+export interface Route {
+  /** Undefined if no part is left to solve. */
+  readonly next: Part | undefined;
+  /** The first open part without limits, if `next` has limits. */
+  readonly afterLimits: Part | undefined;
+}
+
+/**
+ * Returns the later parts that the learner has yet to solve.
+ *
+ * @param program - the absolute path of the node for `current`
+ */
+export function listOpenLaterParts(
+  current: Part,
+  program: string,
+  store: string,
+  context: Context,
+): readonly Part[] {
+  const laterParts = listLaterParts(current);
+  const folders = laterParts.map((part) => locateNodeFolder(part, program, context));
+  const solvedIds = listSolvedIds(laterParts, [context.directory, ...folders], store, context);
+  return laterParts.filter(({ id }) => !solvedIds.includes(id));
+}
+
+export function planRoute([next, ...others]: readonly Part[]): Route {
+  const canSkip = next !== undefined && hasLimits(next);
+  return { next, afterLimits: canSkip ? others.find((part) => !hasLimits(part)) : undefined };
+}
+
+/** A part with limits asks only for efficiency, and no later challenge builds on it. */
+export function hasLimits({ limit }: Part): boolean {
+  return limit !== null && limit.length > 0;
+}
+
+/**
+ * Returns the parts that are solved in this folder, or in the other folders of the same course.
+ *
+ * @param program - the absolute path of a node of the course
+ * @param justPassed - these count even if the folder does not remember their program
+ */
+export function listSolvedParts(
+  program: string,
+  justPassed: readonly Part[],
+  store: string,
+  context: Context,
+): readonly Part[] {
+  const folders = COURSE.map((part) => locateNodeFolder(part, program, context));
+  folders.push(context.directory, ...listTemplateNeighbours(program));
+  const solvedIds = [...justPassed.map(({ id }) => id), ...listSolvedIds(COURSE, folders, store, context)];
+  return COURSE.filter(({ id }) => solvedIds.includes(id));
+}
+
+/** The learner chooses the first folder's name. One from another template belongs to a course in another language. */
+function listTemplateNeighbours(program: string): readonly string[] {
+  const { folder } = identifyProgram(program);
+  if (folder === null) return [];
+  const template = findTemplateLanguage(folder);
+  const parent = dirname(folder);
+  return [parent, ...listEntries(parent).filter((entry) => findTemplateLanguage(entry) === template)];
+}

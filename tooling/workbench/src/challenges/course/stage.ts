@@ -1,0 +1,100 @@
+/** Reads where a watch stands in the course, after one of its rounds. */
+import { join, resolve } from "node:path";
+import { OptionError, type Part } from "@gossip-glomers/engine";
+import { isFile } from "@gossip-glomers/history/store";
+import type { Context } from "../../cli/context.ts";
+import { getSourceFile } from "../../new/project.ts";
+import type { ChosenProgram } from "../../program/find/choose-program.ts";
+import { resolveSubjectPath } from "../../program/resolve-subject.ts";
+import { listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
+import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
+import { type ChallengesOptions, isFullTest } from "../command-options.ts";
+import { COURSE, listSharedWords, planStep, type Step, toOfficialPart } from "../print/next-step.ts";
+import { readProgress } from "../progress.ts";
+import { sortByPart } from "../run/tabulate.ts";
+import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "./route.ts";
+
+export interface Stage {
+  /** The official part that the user is working on. */
+  readonly part: Part;
+  readonly hasPassed: boolean;
+  readonly solved: readonly Part[];
+  /** The absolute path of the file to edit. Null if the program is built from sources that we do not know. */
+  readonly sourceFile: string | null;
+  /** Whether the round has passed, and no later part is open. */
+  readonly isAtEnd: boolean;
+  /** Null until the round has passed. */
+  readonly nextStep: Step | null;
+  /** Leads past the parts with limits, if the user is working on one, or if one is next. */
+  readonly skipStep: Step | null;
+}
+
+interface WatchedPart {
+  readonly part: Part;
+  readonly program: ChosenProgram;
+}
+
+export async function readStage(
+  table: ProgramTable,
+  options: ChallengesOptions,
+  hasPassed: boolean,
+  context: Context,
+): Promise<Stage> {
+  const { part: watchedPart, program } = await findCurrent(table, options.store, hasPassed, context);
+  const { subject, entry, origin } = program;
+  const part = toOfficialPart(watchedPart);
+  // An executable that has failed to build does not exist.
+  const path = await resolveSubjectPath(subject, context.directory).catch(() =>
+    resolve(context.directory, subject.file),
+  );
+  const passed = hasPassed && isFullTest(options) ? [watchedPart] : [];
+  const solved = listSolvedParts(path, passed, options.store, context);
+  const laterParts = listOpenLaterParts(part, path, options.store, context);
+  const earlierParts = COURSE.filter((other) => other !== part && !solved.includes(other));
+  const route = planRoute(laterParts.length > 0 ? laterParts : earlierParts);
+  const afterOwnLimits = hasLimits(part) ? laterParts.find((other) => !hasLimits(other)) : undefined;
+  function planStepTo(next: Part | undefined): Step | null {
+    if (next === undefined) return null;
+    try {
+      return planStep(part, next, { entry, origin, path }, listSharedWords(options), context);
+    } catch (error) {
+      // The user is editing `glomers.json`, and the round has reported its error.
+      if (error instanceof OptionError) return null;
+      throw error;
+    }
+  }
+  return {
+    part,
+    hasPassed,
+    solved,
+    sourceFile: findSourceFile(program, path),
+    isAtEnd: hasPassed && laterParts.length === 0,
+    nextStep: hasPassed ? planStepTo(route.next) : null,
+    skipStep: planStepTo(hasPassed ? route.afterLimits : afterOwnLimits),
+  };
+}
+
+/** Of several parts, the user is working on the first that fails, as its report is on the screen. */
+async function findCurrent(
+  table: ProgramTable,
+  store: string,
+  hasPassed: boolean,
+  context: Context,
+): Promise<WatchedPart> {
+  const watched = sortByPart(
+    listAssignments(table).flatMap(({ program, parts }) => parts.map((part) => ({ part, program }))),
+  );
+  const last = watched.at(-1);
+  if (last === undefined) throw new Error("a watch needs a program");
+  if (hasPassed || watched.length === 1) return last;
+  const { statuses } = await readProgress([...table.keys()], table, store, context);
+  const failed = watched.find(({ part }) => statuses.get(part.id) === "failed");
+  return failed ?? watched.find(({ part }) => statuses.get(part.id) !== "passed") ?? last;
+}
+
+function findSourceFile({ subject, guess }: ChosenProgram, path: string): string | null {
+  const { folder } = identifyProgram(path);
+  const template = folder === null ? null : findTemplateLanguage(folder);
+  if (guess?.isTemplate && folder !== null && template !== null) return join(folder, getSourceFile(template));
+  return subject.kind === "module" && subject.build === undefined && isFile(path) ? path : null;
+}

@@ -1,0 +1,168 @@
+/**
+ * `challenges --watch` in a terminal: a watch whose keys give the hints, the task and the list, and lead on to the
+ * next part. A key that leads on runs the commands that a pass prints without keys, so it can do nothing that they
+ * cannot. In particular, `glomers new` refuses a folder that is not empty.
+ */
+import type { Part } from "@gossip-glomers/engine";
+import { layOutCommand } from "../../cli/command-layout.ts";
+import type { Context } from "../../cli/context.ts";
+import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
+import type { ProgramTable } from "../assign/assign-programs.ts";
+import type { ChallengesOptions } from "../command-options.ts";
+import { formatCommandIn, formatStep, listCreateWords, type Step } from "../print/next-step.ts";
+import { HINT_COUNT, renderHintText, renderTaskText } from "../print/render-task.ts";
+import { renderCourseList } from "./render-course.ts";
+import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
+import { readStage, type Stage } from "./stage.ts";
+
+export interface CourseTools {
+  readonly readKey: NonNullable<Context["readKey"]>;
+  /** Runs another command of `glomers` in this process. */
+  readonly runCommand: (args: readonly string[], context: Context) => Promise<ExitCode>;
+}
+
+/** A key and its effect. The effect is null if the watch goes on waiting for keys. */
+interface Action extends Key {
+  readonly perform: () => Effect | Promise<Effect>;
+}
+
+type Effect = "repeat" | "stop" | null;
+
+export function watchCourse(
+  command: WatchedCommand,
+  table: ProgramTable,
+  options: ChallengesOptions,
+  tools: CourseTools,
+  context: Context,
+): Promise<ExitCode> {
+  return new CourseWatch(table, options, tools, context).run(command);
+}
+
+class CourseWatch {
+  readonly #table: ProgramTable;
+  readonly #options: ChallengesOptions;
+  readonly #tools: CourseTools;
+  readonly #context: Context;
+  /** The context of a command that the user would type, because the shell does not follow us to another folder. */
+  readonly #shell: Context;
+  /** The number of hints that the user has seen, by the part's id. */
+  readonly #hintCounts = new Map<string, number>();
+  /** The stage after the latest round. */
+  #stage: Stage | null = null;
+  #chosenStep: Step | null = null;
+
+  constructor(table: ProgramTable, options: ChallengesOptions, tools: CourseTools, context: Context) {
+    this.#table = table;
+    this.#options = options;
+    this.#tools = tools;
+    this.#context = context;
+    this.#shell = { ...context, directory: context.shellDirectory ?? context.directory };
+  }
+
+  async run(command: WatchedCommand): Promise<ExitCode> {
+    const code = await watchAndRepeat(command, this.#context, (roundCode, signal) =>
+      this.#prompt(roundCode === exitCode.valid, signal),
+    );
+    const step = this.#chosenStep;
+    if (step === null) {
+      this.#printWayBack();
+      return code;
+    }
+    const args = ["challenges", step.part.id, "--watch", ...(step.kind === "stay" ? step.words : [])];
+    const directory = "folder" in step ? step.folder : this.#context.directory;
+    const shellDirectory = this.#shell.directory;
+    return this.#tools.runCommand(args, { ...this.#context, directory, shellDirectory });
+  }
+
+  async #prompt(hasPassed: boolean, signal: AbortSignal): Promise<"repeat" | "stop"> {
+    const { output } = this.#context;
+    const stage = await readStage(this.#table, this.#options, hasPassed, this.#context);
+    const isNewPart = stage.part !== this.#stage?.part;
+    this.#stage = stage;
+    this.#printLines(renderStage(stage, isNewPart, this.#shell));
+    let effect: Effect = null;
+    while (effect === null) {
+      const actions = this.#listActions(stage);
+      output.status(renderPrompt(stage, actions, this.#shell));
+      const pressed = await this.#tools.readKey(signal);
+      output.status(null);
+      if (pressed === null) return "repeat";
+      effect = (await actions.find(({ key }) => key === pressed)?.perform()) ?? null;
+    }
+    return effect;
+  }
+
+  #listActions(stage: Stage): readonly Action[] {
+    const { part, hasPassed, nextStep, skipStep, solved } = stage;
+    const { output } = this.#context;
+    const actions: Action[] = [];
+    if (nextStep !== null)
+      actions.push({
+        key: "n",
+        label: `next part (${nextStep.part.id})`,
+        perform: () => this.#take(nextStep),
+      });
+    if (!hasPassed) actions.push(this.#createHintAction(part));
+    actions.push(
+      { key: "t", label: "task", perform: () => this.#printTask(part) },
+      { key: "l", label: "list", perform: () => this.#printLines(renderCourseList(solved, part, output)) },
+      { key: "r", label: "run again", perform: () => "repeat" },
+    );
+    if (skipStep !== null)
+      actions.push({ key: "s", label: `skip to ${skipStep.part.id}`, perform: () => this.#take(skipStep) });
+    return [...actions, { key: "q", label: "quit", perform: () => "stop" }];
+  }
+
+  #createHintAction(part: Part): Action {
+    const number = (this.#hintCounts.get(part.id) ?? 0) + 1;
+    if (number > HINT_COUNT)
+      return { key: "h", label: "all hints", perform: () => this.#printSeenHints(part) };
+    const perform = (): Effect => {
+      this.#hintCounts.set(part.id, number);
+      return this.#printLines(renderHintText(part, number, this.#context.output));
+    };
+    return { key: "h", label: `hint ${number} of ${HINT_COUNT}`, perform };
+  }
+
+  /** A round clears the screen, so the task brings back the hints that the user has seen. */
+  #printTask(part: Part): Effect {
+    this.#printLines([renderTaskText(part, undefined, this.#context.output)]);
+    return this.#printSeenHints(part);
+  }
+
+  #printSeenHints(part: Part): Effect {
+    for (let number = 1; number <= (this.#hintCounts.get(part.id) ?? 0); number++)
+      this.#printLines(renderHintText(part, number, this.#context.output));
+    return null;
+  }
+
+  async #take(step: Step): Promise<Effect> {
+    const { output } = this.#context;
+    if (step.kind === "name program") {
+      const advice = `Challenge ${step.part.id} needs another program. Quit, and name it: ${formatStep(step, this.#shell)}`;
+      return this.#printLines([layOutCommand(advice, output)]);
+    }
+    if (step.kind === "create") {
+      // The next screen replaces what the command prints, unless that is an error.
+      const quiet: Context = { ...this.#shell, output: { ...output, print: () => {} } };
+      const code = await this.#tools.runCommand(listCreateWords(step, this.#shell), quiet);
+      if (code !== exitCode.valid) return null;
+    }
+    this.#chosenStep = step;
+    return "stop";
+  }
+
+  /** The command in the shell's history would start at the first part again. */
+  #printWayBack(): void {
+    const { shellDirectory, directory, argv, programArgs, output } = this.#context;
+    if (shellDirectory === undefined) return;
+    const words = [...argv, ...(programArgs.length > 0 ? ["--", ...programArgs] : [])];
+    output.print(layOutCommand(`To go on later: ${formatCommandIn(directory, words, this.#shell)}`, output));
+  }
+
+  #printLines(lines: readonly string[]): Effect {
+    if (lines.length > 0) this.#context.output.print(["", ...lines].join("\n"));
+    return null;
+  }
+}

@@ -1,0 +1,86 @@
+/** In a terminal, `challenges --watch` and its keys lead through the course. */
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { canTest } from "@gossip-glomers/config/languages";
+import { describe, expect, it } from "vitest";
+import { describeProgress } from "../src/challenges/course/render-course.ts";
+import { COURSE } from "../src/challenges/print/next-step.ts";
+import { renderGoal, renderHintText } from "../src/challenges/print/render-task.ts";
+import { getPart } from "../src/challenges/results.fixture.ts";
+import { createTestDirectory, glomers } from "./glomers.ts";
+import { openTerminal } from "./terminal.ts";
+
+const SCREEN = { columns: 100, colours: false, interactive: true };
+const PROMPT_END = "[q] quit";
+const CTRL_C = "\u0003";
+
+/** Prints the exit code, and the terminal's modes with a hyphen before those that are off. */
+const REPORT_END = 'echo "code $?"; stty -a; echo finished';
+
+async function createNode(root: string, folder: string, ...flags: readonly string[]): Promise<string> {
+  await glomers(root, "new", folder, "--library", ...flags);
+  return join(root, folder);
+}
+
+describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
+  it("gives hints and the task, and leads from a pass to a new folder", async () => {
+    const root = createTestDirectory().path;
+    const first = await createNode(root, "course/first", "--empty");
+    const solved = await createNode(root, "solved");
+    const terminal = openTerminal(first, `glomers challenges 1 --watch; ${REPORT_END}`);
+    async function press(key: string, until = PROMPT_END): Promise<string> {
+      terminal.type(key);
+      return terminal.waitForText(until);
+    }
+
+    const failed = await terminal.waitForText(PROMPT_END);
+    expect(failed).toContain("edit server.ts");
+    expect(failed).not.toContain("[n]");
+    const hints = [1, 2].map((number) => renderHintText(getPart("1"), number, SCREEN).join("\n"));
+    expect(await press("h")).toContain(hints[0]);
+    expect(await press("h")).toContain(hints[1]);
+    expect(await press("t")).toMatch(/How a node talks.*Hint 1 of.*Hint 2 of/s);
+
+    copyFileSync(join(solved, "server.ts"), join(first, "server.ts"));
+    const passed = await terminal.waitForText(PROMPT_END);
+    expect(passed).toContain("is a request handler");
+    expect(passed).toContain("packages/echo/README.md");
+
+    const next = await press("n");
+    expect(next).toContain(renderGoal(getPart("2"), SCREEN).join("\n"));
+    expect(next).toContain("edit ../unique-ids/server.ts");
+    const expected = await createNode(root, "expected", "-w", "unique-ids", "--empty");
+    const readNode = (folder: string): string => readFileSync(join(folder, "server.ts"), "utf8");
+    expect(readNode(join(root, "course/unique-ids"))).toBe(readNode(expected));
+    expect(await press("l")).toContain(`${describeProgress(COURSE.slice(0, 1))}\n  ✓ 1   echo\n▶   2 `);
+
+    const ending = await press("q", "finished");
+    expect(ending).toContain("cd ../unique-ids && glomers challenges 2 --watch\ncode 1\n");
+    expect(ending).toMatch(/ icanon .* echo /s);
+  });
+
+  it("leaves a folder that is not empty alone, and exits on Ctrl-C", async () => {
+    const root = createTestDirectory().path;
+    const echo = await createNode(root, "echo");
+    mkdirSync(join(root, "unique-ids"));
+    writeFileSync(join(root, "unique-ids/server.ts"), "// mine\n");
+    const terminal = openTerminal(echo, `trap : INT; glomers challenges 1 --watch; ${REPORT_END}`);
+    await terminal.waitForText(PROMPT_END);
+    terminal.type("n");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("../unique-ids is not empty");
+    expect(readdirSync(join(root, "unique-ids"))).toEqual(["server.ts"]);
+    expect(readFileSync(join(root, "unique-ids/server.ts"), "utf8")).toBe("// mine\n");
+    terminal.type(CTRL_C);
+    expect(await terminal.waitForText("finished")).toMatch(/code 130\n.* icanon .* echo /s);
+  });
+
+  it("goes on testing as a background job, which may not read keys", async () => {
+    const root = createTestDirectory().path;
+    const echo = await createNode(root, "echo", "--empty");
+    const solved = await createNode(root, "solved");
+    const terminal = openTerminal(echo, "set -m; glomers challenges 1 --watch & wait");
+    await terminal.waitForText(PROMPT_END);
+    copyFileSync(join(solved, "server.ts"), join(echo, "server.ts"));
+    expect(await terminal.waitForText(PROMPT_END)).toContain("1 part passed.");
+  });
+});
