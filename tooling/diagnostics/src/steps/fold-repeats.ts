@@ -112,8 +112,10 @@ function foldStretches(
 ): readonly Fold[] {
   const replacements = new Map<Fold, Fold | null>();
   for (const { folds: stretch, isSteady } of stretches) {
-    // As a rule, the last value has a step of its own. The step before it counts all values that are hidden.
-    const [kept, ...hidden] = limit === 1 && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
+    // A steady stretch folds into one step. In any other, the last value keeps its step, and the step before it counts
+    // all values that are hidden.
+    const [kept, ...hidden] =
+      Number.isFinite(limit) && isSteady ? stretch : stretch.slice(Math.max(limit - 2, 0), -1);
     if (kept === undefined) continue;
     const absorbed = hidden.flatMap(({ first, repeats }) => [first, ...repeats]);
     replacements.set(kept, { ...kept, repeats: [...kept.repeats, ...absorbed] });

@@ -140,9 +140,9 @@ test("a message that differs in more than its round number keeps its step", () =
   });
   const shares = story?.steps.map(({ sentence }) => sentence).filter((text) => text.includes("share"));
   expect(shares?.filter((text) => /similar|"count":21/.test(text))).toEqual([
-    expect.stringContaining("8 similar"),
+    expect.stringContaining("10 similar"),
     expect.stringMatching(/"count":21[^;]*$/),
-    expect.stringContaining("18 similar"),
+    expect.stringContaining("20 similar"),
   ]);
 });
 

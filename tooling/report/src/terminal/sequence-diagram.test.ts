@@ -1,7 +1,7 @@
 import type { StoryStep } from "@gossip-glomers/diagnostics";
 import { expect, test } from "vitest";
 import { ANY_PHRASE as phrase } from "../phrase.fixture.ts";
-import { renderSequenceDiagram } from "./sequence-diagram.ts";
+import { renderCompactDiagram, renderSequenceDiagram } from "./sequence-diagram.ts";
 import { createStyle } from "./style.ts";
 
 function draw(steps: readonly StoryStep[], columns: number): readonly string[] {
@@ -123,4 +123,23 @@ test("keeps a message's id whole beside a long path", () => {
   const step: StoryStep = { role: "answer", sentence, phrase, at: 0, node: "n1", message: 619, source };
   for (let columns = 70; columns <= 100; columns++)
     expect(draw([step], columns).join("\n")).toContain("message 619");
+});
+
+test("a compact diagram gives a line of code a row of its own once, and again for the marked step", () => {
+  const source = { file: "a/long/path/to/the/node.ts", line: 27 };
+  const told = {
+    role: "told",
+    sentence: "n0 tells n1 of its new total",
+    phrase,
+    at: 0,
+    node: "n0",
+    to: "n1",
+  } as const;
+  const repeats = [1, 2, 3].map((message) => ({ ...told, source, message, isGuilty: message === 3 }));
+  const rows = renderCompactDiagram(repeats, createStyle(false, 70));
+  expect(rows.join("\n").match(/\(.*\)/g)).toEqual([
+    "(message 1, a/long/path/to/the/node.ts:27)",
+    "(message 2)",
+    "(message 3, a/long/path/to/the/node.ts:27)",
+  ]);
 });

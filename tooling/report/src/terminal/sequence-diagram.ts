@@ -51,29 +51,33 @@ export function renderSequenceDiagram(
   style: Style,
   isTimed = true,
 ): readonly string[] {
-  return drawDiagram(steps, style, { isTimed, isNarrow: false });
+  return drawDiagram(steps, style, { isTimed, isNarrow: false, isCompact: false });
 }
 
-/** Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that helps. */
+/**
+ * Saves rows: a fault, or a step that cites a message, does without its operation, and the lanes are narrow if that
+ * helps. A line of code that the diagram has named already gets no further row, unless its step is marked.
+ */
 export function renderCompactDiagram(steps: readonly StoryStep[], style: Style): readonly string[] {
   const terse = steps.map((step) => {
     const { operation: _, ...withoutOperation } = step;
     return step.message === undefined && !FAULT_ROLES.includes(step.role) ? step : withoutOperation;
   });
-  const wide = drawDiagram(terse, style, { isTimed: true, isNarrow: false });
-  const narrow = drawDiagram(terse, style, { isTimed: true, isNarrow: true });
+  const wide = drawDiagram(terse, style, { isTimed: true, isNarrow: false, isCompact: true });
+  const narrow = drawDiagram(terse, style, { isTimed: true, isNarrow: true, isCompact: true });
   return narrow.length < wide.length ? narrow : wide;
 }
 
 interface Layout {
   readonly isTimed: boolean;
   readonly isNarrow: boolean;
+  readonly isCompact: boolean;
 }
 
 function drawDiagram(
   steps: readonly StoryStep[],
   style: Style,
-  { isTimed, isNarrow }: Layout,
+  { isTimed, isNarrow, isCompact }: Layout,
 ): readonly string[] {
   const { columns, palette } = style;
   const times = steps.map(({ at }) => (isTimed ? `${(at / NS_PER_SECOND).toFixed(3)}  ` : ""));
@@ -88,10 +92,8 @@ function drawDiagram(
     const isRootCause = step.isGuilty === true;
     const time = (isRootCause ? ROOT_CAUSE_MARKER : NO_MARKER) + (times[index] ?? "").padStart(timeWidth);
     const event = lanes.drawStep(step);
-    const sentence = wrapText(
-      escapeControls(step.sentence) + formatIds(step, sentenceColumns, palette),
-      sentenceColumns,
-    );
+    const wrap = isCompact && repeatsSource(step, steps.slice(0, index)) ? wrapWithoutRowOfIds : wrapWithIds;
+    const sentence = wrap(step, sentenceColumns, palette);
     for (const [lineIndex, text] of sentence.entries()) {
       const prefix = lineIndex === 0 ? time + event : gutter + lanes.drawIdle();
       needsLegend ||= prefix.includes(INFORMED_LIFELINE);
@@ -102,6 +104,26 @@ function drawDiagram(
   if (lanes.width === 0) return rows;
   const legend = needsLegend ? palette.dim(`${INFORMED_LIFELINE} marks nodes that were told the value`) : "";
   return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
+}
+
+function repeatsSource(
+  { source, isGuilty, isWrong }: StoryStep,
+  earlierSteps: readonly StoryStep[],
+): boolean {
+  if (source === undefined || isGuilty === true || isWrong === true) return false;
+  return earlierSteps.some((step) => step.source?.file === source.file && step.source.line === source.line);
+}
+
+function wrapWithIds(step: StoryStep, columns: number, palette: Palette): readonly string[] {
+  return wrapText(escapeControls(step.sentence) + formatIds(step, columns, palette), columns);
+}
+
+/** Keeps the ids that fit into the rows of the sentence. */
+function wrapWithoutRowOfIds(step: StoryStep, columns: number, palette: Palette): readonly string[] {
+  const { source: _, ...withoutSource } = step;
+  const bare = wrapText(escapeControls(step.sentence), columns);
+  const choices = [step, withoutSource].map((choice) => wrapWithIds(choice, columns, palette));
+  return choices.find(({ length }) => length === bare.length) ?? bare;
 }
 
 /** `  (operation 4, message 12, main.go:41)`. No id is wrapped, so a search for "message 12" finds it. */
