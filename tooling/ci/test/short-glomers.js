@@ -16,6 +16,8 @@ function shorteningFlags() {
   if (command === "explore") return ["--budget", "1"];
   // Shrinking a program starts dozens of concurrent runs, however small the budget.
   if (command === "shrink") return ["--help"];
+  // A hint runs nothing, and refuses `--list`.
+  if (ownArguments.includes("--hint")) return [];
   // A challenge on a program takes half a minute. `--list` still validates its name and options.
   const namesRow = ownArguments.some((argument) => /^\d/.test(argument));
   if (command === "challenges" && namesRow) return ["--list"];
