@@ -1,5 +1,5 @@
 /** The short sections below the timeline: metrics, commands and the list of all findings. */
-import type { Finding } from "@gossip-glomers/diagnostics";
+import { type Finding, nameAnomaly } from "@gossip-glomers/diagnostics";
 import { Fragment, type JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { CommandHint, Metrics } from "../page-data.ts";
@@ -93,7 +93,8 @@ export function FindingsSection({ findings }: { readonly findings: readonly Find
       {findings.map(({ kind, severity, summary, details }, index) => (
         <div class="finding" key={index}>
           <p>
-            <b class={severity === "error" ? "bad" : ""}>{severity}</b> {summary} <code>{kind}</code>
+            <b class={severity === "error" ? "bad" : ""}>{severity}</b> {summary}{" "}
+            <code>{nameAnomaly(kind)}</code>
           </p>
           {details.length > 0 && <pre>{details.join("\n")}</pre>}
         </div>

@@ -8,7 +8,12 @@ import { rememberIfNamed } from "../assign/remember-program.ts";
 import { addOlderDigests, listPasses } from "../passed-parts.ts";
 import { listBaselinePasses } from "../stored-baseline.ts";
 
+/** To find and compile the sources of a large project takes seconds. */
+const LOADING_NOTICE = "Loading the program…";
+
 /**
+ * Leaves its notice in a terminal's status, for the progress of the parts to replace.
+ *
  * @param store - an absolute path
  * @throws {OptionError} if the program does not exist or does not compile
  */
@@ -17,7 +22,10 @@ export async function prepareProgram(
   { store, isVirtualOnly }: { readonly store: string; readonly isVirtualOnly: boolean },
   context: Context,
 ): Promise<BuiltProgram> {
-  const program = await showLoading(() => resolveProgram(chosen, store, context), context);
+  context.output.status(LOADING_NOTICE);
+  const program = await resolveProgram(chosen, store, context);
+  // A build has replaced the notice with its own.
+  context.output.status(LOADING_NOTICE);
   const { origin, language, inputs } = program;
   const passes =
     inputs === null ? [] : [...listPasses(inputs.scope), ...listBaselinePasses(parts, inputs.scope)];
@@ -28,16 +36,10 @@ export async function prepareProgram(
   const isFromFolder = origin === "guessed" || origin === "configured";
   // Scripts that name their program may expect an empty stderr, so their logs get no notice of the build.
   if (language?.compilation === "slow") await showBuild(compile, origin !== "named", context);
-  else if (language !== null && isFromFolder) await showLoading(compile, context);
+  else if (language !== null && isFromFolder) await compile();
 
   await rememberIfNamed(program, parts, context);
   return { ...program, inputs: comparableInputs };
-}
-
-/** To find and compile the sources of a large project takes seconds. */
-function showLoading<Result>(load: () => Promise<Result>, { output }: Context): Promise<Result> {
-  output.status("Loading the program…");
-  return load().finally(() => output.status(null));
 }
 
 async function compileGuest(program: BuiltProgram, isVirtualOnly: boolean): Promise<void> {

@@ -131,6 +131,7 @@ async function buildAndRun(
         program: await prepareProgram(assignment, { store, isVirtualOnly: options.virtual }, context),
       });
     } catch (error) {
+      context.output.status(null);
       if (!(error instanceof OptionError)) throw error;
       unbuilt.push({ ...assignment, error });
     }
