@@ -19,7 +19,7 @@ browserTest(
       await page.locator(".hint:focus", { hasText: stage }).waitFor();
     }
     await page.getByRole("button", { name: "Show a solution" }).click();
-    await page.locator(".grade", { hasText: "Solved. This node passes the challenge’s own test" }).waitFor();
+    await page.locator(".grade", { hasText: "Solved. This node passes the official run" }).waitFor();
     await page.locator(".step-summary", { hasText: /flooding.*packages\/broadcast/ }).waitFor();
     await waitForStatus(page, /^Solved/);
     await page.getByRole("button", { name: "(slowest)" }).click();

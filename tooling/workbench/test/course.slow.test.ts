@@ -74,6 +74,17 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     expect(await terminal.waitForText("finished")).toMatch(/code 130\n.* icanon .* echo /s);
   });
 
+  it("skips the parts with limits, and goes back to an open part", async () => {
+    const root = createTestDirectory().path;
+    const broadcast = await createNode(root, "broadcast", "-w", "broadcast", "--empty");
+    const terminal = openTerminal(broadcast, "glomers challenges 3d --watch");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("below 400 ms");
+    terminal.type("s");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 4, edit ../g-counter/server.ts");
+    terminal.type("b");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 1, edit ../echo/server.ts");
+  });
+
   it("goes on testing as a background job, which may not read keys", async () => {
     const root = createTestDirectory().path;
     const echo = await createNode(root, "echo", "--empty");

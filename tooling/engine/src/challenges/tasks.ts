@@ -302,7 +302,7 @@ const TASKS: Readonly<Record<string, Task>> = {
       "The usual solution is *asynchronous replication*. During a partition, a node can answer or be up to date, but not both: that is the *CAP theorem*. The challenge asks only for *read uncommitted*, a very weak model. Copies can differ for good if a write is lost or two writes cross. Resending, and a rule such as *last write wins*, prevent that.",
   },
   "6c": {
-    goal: "Nobody may see a value that its transaction went on to replace. That is called *read committed*, and is the challenge’s own test. Better still, nobody sees only some of a transaction’s writes, which is called *atomic visibility*.",
+    goal: "Nobody may see a value that its transaction went on to replace. That is called *read committed*, and is what the official run checks. Better still, nobody sees only some of a transaction’s writes, which is called *atomic visibility*.",
     details: [
       TRANSACTION_RULES,
       "There are still two nodes, and the network between them still breaks.",

@@ -103,7 +103,7 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
           <b class="good">
             <CheckMark /> Solved.
           </b>{" "}
-          This node passes the challenge’s own test.
+          This node passes the official run.
           {doesDisplayedRunFail && " The run below asks more of it."}
           {warning !== null && (
             <span class="cause">

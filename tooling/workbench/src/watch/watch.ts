@@ -1,11 +1,13 @@
 /**
- * Implements `--watch`: runs a short test, or a challenge, whenever the program's files change.
+ * Implements `--watch`: runs a test, or a challenge, whenever the program's files change.
  *
  * Each time is a *round*. Rounds run in a child process, because Node cannot import a changed module a second time.
  */
 
 import { resolve } from "node:path";
 import { type Subject, type TestOptions, usesRecovery, type Workload } from "@gossip-glomers/engine";
+import { wrapText } from "@gossip-glomers/report/terminal";
+import { getCommandColumns } from "../cli/command-layout.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
@@ -123,7 +125,8 @@ export async function watchAndRepeat(
       if (isCancelled) continue;
       if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
       expectedData ??= end.data;
-      if (earlierRounds.length > 0) output.print(describeRounds(code, earlierRounds));
+      if (earlierRounds.length > 0)
+        output.print(wrapText(describeRounds(code, earlierRounds), getCommandColumns(output)).join("\n"));
       earlierRounds.unshift({ code, time: new Date().toLocaleTimeString() });
       earlierRounds.splice(MAX_EARLIER_VERDICTS);
       if (prompt === undefined) {

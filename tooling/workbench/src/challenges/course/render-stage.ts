@@ -2,7 +2,7 @@
 import { relative } from "node:path";
 import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";
-import { namePart, renderGoal } from "../print/render-task.ts";
+import { namePart, renderGoal, renderLimits } from "../print/render-task.ts";
 import { describeProgress, renderEnding, renderSummary } from "./render-course.ts";
 import type { Stage } from "./stage.ts";
 
@@ -21,7 +21,8 @@ export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): rea
   const { output } = shell;
   if (!hasPassed) {
     const { bold } = createStyle(output.colours).palette;
-    return isNewPart ? [bold(`Challenge ${part.id}, ${part.what}`), ...renderGoal(part, output)] : [];
+    const title = bold(`Challenge ${part.id}, ${part.what}`);
+    return isNewPart ? [title, ...renderGoal(part, output), ...renderLimits(part, output)] : [];
   }
   const lines = [...renderSummary(part, shell), "", describeProgress(solved)];
   if (isAtEnd) lines.push(...renderEnding(solved, shell));
@@ -49,10 +50,11 @@ export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): 
 
 function describeNextAction({ part, hasPassed, sourceFile, nextStep }: Stage, shell: Shell): string {
   const { bold } = createStyle(shell.output.colours).palette;
-  const formatPath = (path: string): string => bold(escapeControls(relative(shell.directory, path)));
+  const formatPath = (path: string): string => bold(escapeControls(relative(shell.directory, path) || "."));
   const source = sourceFile === null ? "your node" : formatPath(sourceFile);
   if (!hasPassed) return `To solve ${part.id}, edit ${source}. Each save tests it again.`;
   if (nextStep === null) return `Each save of ${source} tests it again.`;
-  const creation = nextStep.kind === "create" ? `, in the new folder ${formatPath(nextStep.folder)}` : "";
-  return `Press n to begin ${nextStep.part.id}${creation}.`;
+  const invitation = `Press n to begin ${nextStep.part.id}`;
+  if (!("folder" in nextStep)) return `${invitation}.`;
+  return `${invitation}, in the ${nextStep.kind === "create" ? "new " : ""}folder ${formatPath(nextStep.folder)}.`;
 }

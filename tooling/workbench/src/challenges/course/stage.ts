@@ -23,10 +23,12 @@ export interface Stage {
   readonly sourceFile: string | null;
   /** Whether the round has passed, and no later part is open. */
   readonly isAtEnd: boolean;
-  /** Null until the round has passed. */
+  /** Null until the round has passed, and at the end. */
   readonly nextStep: Step | null;
   /** Leads past the parts with limits, if the user is working on one, or if one is next. */
   readonly skipStep: Step | null;
+  /** Leads to the first earlier part that is not solved. */
+  readonly backStep: Step | null;
 }
 
 interface WatchedPart {
@@ -50,8 +52,8 @@ export async function readStage(
   const passed = hasPassed && isFullTest(options) ? [watchedPart] : [];
   const solved = listSolvedParts(path, passed, options.store, context);
   const laterParts = listOpenLaterParts(part, path, options.store, context);
-  const earlierParts = COURSE.filter((other) => other !== part && !solved.includes(other));
-  const route = planRoute(laterParts.length > 0 ? laterParts : earlierParts);
+  const route = planRoute(laterParts);
+  const skipped = COURSE.slice(0, COURSE.indexOf(part)).find((other) => !solved.includes(other));
   const afterOwnLimits = hasLimits(part) ? laterParts.find((other) => !hasLimits(other)) : undefined;
   function planStepTo(next: Part | undefined): Step | null {
     if (next === undefined) return null;
@@ -71,6 +73,7 @@ export async function readStage(
     isAtEnd: hasPassed && laterParts.length === 0,
     nextStep: hasPassed ? planStepTo(route.next) : null,
     skipStep: planStepTo(hasPassed ? route.afterLimits : afterOwnLimits),
+    backStep: planStepTo(skipped),
   };
 }
 

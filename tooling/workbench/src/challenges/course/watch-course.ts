@@ -11,7 +11,7 @@ import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
 import { formatCommandIn, formatStep, listCreateWords, type Step } from "../print/next-step.ts";
-import { HINT_COUNT, renderHintText, renderTaskText } from "../print/render-task.ts";
+import { HINT_COUNT, renderHintText, renderLastHintNote, renderTaskText } from "../print/render-task.ts";
 import { renderCourseList } from "./render-course.ts";
 import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
 import { readStage, type Stage } from "./stage.ts";
@@ -94,7 +94,7 @@ class CourseWatch {
   }
 
   #listActions(stage: Stage): readonly Action[] {
-    const { part, hasPassed, nextStep, skipStep, solved } = stage;
+    const { part, hasPassed, nextStep, skipStep, backStep, solved } = stage;
     const { output } = this.#context;
     const actions: Action[] = [];
     if (nextStep !== null)
@@ -111,6 +111,8 @@ class CourseWatch {
     );
     if (skipStep !== null)
       actions.push({ key: "s", label: `skip to ${skipStep.part.id}`, perform: () => this.#take(skipStep) });
+    if (backStep !== null)
+      actions.push({ key: "b", label: `back to ${backStep.part.id}`, perform: () => this.#take(backStep) });
     return [...actions, { key: "q", label: "quit", perform: () => "stop" }];
   }
 
@@ -120,7 +122,9 @@ class CourseWatch {
       return { key: "h", label: "all hints", perform: () => this.#printSeenHints(part) };
     const perform = (): Effect => {
       this.#hintCounts.set(part.id, number);
-      return this.#printLines(renderHintText(part, number, this.#context.output));
+      const { output } = this.#context;
+      const ending = number === HINT_COUNT ? ["", ...renderLastHintNote(output)] : [];
+      return this.#printLines([...renderHintText(part, number, output), ...ending]);
     };
     return { key: "h", label: `hint ${number} of ${HINT_COUNT}`, perform };
   }
@@ -153,10 +157,9 @@ class CourseWatch {
     return "stop";
   }
 
-  /** The command in the shell's history would start at the first part again. */
+  /** After a key has led to another part, the command in the shell's history would start at the first one again. */
   #printWayBack(): void {
-    const { shellDirectory, directory, argv, programArgs, output } = this.#context;
-    if (shellDirectory === undefined) return;
+    const { directory, argv, programArgs, output } = this.#context;
     const words = [...argv, ...(programArgs.length > 0 ? ["--", ...programArgs] : [])];
     output.print(layOutCommand(`To go on later: ${formatCommandIn(directory, words, this.#shell)}`, output));
   }

@@ -48,7 +48,7 @@ it.each([
   ["official", "Challenge 3c failed."],
   [
     "healed partition",
-    "Challenge 3c failed in the healed partition run, a brief hard run before the official run.",
+    "Challenge 3c failed in the healed partition run, a hard run of ours before Fly.io's official run.",
   ],
 ] as const)("a failure in the %s run is stated with that run", (run, text) => {
   expect(stateVerdict("3c", run)).toBe(text);

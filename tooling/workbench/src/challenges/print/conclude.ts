@@ -172,8 +172,8 @@ export async function concludeFailure(
 export function stateVerdict(id: string, run: DecidedPart["verdict"]["run"]): string {
   if (run === "official") return `Challenge ${id} failed.`;
   if (run === "process") return `Challenge ${id} failed in the process run, in real time.`;
-  const when = run === "healthy cluster" ? "a run after" : "a brief hard run before";
-  return `Challenge ${id} failed in the ${run} run, ${when} the official run.`;
+  const when = run === "healthy cluster" ? "a run of ours after" : "a hard run of ours before";
+  return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official run.`;
 }
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {

@@ -44,6 +44,10 @@ export function renderGoal({ id }: Part, screen: Screen): readonly string[] {
   return renderProse(getTask(id).goal, screen, "  ");
 }
 
+export function renderLimits({ limit }: Part, screen: Screen): readonly string[] {
+  return (limit ?? []).flatMap((requirement) => renderProse(describeLimit(requirement), screen, "  - "));
+}
+
 export function offerTask({ id }: Part, screen: Screen): string {
   return layOutCommand(`The whole task, with its messages: ${getCliName()} challenges ${id} --list`, screen);
 }
@@ -100,8 +104,8 @@ export function renderTaskText(part: Part, status: PartStatus | undefined, scree
     const note = `These are the bodies of the messages. The task of challenge 1 shows whole messages. If \`${getCliName()} new\` made your folder, its library fills in \`msg_id\` and \`in_reply_to\`, and its README shows how to call that library.`;
     sections.push(renderProse(note, screen));
   }
-  const requirements = [...conditions, ...(part.limit ?? []).map(describeLimit)];
-  sections.push([bold("To pass"), ...requirements.flatMap((text) => renderProse(text, screen, "  - "))]);
+  const requirements = conditions.flatMap((text) => renderProse(text, screen, "  - "));
+  sections.push([bold("To pass"), ...requirements, ...renderLimits(part, screen)]);
   return sections.map((lines) => lines.join("\n")).join("\n\n");
 }
 
@@ -140,14 +144,14 @@ export function renderHint(part: Part, number: number, screen: Screen): string {
   const nextTitle = HINT_TITLES[number];
   const ending =
     nextTitle === undefined
-      ? `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a key-value store in your language.`
-      : layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(part, number + 1)}`, screen);
-  return [
-    ...renderHintText(part, number, screen),
-    "",
-    offerTask(part, screen),
-    ...(nextTitle === undefined ? renderProse(ending, screen) : [ending]),
-  ].join("\n");
+      ? renderLastHintNote(screen)
+      : [layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(part, number + 1)}`, screen)];
+  return [...renderHintText(part, number, screen), "", offerTask(part, screen), ...ending].join("\n");
+}
+
+export function renderLastHintNote(screen: Screen): readonly string[] {
+  const note = `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a key-value store in your language.`;
+  return renderProse(note, screen);
 }
 
 /** Renders a hint without the commands that follow it. */
