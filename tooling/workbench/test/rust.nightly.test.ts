@@ -226,9 +226,11 @@ describe.runIf(isSupported)("a Cargo project", () => {
       'if [ "$1" = -vV ]; then rustc -vV | sed "s/^release: .*/release: 1.69.0/"; exit; fi',
     );
     const folder = createCrate(WRONG_ECHO);
-    const { code, out, err } = await glomersInChild(env, folder, "challenges", "1", "--json");
-    expect(err.match(/.*in real time.*/g)).toEqual([expect.stringContaining("and this is 1.69.0")]);
-    expect(JSON.parse(out).tests[0].program).toMatchObject({ kind: "bin", name: "target/release/echo" });
+    const { code, out } = await glomersInChild(env, folder, "challenges", "1", "--json");
+    expect(JSON.parse(out).tests[0]).toMatchObject({
+      movedRuns: [{ cause: "lack", reason: expect.stringContaining("and this is 1.69.0") }],
+      program: { kind: "bin", name: "target/release/echo" },
+    });
     expect(code).toBe(exitCode.invalid);
   });
 
