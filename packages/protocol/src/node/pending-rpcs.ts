@@ -7,7 +7,7 @@
  */
 import { type Definition, formatViolation, parseReply } from "../definition.ts";
 import { type NoReply, RpcError } from "../error/rpc-error.ts";
-import type { Runtime } from "../runtime.ts";
+import type { Runtime, Timer } from "../runtime.ts";
 import type { IncomingBody } from "./incoming.ts";
 import { assertDelay } from "./timers.ts";
 import { whenAborted } from "./when-aborted.ts";
@@ -48,13 +48,21 @@ const CLOSE_EXPLANATIONS: Record<CloseReason, string> = {
   "node-stopped": "this node has been stopped, so no reply is taken",
 };
 
+/**
+ * A node that keeps resending into a partition has 100,000 of these. So an entry holds plain data, and no closure
+ * that would keep the request's payload and options alive.
+ */
 interface PendingRpc {
   readonly definition: Definition<object, object>;
   readonly dest: string;
   readonly sentAt: number;
+  readonly timer: Timer;
+  readonly unsubscribe: (() => void) | undefined;
   resolve(payload: object): void;
   reject(reason: unknown): void;
 }
+
+function ignore(): void {}
 
 export class PendingRpcs {
   readonly #runtime: Runtime;
@@ -89,27 +97,15 @@ export class PendingRpcs {
         return;
       }
       const msgId = this.#nextMsgId();
-      const timer = this.#runtime.setTimer(timeoutMs, () =>
-        this.#remove(msgId)?.reject(createTimeoutError(definition.type, dest, timeoutMs)),
-      );
-      const unsubscribe = signal && whenAborted(signal, () => this.#remove(msgId)?.reject(signal.reason));
-      const release = (): void => {
-        timer.cancel();
-        unsubscribe?.();
-      };
       this.#byMsgId.set(msgId, {
         definition,
         dest,
+        timer: this.#startTimer(msgId, timeoutMs),
+        unsubscribe: signal && this.#watchSignal(msgId, signal),
         sentAt: this.#runtime.now(),
-        resolve(payload) {
-          release();
-          // `handleReply` has validated the reply against the definition.
-          resolve(payload as Reply);
-        },
-        reject(reason) {
-          release();
-          reject(reason);
-        },
+        // `handleReply` validates the reply against the definition.
+        resolve: resolve as PendingRpc["resolve"],
+        reject,
       });
       try {
         transmit(msgId);
@@ -118,7 +114,7 @@ export class PendingRpcs {
       }
     });
     // Callers may ignore the result. That must not become an unhandled rejection, which ends the process.
-    promise.catch(() => {});
+    promise.catch(ignore);
     return promise;
   }
 
@@ -141,6 +137,17 @@ export class PendingRpcs {
     }
   }
 
+  #startTimer(msgId: number, timeoutMs: number): Timer {
+    return this.#runtime.setTimer(timeoutMs, () => {
+      const rpc = this.#remove(msgId);
+      rpc?.reject(createTimeoutError(rpc.definition.type, rpc.dest, timeoutMs));
+    });
+  }
+
+  #watchSignal(msgId: number, signal: AbortSignal): () => void {
+    return whenAborted(signal, () => this.#remove(msgId)?.reject(signal.reason));
+  }
+
   #nextMsgId(): number {
     this.#lastMsgId ??= Math.floor(this.#runtime.random() * FIRST_MSG_ID_LIMIT);
     this.#lastMsgId += 1;
@@ -150,6 +157,8 @@ export class PendingRpcs {
   #remove(msgId: number): PendingRpc | undefined {
     const rpc = this.#byMsgId.get(msgId);
     this.#byMsgId.delete(msgId);
+    rpc?.timer.cancel();
+    rpc?.unsubscribe?.();
     return rpc;
   }
 }
