@@ -1,18 +1,62 @@
+type Scheduler = (task: () => void) => void;
+
+/** The most tasks that one message runs. Other events of the thread wait until these are done. */
+const TASKS_PER_MESSAGE = 64;
+
 /**
- * Runs `task` in a new macrotask, after all pending microtasks. Browsers have no `setImmediate`, and a
+ * Runs `task` on an empty stack, after all pending microtasks. Browsers have no `setImmediate`, and a
  * `MessageChannel` is the fastest alternative there. The global is captured at load time, because
  * virtual-time runs replace it.
  */
-export const macroTask: (task: () => void) => void =
-  typeof setImmediate === "function" ? setImmediate : createMessageChannelScheduler();
+export const macroTask: Scheduler =
+  typeof setImmediate === "function" ? setImmediate : createMessageChannelScheduler(new MessageChannel());
 
-function createMessageChannelScheduler(): (task: () => void) => void {
-  const { port1, port2 } = new MessageChannel();
+/** The part of a `MessageChannel` that the scheduler uses. */
+export interface Channel {
+  readonly port1: { addEventListener(type: "message", listener: () => void): void; start(): void };
+  readonly port2: { postMessage(message: null): void };
+}
+
+/**
+ * In Chromium, each message leaves hundreds of bytes that only a full garbage collection frees, and a long run has a
+ * million tasks. So one message has many listeners, and each runs a task: a browser drains the microtasks after
+ * each listener ("clean up after running script" in the HTML standard). Where a runtime does not, the next task
+ * waits for the next message.
+ */
+export function createMessageChannelScheduler({ port1, port2 }: Channel): Scheduler {
   const tasks: (() => void)[] = [];
-  // Messages arrive in order, one per task. Node's types do not declare `onmessage`.
-  Reflect.set(port1, "onmessage", () => tasks.shift()?.());
+  const resolved = Promise.resolve();
+  let isMessagePending = false;
+  let areMicrotasksDrained = true;
+
+  function markDrained(): void {
+    areMicrotasksDrained = true;
+  }
+
+  function runNextTask(): void {
+    const task = areMicrotasksDrained ? tasks.shift() : undefined;
+    if (task === undefined) return;
+    areMicrotasksDrained = false;
+    void resolved.then(markDrained);
+    task();
+  }
+
+  function requestMessage(): void {
+    if (isMessagePending || tasks.length === 0) return;
+    isMessagePending = true;
+    port2.postMessage(null);
+  }
+
+  // A port ignores a function that it has already, so each listener is a new one.
+  for (let i = 0; i < TASKS_PER_MESSAGE; i++) port1.addEventListener("message", () => runNextTask());
+  port1.addEventListener("message", () => {
+    isMessagePending = false;
+    requestMessage();
+  });
+  port1.start();
+
   return (task) => {
     tasks.push(task);
-    port2.postMessage(null);
+    requestMessage();
   };
 }

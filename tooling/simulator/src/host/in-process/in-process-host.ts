@@ -252,28 +252,28 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     return this.#context.random.float();
   }
 
+  /** A node may have 100,000 timers, so a waiting one has only two closures. */
   setTimer(delayMs: number, callback: () => void): Timer {
     const { clock } = this.#context;
     let isPending = true;
-    const settle = (): void => {
-      if (isPending) this.#timerCount -= 1;
-      isPending = false;
-    };
-    const fire = (): void => {
-      if (!isPending) return;
-      settle();
-      this.#runCatching(callback);
-    };
     const at = clock.now() + Math.max(0, milliseconds(delayMs));
-    const scheduled = clock.schedule(at, () => this.#dispatch(fire));
-    this.#timerCount += 1;
-    return {
-      cancel() {
+    const scheduled = clock.schedule(at, () =>
+      this.#dispatch(() => {
+        if (!isPending) return;
+        timer.cancel();
+        this.#runCatching(callback);
+      }),
+    );
+    const timer: Timer = {
+      cancel: () => {
         // A timer that fired during a pause waits in the gate, possibly behind the reply that cancels it.
-        settle();
+        if (isPending) this.#timerCount -= 1;
+        isPending = false;
         scheduled.cancel();
       },
     };
+    this.#timerCount += 1;
+    return timer;
   }
 
   /** @throws {TypeError} if the body cannot be serialized as JSON */
