@@ -43,6 +43,11 @@ export interface Results {
 interface DiagnoseOptions extends CheckOptions {
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
+  /**
+   * Whether a complete, valid run without a failed operation goes without the warnings for which the whole trace must
+   * be indexed: those about replies, storms and anomalies that the workload tolerates.
+   */
+  readonly omitsCostlyWarnings?: boolean;
 }
 
 /** Explains a verdict. It never changes the verdict's validity. */
@@ -58,21 +63,24 @@ export function diagnose(run: Run, verdict: RunVerdict, options: DiagnoseOptions
 }
 
 function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): readonly Finding[] {
+  const omitsCostly = options.omitsCostlyWarnings === true && !options.isCutShort && isFlawless(run, verdict);
   const searches: readonly (() => readonly Finding[])[] = [
     () => explainLoggedRaces(run),
     () => explainRepeatedErrors(run),
     () => explainServiceRequests(run),
-    () => explainReplies(run, options, listWaitingRequests(run, verdict)),
+    () => (omitsCostly ? [] : explainReplies(run, options, listWaitingRequests(run, verdict))),
     () => (run.history.some(({ f }) => f === "assign") ? explainLostCommits(run) : []),
-    () => explainStorm(run),
+    () => (omitsCostly ? [] : explainStorm(run)),
     () => explainRejectedTypes(run),
   ];
   const explainPart = (part: PartVerdict) => explainSafely(run, () => explainVerdict(run, part), part);
+  const parts = new Map(verdict.parts);
+  if (omitsCostly) parts.delete("workload");
   const findings = [
     ...explainPart(verdict.nodeFaults),
     // These look at the trace alone, whatever the checkers have found.
     ...searches.flatMap((search) => explainSafely(run, search)),
-    ...[...verdict.parts.values()].flatMap(explainPart),
+    ...[...parts.values()].flatMap(explainPart),
     ...explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat)),
     // This warning comes last, so that it leads a report only if there is nothing else to say.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
@@ -80,6 +88,10 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
   if (!options.isCutShort) return triage(run, findings);
   const proven = findings.filter((finding) => !needsEndOfRun(finding));
   return triage(run, proven, { isCutShort: true });
+}
+
+function isFlawless({ history }: Run, { valid }: RunVerdict): boolean {
+  return valid === true && history.every((op) => op.error === undefined && op.exception === undefined);
 }
 
 /** Returns the ids of the requests that the workload's model lets wait, as for a lock that is held. */

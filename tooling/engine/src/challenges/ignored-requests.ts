@@ -17,11 +17,12 @@ export function findIgnoredRequests(run: Run): Breach | null {
   const talliesByType = new Map<string, Map<string, Tally>>();
   // A reply in the idle cluster of the final phase does not make up for a whole run without one.
   const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
-  for (const { request } of clientRequests(run).filter((each) => each.request.at < end)) {
+  for (const { request, reply } of clientRequests(run).filter((each) => each.request.at < end)) {
     const talliesByNode = getOrAdd(talliesByType, String(typeOf(request)), () => new Map<string, Tally>());
     const tally = getOrAdd(talliesByNode, request.dest, () => ({ first: request.id, asked: 0, answered: 0 }));
     tally.asked += 1;
-    if (Journal.of(run).replyTo(request) !== undefined) tally.answered += 1;
+    // Only a reply that came too late for its client needs the journal, which is costly to build.
+    if ((reply ?? Journal.of(run).replyTo(request)) !== undefined) tally.answered += 1;
   }
   for (const [type, talliesByNode] of talliesByType) {
     const silent = [...talliesByNode].filter(

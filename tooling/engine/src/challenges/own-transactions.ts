@@ -37,6 +37,8 @@ export interface ServiceDependency {
 export function findServiceDependency(run: Run, { clock, options }: TraceHeader): ServiceDependency | null {
   // A process prints a call and then its reply. Without latency, the service may answer between the two lines.
   if (clock !== "virtual" && options.latency === 0) return null;
+  // Most nodes call no service, and then the journal, which is costly to build, is not needed.
+  if (!run.events.some((event) => event.kind === "send" && isService(event.src))) return null;
   const waits: Omit<ServiceDependency, "count">[] = [];
   for (const { request, reply } of clientRequests(run)) {
     if (reply === undefined || typeOf(reply) !== "txn_ok" || !hasWrite(request)) continue;

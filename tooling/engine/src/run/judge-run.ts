@@ -35,6 +35,8 @@ interface Circumstances {
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
   readonly monitor?: SearchMonitor;
+  /** See `RunConfig`. */
+  readonly omitsCostlyWarnings?: boolean;
 }
 
 interface Judgement {

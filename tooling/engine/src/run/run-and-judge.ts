@@ -216,11 +216,16 @@ function judgeEvents(
   monitor: SearchMonitor,
   { fatalMistake, wallClockDay }: Pick<Recording, "fatalMistake" | "wallClockDay">,
 ): RunResult {
-  const { options, seed, signal } = config;
+  const { options, seed, signal, omitsCostlyWarnings = false } = config;
   const header = buildTraceHeader(options, seed);
   const run = runOfEvents(events);
   const isCutShort = signal?.aborted === true || fatalMistake !== undefined;
-  const verdict = judgeRun(run, getWorkload(config), { ...readRecordedChecks(header), monitor, isCutShort });
+  const verdict = judgeRun(run, getWorkload(config), {
+    ...readRecordedChecks(header),
+    monitor,
+    isCutShort,
+    omitsCostlyWarnings,
+  });
   const interrupted = signal?.aborted === true ? describeAbortReason(signal) : null;
   const valid = interrupted === null ? verdict.valid : "unknown";
   const results = fatalMistake === undefined ? verdict.datum : markEndedEarly(verdict.datum, fatalMistake);

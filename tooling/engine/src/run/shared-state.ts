@@ -15,21 +15,22 @@ interface ClientWrite {
 
 /** Returns the message for the user, or null if the trace shows no shared state. */
 export function detectSharedState(events: readonly TraceEvent[], nodes: readonly string[]): string | null {
-  const messages = new Map<number, SendEvent>();
+  // Message ids count from 0, and a partition may keep the nodes isolated for 200,000 messages.
+  const messages: (SendEvent | undefined)[] = [];
   /** The nodes that have so far received messages from clients only. */
   const isolated = new Set(nodes);
   const writes: ClientWrite[] = [];
   for (const event of events) {
     if (isolated.size === 0) return null;
     if (event.kind === "recv") {
-      const message = messages.get(event.id);
+      const message = messages[event.id];
       if (message === undefined || !isExactRecord(message.body)) continue;
       const { src, dest, body } = message;
       const value = body.message ?? body.element ?? body.delta;
       if (!isClient(src)) isolated.delete(dest);
       else if (typeof value === "number") writes.push({ node: dest, value });
     } else if (event.kind === "send") {
-      messages.set(event.id, event);
+      messages[event.id] = event;
       if (isolated.has(event.src) && returnsRemoteWrites(event, writes)) {
         return (
           `${event.src} answered a read with what clients gave to other nodes, but no node had sent it a message yet. ` +

@@ -48,6 +48,8 @@ export interface RunConfig {
   readonly endsAtFatalMistake?: boolean;
   /** Whether the nodes are servers in one thread. If they communicate through variables, the run crashes. */
   readonly mayShareState?: boolean;
+  /** Saves the time and memory of warnings that change no verdict, for a caller who shows no valid run. */
+  readonly omitsCostlyWarnings?: boolean;
   /** Whether a storm ends the run. Under `simulate` it does not, and the playground has limits of its own. */
   readonly limitsStorms?: boolean;
   /** Ends the run once the nodes have sent more messages than this, before its final operations. */

@@ -48,6 +48,8 @@ export function matchRepliesByCorrelationId(
   messages: readonly SendEvent[],
   arrivedBefore: (request: SendEvent, reply: SendEvent) => boolean,
 ): ReadonlyMap<SendEvent, SendEvent> {
+  // A reply has another type than its request. This spares a long run of retries an index of all their fields.
+  if (new Set(messages.map(typeOf)).size < 2) return new Map();
   const evidenceByField = new Map<string, FieldEvidence>();
   const recentByLinkAndId = new Map<string, readonly SendEvent[]>();
   const matches: Match[] = [];

@@ -29,10 +29,15 @@ export interface Delivery {
 interface IdGroup {
   /** The last that arrived, or else the first that was sent. */
   latest: SendEvent;
-  /** The requests that have arrived and have no reply yet, once for each delivery. */
-  readonly waiting: SendEvent[];
+  /**
+   * The requests that have arrived and have no reply yet, once for each delivery. It is a linked list, because an
+   * array reserves room for 17 items, and there is a group for almost every request.
+   */
+  waiting: Stack<SendEvent>;
   lastReply: SendEvent | undefined;
 }
+
+type Stack<Item> = { readonly top: Item; readonly rest: Stack<Item> } | null;
 
 /** Indexed by "src dest", and then by msg_id. */
 type GroupsByLink = Map<string, Map<number, IdGroup>>;
@@ -159,7 +164,7 @@ export class Journal {
     const groups = getOrAdd(groupsByLink, `${src} ${dest}`, () => new Map<number, IdGroup>());
     this.#groups[id] = getOrAdd(groups, msgId, () => ({
       latest: message,
-      waiting: [],
+      waiting: null,
       lastReply: undefined,
     }));
   }
@@ -171,8 +176,11 @@ export class Journal {
     const isMistyped = typeof inReplyTo === "string" && inReplyTo !== "";
     const msgId = isMistyped ? Number(inReplyTo) : inReplyTo;
     const group = typeof msgId === "number" ? groupsByLink.get(`${dest} ${src}`)?.get(msgId) : undefined;
-    if (group !== undefined) group.lastReply = message;
-    const request = group?.waiting.pop() ?? group?.latest ?? this.#findRequestWithoutId(message);
+    const request = group?.waiting?.top ?? group?.latest ?? this.#findRequestWithoutId(message);
+    if (group !== undefined) {
+      group.lastReply = message;
+      group.waiting = group.waiting?.rest ?? null;
+    }
     this.#requestByReplyId[id] = request;
     if (request === undefined || isMistyped) return;
     this.#replyByRequestId[request.id] ??= message;
@@ -195,7 +203,7 @@ export class Journal {
     const group = this.#groups[id];
     if (group === undefined) return;
     group.latest = message;
-    if (!this.isReply(message)) group.waiting.push(message);
+    if (!this.isReply(message)) group.waiting = { top: message, rest: group.waiting };
   }
 
   /** Matches the replies that have no `in_reply_to`. See correlation-ids.ts. */
