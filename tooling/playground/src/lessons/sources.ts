@@ -13,11 +13,20 @@ export type ExampleExchange = readonly [request: object, reply: object];
 
 declare const EXAMPLE_EXCHANGES: Readonly<Record<string, readonly ExampleExchange[]>>;
 
+/** The comment with which a solution begins. It names its part, and compares it with the part before. */
+const HEADER_COMMENT = /^\/\*\*.*?\*\/\n/s;
+
 /** A step begins with the solution of the previous step of its challenge, if there is one. */
 export function getStarterCode(step: Step): string {
+  const previous = findPreviousStep(step);
+  return previous === undefined
+    ? getSource(STARTERS, step)
+    : getSolution(previous).replace(HEADER_COMMENT, "");
+}
+
+function findPreviousStep(step: Step): Step | undefined {
   const steps = listChallengeSteps(step);
-  const previous = steps[steps.indexOf(step) - 1];
-  return previous === undefined ? getSource(STARTERS, step) : getSolution(previous);
+  return steps[steps.indexOf(step) - 1];
 }
 
 export function getSolution(step: Step): string {
@@ -25,7 +34,10 @@ export function getSolution(step: Step): string {
 }
 
 export function isStarterCode(step: Step, code: string): boolean {
-  return code === getStarterCode(step) || isReleasedCode("starter", step.id, code);
+  if (code === getStarterCode(step) || isReleasedCode("starter", step.id, code)) return true;
+  // In earlier releases, a step began with the previous solution, including its header.
+  const previous = findPreviousStep(step);
+  return previous !== undefined && isSolution(previous, code);
 }
 
 export function isSolution(step: Step, code: string): boolean {
