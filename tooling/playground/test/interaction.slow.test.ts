@@ -176,6 +176,28 @@ browserTest("a phone shows the name, Share and the current challenge without scr
   await page.context().close();
 });
 
+browserTest(
+  "on a laptop, the next hint is in view below the longest tasks, and so is each new hint",
+  async () => {
+    const { page } = await openIsolatedPage("about:blank", { viewport: { width: 1366, height: 800 } });
+    const isUncovered = (selector: string): Promise<boolean> =>
+      page.locator(selector).evaluate((element) => {
+        const { left, bottom } = element.getBoundingClientRect();
+        return element.contains(document.elementFromPoint(left + 5, bottom - 3));
+      });
+    for (const stepId of ["3d", "3e"]) {
+      await page.goto(`${PAGE_URL}#${stepId}`);
+      await page.locator(".steps [aria-current]", { hasText: stepId }).waitFor();
+      await page.locator(".lesson .aside").waitFor();
+      expect(await isUncovered(".next-hint button")).toBe(true);
+      await page.locator(".next-hint button").click();
+      await expect.poll(() => isUncovered(".hint")).toBe(true);
+      expect(await isUncovered(".next-hint button")).toBe(true);
+    }
+    await page.context().close();
+  },
+);
+
 const AXE_PATH = createRequire(import.meta.url).resolve("axe-core");
 
 browserTest("axe finds no accessibility violation in any state of the page", async () => {

@@ -28,16 +28,15 @@ export function Hints({ step, isExternalProgram }: Props): JSX.Element {
   const next = stages[revealedCount];
 
   // A screen reader reads the hint that has the focus. The lesson may also have to scroll to show it.
-  const container = useRef<HTMLDivElement>(null);
   const latestHint = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (revealedCount === 0) return;
     latestHint.current?.focus({ preventScroll: true });
-    container.current?.lastElementChild?.scrollIntoView({ block: "nearest" });
+    latestHint.current?.scrollIntoView({ block: "nearest" });
   }, [revealedCount]);
 
   return (
-    <div class="hints" ref={container}>
+    <div class="hints">
       {stages.slice(0, revealedCount).map(({ stage, label }, index) => {
         const { text, code } = guide[stage];
         return (
@@ -50,7 +49,7 @@ export function Hints({ step, isExternalProgram }: Props): JSX.Element {
         );
       })}
       {next !== undefined && (
-        <p>
+        <p class="next-hint">
           <button type="button" class="link" onClick={() => setRevealedCount(revealedCount + 1)}>
             Hint {revealedCount + 1} of {stages.length}: {next.label}
           </button>
