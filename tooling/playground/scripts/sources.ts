@@ -31,12 +31,14 @@ export const LESSON_DEFINES: Readonly<Record<string, string>> = Object.fromEntri
   Object.entries(LESSON_GLOBALS).map(([name, value]) => [name, JSON.stringify(value)]),
 );
 
-/** The files of `glomers new --lang ts` that are the same for every workload, set up for our packages. */
+/** The files of `glomers new --library` that are the same for every workload. */
 export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
-  "package.json": createManifest(),
+  // The playground checks no types, and drops an import of a type without `type`. Such code must still compile.
+  "package.json": readTemplate("library/package.json").replace('"tsc ', '"tsc --noCheck '),
+  "tsconfig.json": readTemplate("library/tsconfig.json").replace(/^.*"verbatimModuleSyntax".*\n/m, ""),
+  ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),
-  "tsconfig.json": readTemplate("ts/tsconfig.json"),
-  "node.test.js": readTemplate("ts/node.test.js"),
+  "bin.ts": readTemplate("library/bin.ts"),
 };
 
 /** Returns the source of each part's solution, by the part's id. */
@@ -53,12 +55,6 @@ function readSolutions(): Record<string, string> {
     }
   }
   return solutions;
-}
-
-function createManifest(): string {
-  const manifest = JSON.parse(readTemplate("ts/package.json"));
-  const { dependencies } = JSON.parse(readTemplate("library/package.json"));
-  return `${JSON.stringify({ ...manifest, dependencies }, null, 2)}\n`;
 }
 
 /** Returns the description of each field in the protocol's schemas, by workload and type: `kafka.send`. */

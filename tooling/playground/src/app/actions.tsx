@@ -1,7 +1,7 @@
 /** The buttons of the top bar: open a run, share a link, and download the node as a project. */
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { loadEditorBundle, readEmbedded } from "../embedded.ts";
+import { documentParsed, readEmbedded } from "../embedded.ts";
 import type { Step } from "../lessons/steps.ts";
 import { getProjectName, zipProject } from "../lessons/take-home.ts";
 import type { UploadedFiles } from "../upload/uploaded-files.ts";
@@ -30,9 +30,8 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
     setStatus(isCopied ? "Link copied" : "The link is in the address bar");
   };
   const takeHome = async (): Promise<void> => {
-    const { usesTypeSyntax } = await loadEditorBundle();
-    const language = usesTypeSyntax(workspace.code) ? "ts" : "js";
-    const zip = zipProject(workspace.code, language, step, JSON.parse(readEmbedded("project")));
+    await documentParsed;
+    const zip = zipProject(workspace.code, step, JSON.parse(readEmbedded("project")));
     downloadZip(zip, `${getProjectName(step)}.zip`);
   };
   return (

@@ -3,5 +3,4 @@
  * after the first result is shown (see `embedded.ts`).
  */
 export { createCodeEditor } from "./code-editor.ts";
-export { usesTypeSyntax } from "./compile.ts";
 export { prepareRun } from "./prepare-run.ts";

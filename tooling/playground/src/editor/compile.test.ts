@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { compile, usesTypeSyntax } from "./compile.ts";
+import { compile } from "./compile.ts";
 
 /** Compiles and runs the source, and returns the probes that it called. */
 function traceProbes(source: string): readonly string[] {
@@ -57,13 +57,6 @@ test("a syntax error has a message and a line", () => {
   expect(compile("const a = 1;\nconst b = (;")).toMatchObject({ line: 2 });
   expect(compile("function f() {\n  return 1;\n")).toMatchObject({ error: expect.any(String) });
 });
-
-test.each([
-  ['import { a } from "b";\nexport const c = a ?? 1;', false],
-  ["const a: number = 1;", true],
-  ['import type { A } from "b";', true],
-  ["const a = (;", false],
-])("%j uses type syntax: %s", (source, expected) => expect(usesTypeSyntax(source)).toBe(expected));
 
 test.each([
   "function f() {\n await a;\n}",

@@ -41,16 +41,6 @@ export function compile(source: string): CompileResult {
   }
 }
 
-/** Whether the source needs a TypeScript compiler: it parses as TypeScript, but not as JavaScript. */
-export function usesTypeSyntax(source: string): boolean {
-  try {
-    transform(source, { transforms: [] });
-    return false;
-  } catch {
-    return compile(source).ok;
-  }
-}
-
 function instrument(source: string, tree: Tree): string {
   let output = "";
   let copiedUpTo = 0;
