@@ -1,7 +1,10 @@
-/** Records the first error and the first likely slip of a learner's code. They explain a failure best. */
+/**
+ * Records the errors and likely slips of a learner's code. The first of each kind explains a failure best, and an
+ * error that escaped explains it better than one that the code only logged.
+ */
 import { isInvalidArgumentError } from "@gossip-glomers/protocol";
-import { describeError } from "./explain-error.ts";
-import type { LineNote } from "./messages.ts";
+import { createCodeErrorRun, describeError } from "./explain-error.ts";
+import { createStoppedRun, type LineNote, type StoppedRun } from "./messages.ts";
 import { findSourceLines, replaceUselessStack } from "./stack.ts";
 
 /** Distinguishes a bug in the code from an expected failure, such as a timeout. */
@@ -12,6 +15,8 @@ export function isProgrammingError(error: unknown): boolean {
 export class ErrorTracker {
   readonly #sourceLines: readonly string[];
   #uncaught: LineNote | null = null;
+  #logged: LineNote | null = null;
+  #fatal: StoppedRun | null = null;
   /** A caught error or a suspicious action. It may be intended, so it is shown only if the run fails. */
   #likelySlip: LineNote | null = null;
   #lastCallLine: number | null = null;
@@ -29,22 +34,25 @@ export class ErrorTracker {
     this.#lastCallLine = null;
   }
 
-  recordUncaught(error: unknown): void {
-    if (this.#uncaught === null) {
-      const [line] = findSourceLines(error, this.#lastCallLine);
-      if (line !== undefined) this.#uncaught = { line, text: describeError(error) };
-    }
+  recordLogged(error: unknown): void {
+    this.#logged ??= this.#locate(error);
     replaceUselessStack(error);
   }
 
+  recordUncaught(error: unknown): void {
+    this.#uncaught ??= this.#locate(error);
+    replaceUselessStack(error);
+  }
+
+  recordFatal(error: unknown): void {
+    const note = this.#locate(error);
+    this.#fatal ??= note === null ? createStoppedRun(describeError(error), "") : createCodeErrorRun(note);
+    // The run goes on if the error came from the init hook of a node that was restarted.
+    this.recordUncaught(error);
+  }
+
   recordCaught(error: unknown): void {
-    if (this.#likelySlip !== null) return;
-    const [innermost, ...callers] = findSourceLines(error, this.#lastCallLine);
-    // A helper that sends to an invalid destination usually got it from the nearest call with arguments.
-    const caller = callers.find((line) => /\((?!\))/.test(this.#sourceLines[line - 1] ?? ""));
-    const isInvalidDest = isInvalidArgumentError(error) && error.argument === "dest";
-    const line = isInvalidDest ? (caller ?? innermost) : innermost;
-    if (line !== undefined) this.#likelySlip = { line, text: describeError(error) };
+    this.#likelySlip ??= this.#locateCaught(error);
   }
 
   /** @param knownLine defaults to the line of the code that is running */
@@ -54,16 +62,50 @@ export class ErrorTracker {
     if (line !== undefined) this.#likelySlip = { line, text };
   }
 
-  /** The first uncaught error. It is worth showing even if the run is valid. */
-  get uncaught(): LineNote | null {
-    return this.#uncaught;
+  /** The explanation of a run that an error has ended. */
+  get fatal(): StoppedRun | null {
+    return this.#fatal;
   }
 
-  /** The note for a run that failed: the uncaught error, the likely slip, or both. */
+  /** The error that is worth showing even if the run is valid. */
+  get firstError(): LineNote | null {
+    return this.#uncaught ?? this.#logged;
+  }
+
+  /** The note for a run that failed: the first error, the likely slip, or both. */
   get failureNote(): LineNote | null {
-    if (this.#uncaught === null || this.#likelySlip === null) return this.#uncaught ?? this.#likelySlip;
-    const { line, text } = this.#uncaught;
+    return this.#addLikelySlip(this.firstError);
+  }
+
+  /** The note for a storm. Peers retry a request whose handler throws, but no retry follows from a log. */
+  get stormNote(): LineNote | null {
+    return this.#addLikelySlip(this.#uncaught);
+  }
+
+  /** Returns the note for an error that the code keeps catching. */
+  explainRetried(error: unknown): LineNote | null {
+    return this.#addLikelySlip(this.#locateCaught(error) ?? this.#uncaught);
+  }
+
+  #addLikelySlip(note: LineNote | null): LineNote | null {
+    if (note === null || this.#likelySlip === null) return note ?? this.#likelySlip;
+    const { line, text } = note;
+    if (text === this.#likelySlip.text) return note;
     const fullStop = text.endsWith(".") || text.endsWith("?") ? "" : ".";
     return { line, text: `${text}${fullStop} ${this.#likelySlip.text}` };
+  }
+
+  #locate(error: unknown): LineNote | null {
+    const [line] = findSourceLines(error, this.#lastCallLine);
+    return line === undefined ? null : { line, text: describeError(error) };
+  }
+
+  #locateCaught(error: unknown): LineNote | null {
+    const [innermost, ...callers] = findSourceLines(error, this.#lastCallLine);
+    // A helper that sends to an invalid destination usually got it from the nearest call with arguments.
+    const caller = callers.find((line) => /\((?!\))/.test(this.#sourceLines[line - 1] ?? ""));
+    const isInvalidDest = isInvalidArgumentError(error) && error.argument === "dest";
+    const line = isInvalidDest ? (caller ?? innermost) : innermost;
+    return line === undefined ? null : { line, text: describeError(error) };
   }
 }

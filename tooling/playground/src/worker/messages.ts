@@ -67,7 +67,7 @@ export interface FinishedRun {
   /** The source line of each step of an explanation, by `getStepKey`. */
   readonly stepLines: Readonly<Record<string, number>>;
   readonly limits: readonly LimitResult[];
-  /** The first uncaught error. If the run failed, this may also be a likely slip, such as a misspelt field. */
+  /** The first uncaught error, or else the first logged one. If the run failed, this may also be a likely slip, such as a misspelt field. */
   readonly error: LineNote | null;
   /** The line that the explanation blames. Null if it blames none, or the source is not available. */
   readonly blame: LineNote | null;

@@ -24,8 +24,12 @@ export interface CodeObserver {
   onLoopIteration(line: number): void;
   /** A `catch` clause or callback of the code received an error. */
   onCaughtError(error: unknown): void;
-  /** An error escaped from a handler, a hook or a timer, or the code logged it. */
+  /** The code logged an error, and went on. */
+  onLoggedError(error: unknown): void;
+  /** An error escaped from a handler or from a task of the node. The node goes on. */
   onUncaughtError(error: unknown): void;
+  /** An error escaped from an init hook or from a global timer, which ends the run. */
+  onFatalError(error: unknown): void;
   /** The code registered a handler that begins on this line. */
   onHandler(type: string, line: number): void;
   /** The handler that begins on this line is about to run. */
@@ -40,7 +44,9 @@ export const NULL_OBSERVER: CodeObserver = {
   onLine() {},
   onLoopIteration() {},
   onCaughtError() {},
+  onLoggedError() {},
   onUncaughtError() {},
+  onFatalError() {},
   onHandler() {},
   onHandlerCall() {},
   onTimerCall() {},
@@ -64,7 +70,7 @@ export function observeNode(node: Node, code: string, observer: CodeObserver): v
 export function observeErrorLog(log: { error(...parts: never[]): void }, observer: CodeObserver): void {
   const { error } = log;
   log.error = (...parts) => {
-    for (const part of parts) observer.onUncaughtError(part);
+    for (const part of parts) observer.onLoggedError(part);
     error(...parts);
   };
 }
@@ -78,7 +84,7 @@ export function observeTimers(timers: Timers, observer: CodeObserver): Timers {
       observer.onTimerCall();
       // The task's promise is not returned, because watching it would make its rejection count as handled.
       task(...args);
-    }, observer.onUncaughtError);
+    }, observer.onFatalError);
   };
   return {
     setTimeout: (task, ...rest) => timers.setTimeout(wrap(task), ...rest),
@@ -119,10 +125,10 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
 
 function observeTasks(node: Node, observer: CodeObserver): void {
   const { after, every, onInit } = node;
-  const { onUncaughtError } = observer;
+  const { onUncaughtError, onFatalError } = observer;
   node.after = (ms, task) => after.call(node, ms, reportErrors(task, onUncaughtError));
   node.every = (ms, task, options) => every.call(node, ms, reportErrors(task, onUncaughtError), options);
-  node.onInit = (hook) => onInit.call(node, reportErrors(hook, onUncaughtError));
+  node.onInit = (hook) => onInit.call(node, reportErrors(hook, onFatalError));
 }
 
 /** Wraps a callback so that `onError` sees what it throws or rejects with. The error still propagates. */

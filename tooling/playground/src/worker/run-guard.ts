@@ -15,7 +15,7 @@ import {
 import type { ErrorTracker } from "./error-tracker.ts";
 import { createCodeErrorRun } from "./explain-error.ts";
 import type { LineTracker } from "./line-tracker.ts";
-import { createStoppedRun, type SimulateRequest, type StoppedRun } from "./messages.ts";
+import { createStoppedRun, type LineNote, type SimulateRequest, type StoppedRun } from "./messages.ts";
 import { chooseWording } from "./wording.ts";
 
 /** No working node makes this many calls and loop iterations between two trace events. */
@@ -81,8 +81,9 @@ export class RunGuard {
     this.#stop(createStoppedRun(headline, because, line));
   }
 
-  countCaughtError(): void {
-    if (this.#caughtErrors.observe(this.#events.length, 1)) this.#stopIfCodeFailed();
+  countCaughtError(error: unknown): void {
+    if (!this.#caughtErrors.observe(this.#events.length, 1)) return;
+    this.#stopAtNote(this.#errors.explainRetried(error));
   }
 
   countEvent(event: TraceEvent): void {
@@ -100,7 +101,7 @@ export class RunGuard {
 
   /** A node that retries on every error also retries a request that no handler will ever accept. */
   #stopForMissingHandler(error: SendEvent): never {
-    this.#stopIfCodeFailed();
+    this.#stopAtNote(this.#errors.stormNote);
     const request = Journal.of(runOfEvents(this.#events)).requestOf(error);
     this.#stop(
       createStoppedRun(
@@ -115,7 +116,7 @@ export class RunGuard {
     // Code that catches the error goes on, and each of its events would explain the whole storm again.
     if (this.#stopError !== null) throw this.#stopError;
     // A handler that throws makes its peers retry, so the error is the better explanation.
-    this.#stopIfCodeFailed();
+    this.#stopAtNote(this.#errors.stormNote);
     const run = runOfEvents(this.#events);
     const messages = [...run.messages.values()];
     const [finding] = explainStorm(run);
@@ -140,8 +141,7 @@ export class RunGuard {
     return performance.now() - this.#startedAtMs > SHORT_RUN_TIMEOUT_MS;
   }
 
-  #stopIfCodeFailed(): void {
-    const note = this.#errors.failureNote;
+  #stopAtNote(note: LineNote | null): void {
     if (note !== null) this.#stop(createCodeErrorRun(note));
   }
 

@@ -5,6 +5,8 @@ import { editSolution, runStep, runWorkspace } from "../../test/run-in-node.ts";
 import { prepareRun } from "../editor/prepare-run.ts";
 import { simulate } from "./simulate.ts";
 
+const LOG_ERROR = 'console.error(new Error("earlier"));';
+
 /** Returns an echo node whose handler runs a statement on line 6. */
 function createEchoNode(statement: string): string {
   return `import { echo } from "@gossip-glomers/protocol";
@@ -123,6 +125,48 @@ test.each([
     code: createEchoNode('await Promise.reject(new Error("logged")).catch(console.error);'),
     text: /^logged$/,
     line: 6,
+  },
+  {
+    name: "an exception in a handler, after a logged error",
+    code: createEchoNode(`${LOG_ERROR}\nnull.length;`),
+    text: /^Cannot read properties of null/,
+    line: 7,
+  },
+  {
+    name: "an exception that ends the run, after a logged error",
+    code: createEchoNode(`${LOG_ERROR}\nsetTimeout(() => null.length);`),
+    text: /^Cannot read properties of null/,
+    line: 7,
+  },
+  {
+    name: "an exception that ends the run, after one in a handler",
+    code: createEchoNode('setTimeout(() => null.length);\nthrow new Error("earlier");'),
+    text: /^Cannot read properties of null/,
+    line: 6,
+  },
+  {
+    name: "a thrown string that ends the run, after a logged error",
+    code: createEchoNode(`${LOG_ERROR}\nsetTimeout(() => { throw "last"; });`),
+    text: /^last$/,
+    line: null,
+  },
+  {
+    name: "an exception in an init hook, after a logged error",
+    code: `export function server(node) {\n${LOG_ERROR}\nnode.onInit(() => null.length);\n}`,
+    text: /^Cannot read properties of null/,
+    line: 3,
+  },
+  {
+    name: "an endless retry, after a logged error",
+    code: createEchoNode(`${LOG_ERROR}\nfunction f() { try { hello(); } catch { f(); } } f();`),
+    text: /^hello is not defined$/,
+    line: 7,
+  },
+  {
+    name: "a storm, after a logged error",
+    code: createEchoNode(`${LOG_ERROR}\nsetTimeout(() => { for (;;) node.send("n0", { type: "x" }, {}); });`),
+    text: /too many messages/,
+    line: 7,
   },
   { name: "an undeclared name", code: createEchoNode("sent(echo);"), text: /^sent is not defined$/, line: 6 },
   {

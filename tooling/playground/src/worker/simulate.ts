@@ -20,7 +20,7 @@ import type { Node } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";
 import { blameBusiestLine, blameRootCause, mapStepsToLines } from "./blame.ts";
 import { ErrorTracker, isProgrammingError } from "./error-tracker.ts";
-import { createCodeErrorRun, explainCrash } from "./explain-error.ts";
+import { explainCrash } from "./explain-error.ts";
 import { evaluateLimits } from "./limits.ts";
 import { LineTracker } from "./line-tracker.ts";
 import { loadServer } from "./load-module.ts";
@@ -96,6 +96,7 @@ export async function simulate(
       environment: inVirtualTime(server),
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
+      omitsCostlyWarnings: request.isGrading,
       trace: { write: onEvent },
       again: buildRepeatCommand(["test", "--module", SOURCE_FILE, ...argv], [], request.seed),
     });
@@ -117,10 +118,13 @@ export async function simulate(
 
 function explainStop(reason: string, startupErrors: readonly unknown[], trackers: Trackers): StoppedRun {
   if (startupErrors.length > 0) return explainCrash(startupErrors[0]);
-  const { uncaught } = trackers.errors;
-  if (uncaught !== null) return createCodeErrorRun(uncaught);
+  const { fatal, firstError } = trackers.errors;
+  if (fatal !== null) return fatal;
   const [headline = "", ...details] = reason.split("\n");
-  return createStoppedRun(headline, details.filter((text) => !isStackFrame(text)).join(" "));
+  const because = details.filter((text) => !isStackFrame(text));
+  if (firstError !== null)
+    because.push(`Before that, line ${firstError.line} had an error: ${firstError.text}`);
+  return createStoppedRun(headline, because.join(" "));
 }
 
 function isStackFrame(text: string): boolean {
@@ -138,9 +142,11 @@ function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObser
     onCaughtError(error) {
       if (!isProgrammingError(error)) return;
       errors.recordCaught(error);
-      guard.countCaughtError();
+      guard.countCaughtError(error);
     },
+    onLoggedError: (error) => errors.recordLogged(error),
     onUncaughtError: (error) => errors.recordUncaught(error),
+    onFatalError: (error) => errors.recordFatal(error),
     onHandler: (type, line) => lines.recordHandler(type, line),
     onHandlerCall: (line) => errors.recordCall(line),
     onTimerCall: () => errors.forgetLastCall(),
@@ -162,7 +168,7 @@ async function explainRun(
   const officialLimits = await evaluateLimits(request, result);
   const limits = [...officialLimits, ...evaluateRules(request.challengeId, result, wording)];
   const violations = limits.filter(({ violation }) => violation !== null);
-  const error = isValid && violations.length === 0 ? errors.uncaught : errors.failureNote;
+  const error = isValid && violations.length === 0 ? errors.firstError : errors.failureNote;
 
   const stepLines = mapStepsToLines(findings, result.run, lines);
   const [lead] = findings;
