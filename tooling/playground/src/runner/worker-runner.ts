@@ -2,8 +2,8 @@
  * The page's side of the worker.
  *
  * One request runs at a time, and the queue holds only the newest: dragging a partition makes many requests, and
- * those in between are never run. A worker is terminated if its run is cancelled or stopped, or if it does not
- * respond. A spare worker is started ahead of time, so that the next run need not wait for it.
+ * those in between are never run. A worker is terminated if its run is cancelled or stopped, if it does not
+ * respond, and after a long run. A spare worker is started ahead of time, so that the next run need not wait for it.
  */
 import { documentParsed, loadEditorBundle } from "../embedded.ts";
 import {
@@ -92,7 +92,8 @@ export class WorkerRunner implements Runner {
       if ("simulatedSeconds" in data) return this.#active.onProgress(data.simulatedSeconds);
       const { response } = data;
       // The code of a stopped run may still be running, so its worker cannot be reused.
-      if (response.kind === "stopped") this.#terminateAndFinish(response);
+      if (response.kind === "stopped" || leavesMuchGarbage(this.#active.request))
+        this.#terminateAndFinish(response);
       else this.#finish(response);
     };
     return worker;
@@ -113,6 +114,14 @@ export class WorkerRunner implements Runner {
     this.startSpareWorker();
     this.#startQueued();
   }
+}
+
+/**
+ * A browser lets a heap grow to several times its live size before it collects it, so the garbage of one long run
+ * would still be there at the peak of the next. Terminating the worker frees it at once.
+ */
+function leavesMuchGarbage(request: RunRequest): boolean {
+  return request.kind === "simulate" && request.planned != null && request.planned.kind !== "hard";
 }
 
 function explainTimeout(timeoutMs: number): StoppedRun {

@@ -23,10 +23,11 @@ export class LineTracker {
   readonly #enclosingFunctionCalls: readonly (RegExp | undefined)[];
 
   readonly #positionByNode = new Map<string, Position>();
-  readonly #lineByMessageId = new Map<number, number>();
+  // Message ids count from 0, and an array takes a fraction of the memory of a `Map`.
+  readonly #lineByMessageId: (number | undefined)[] = [];
   /** The line that ran just before the one that sent the message. */
-  readonly #previousLineByMessageId = new Map<number, number>();
-  /** Keyed by sender and `msg_id`. */
+  readonly #previousLineByMessageId: (number | undefined)[] = [];
+  /** Only requests whose receiver has reported no line, by sender and `msg_id`. */
   readonly #lineByRequest = new Map<string, number>();
   readonly #handlerLineByType = new Map<string, number>();
 
@@ -55,13 +56,14 @@ export class LineTracker {
     const position = this.#positionByNode.get(src);
     if (position === undefined) {
       const requestLine = this.#lineByRequest.get(`${dest} ${in_reply_to}`);
-      if (requestLine !== undefined) this.#lineByMessageId.set(id, requestLine);
+      if (requestLine !== undefined) this.#lineByMessageId[id] = requestLine;
       return;
     }
     if (position.atMs !== at / NANOSECONDS_PER_MS) return;
-    this.#lineByMessageId.set(id, position.line);
-    this.#previousLineByMessageId.set(id, position.previousLine);
-    if (msg_id !== undefined) this.#lineByRequest.set(`${src} ${msg_id}`, position.line);
+    this.#lineByMessageId[id] = position.line;
+    this.#previousLineByMessageId[id] = position.previousLine;
+    if (msg_id === undefined || this.#positionByNode.has(dest)) return;
+    this.#lineByRequest.set(`${src} ${msg_id}`, position.line);
   }
 
   getHandlerLine(type: string): number | null {
@@ -69,14 +71,14 @@ export class LineTracker {
   }
 
   getSendingLine(messageId: number): number | null {
-    return this.#lineByMessageId.get(messageId) ?? null;
+    return this.#lineByMessageId[messageId] ?? null;
   }
 
   /** Returns the line that decided to send a message. If a helper function sent it, that is the call. */
   getCallingLine(messageId: number): number | null {
     const sendingLine = this.getSendingLine(messageId);
     if (sendingLine === null) return null;
-    const previousLine = this.#previousLineByMessageId.get(messageId) ?? sendingLine;
+    const previousLine = this.#previousLineByMessageId[messageId] ?? sendingLine;
     const helperCall = this.#enclosingFunctionCalls[sendingLine - 1];
     return helperCall?.test(this.#sourceLines[previousLine - 1] ?? "") ? previousLine : sendingLine;
   }
