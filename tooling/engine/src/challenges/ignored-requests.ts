@@ -1,43 +1,43 @@
 /** Finds nodes that never answer a type of request. A timeout fits any history, so no checker objects to them. */
 import { isAskedAgain } from "@gossip-glomers/checkers";
-import { clientRequests, getOrAdd, Journal, type Run, typeOf } from "@gossip-glomers/history";
+import {
+  type ClientRequest,
+  clientRequests,
+  groupBy,
+  Journal,
+  type Run,
+  typeOf,
+} from "@gossip-glomers/history";
 import type { Breach } from "./breach.ts";
 
 /** A node may drop its first request while it starts. The client's next one follows a timeout of 5 s. */
 const MIN_IGNORED_REQUESTS = 2;
 
-interface Tally {
-  /** The id of the first request. */
-  readonly first: number;
-  asked: number;
-  answered: number;
-}
-
 export function findIgnoredRequests(run: Run): Breach | null {
-  const talliesByType = new Map<string, Map<string, Tally>>();
   // A reply in the idle cluster of the final phase does not make up for a whole run without one.
   const end = run.history.find(isAskedAgain)?.time ?? Number.POSITIVE_INFINITY;
-  for (const { request, reply } of clientRequests(run).filter((each) => each.request.at < end)) {
-    const talliesByNode = getOrAdd(talliesByType, String(typeOf(request)), () => new Map<string, Tally>());
-    const tally = getOrAdd(talliesByNode, request.dest, () => ({ first: request.id, asked: 0, answered: 0 }));
-    tally.asked += 1;
-    // Only a reply that came too late for its client needs the journal, which is costly to build.
-    if ((reply ?? Journal.of(run).replyTo(request)) !== undefined) tally.answered += 1;
-  }
-  for (const [type, talliesByNode] of talliesByType) {
-    const silent = [...talliesByNode].filter(
-      ([, { asked, answered }]) => answered === 0 && asked >= MIN_IGNORED_REQUESTS,
+  const asked = clientRequests(run).filter(({ request }) => request.at < end);
+  for (const [type, ofType] of groupBy(asked, ({ request }) => typeOf(request))) {
+    const silent = [...groupBy(ofType, ({ node }) => node)].filter(([, requests]) =>
+      areIgnored(run, requests),
     );
     if (silent.length === 0) continue;
     const nodes = new Intl.ListFormat("en-GB").format(silent.map(([node]) => node).sort());
-    const count = silent.reduce((sum, [, { asked }]) => sum + asked, 0);
+    const count = silent.reduce((sum, [, requests]) => sum + requests.length, 0);
     return {
       label: `unanswered ${type} requests`,
       headline: `${nodes} never answered ${/^[aeiou]/.test(type) ? "an" : "a"} ${type}.`,
       because: `All ${count} ${type} requests to ${nodes} timed out, in a run without faults. The history is valid only because each may or may not have taken effect.`,
-      request: Math.min(...silent.map(([, { first }]) => first)),
+      request: Math.min(...silent.flatMap(([, [first]]) => first?.request.id ?? [])),
       messages: [],
     };
   }
   return null;
+}
+
+function areIgnored(run: Run, requests: readonly ClientRequest[]): boolean {
+  if (requests.length < MIN_IGNORED_REQUESTS || requests.some(({ reply }) => reply !== undefined))
+    return false;
+  // Only a reply that no operation has recorded needs the journal, which is costly to build.
+  return requests.every(({ request }) => Journal.of(run).replyTo(request) === undefined);
 }
