@@ -29,7 +29,7 @@ for (const stepId of positionals.length > 0 ? positionals : HEAVY_STEPS) {
   const page = await context.newPage();
   await page.goto(`${pathToFileURL(values.page).href}#${stepId}`);
   await page.getByRole("button", { name: "Show a solution" }).click();
-  await page.locator(".step-summary").waitFor();
+  await page.locator(".step-summary").first().waitFor();
 
   const { processInfo } = await session.send("SystemInfo.getProcessInfo");
   const renderers = processInfo.filter(({ type }) => type === "renderer");
