@@ -177,9 +177,14 @@ export function readReply(
   return { error: RpcError.crash(`rpc ${definition.type} to ${dest}: ${explanation}`) };
 }
 
+/** Like an error reply, a timeout is routine and gets no stack trace, which would only show the timer. */
 function createTimeoutError(requestType: string, dest: string, timeoutMs: number): RpcError {
   const explanation = `no reply within ${Math.round(timeoutMs)} ms`;
-  return createNoReplyError({ reason: "timeout", requestType, dest }, explanation);
+  const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = 0;
+  const error = createNoReplyError({ reason: "timeout", requestType, dest }, explanation);
+  Error.stackTraceLimit = stackTraceLimit;
+  return error;
 }
 
 function createClosedError(requestType: string, dest: string, reason: CloseReason): RpcError {

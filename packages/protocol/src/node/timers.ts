@@ -67,14 +67,15 @@ export class Timers {
     const jitter = options.jitter ?? 0;
     let cancelled = false;
     let nextRun: Timer;
+    const run = (): void => {
+      const completion = this.#runTask(task);
+      if (completion === undefined) schedule();
+      else void completion.then(schedule);
+    };
     const schedule = (): void => {
       if (cancelled) return;
       const delayMs = jitter === 0 ? ms : ms * (1 + jitter * (2 * this.#runtime.random() - 1));
-      nextRun = this.after(delayMs, () => {
-        const completion = this.#runTask(task);
-        if (completion === undefined) schedule();
-        else void completion.then(schedule);
-      });
+      nextRun = this.after(delayMs, run);
     };
     schedule();
     return {
