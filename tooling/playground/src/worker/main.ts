@@ -52,6 +52,8 @@ async function simulateAndLocateError(id: number, request: SimulateRequest): Pro
   const response = await simulate(request, respond, (simulatedSeconds) => {
     if (request.isGrading) postMessage({ id, simulatedSeconds } satisfies ProgressEnvelope);
   });
+  // A short run can end before the browser has had a turn to report a rejection that nothing handled.
+  await new Promise((resolve) => setTimeout(resolve));
   if (response.kind === "finished" || response.line !== null) return response;
   const line = await findSyntaxErrorLine(request.code);
   return line === null ? response : { ...response, line, isCodeError: true };
