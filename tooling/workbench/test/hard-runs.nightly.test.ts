@@ -38,7 +38,11 @@ describe("a part fails", () => {
     ["6b", "waits-for-service", /transactions through a service in the \w+ run.*not totally available/s],
     ["3c", "values-in-service", /values kept in a service in the smoke run/],
     ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
-    ["4", "fails-on-missing-key", /incorrect behaviour in the smoke run.*never written gives error 20/s],
+    [
+      "4",
+      "fails-on-missing-key",
+      /incorrect behaviour in the smoke run.*did not find the key "total" in seq-kv/s,
+    ],
     ["4", "ignores-adds", /in the smoke run.*n[12] did not serve an add request at the end/s],
     ["4", "ignores-adds-under-load", /in the healthy cluster run.*n1 and n2 never answered an add\./s],
     ["5b", "steps-over-gap", /incorrect behaviour in the slow node run/],
