@@ -10,7 +10,7 @@ import { detectCliName, setCliName } from "./cli/cli-name.ts";
 import type { Context } from "./cli/context.ts";
 import { type ExitCode, exitCode } from "./cli/exit-code.ts";
 import { Interruption } from "./cli/interruption.ts";
-import { readKeyInTerminal } from "./cli/keyboard.ts";
+import { isBackgroundJob, readKeyInTerminal } from "./cli/keyboard.ts";
 import { createProcessOutput } from "./cli/process-output.ts";
 import { selectInTerminal } from "./cli/select.ts";
 import { runAndReport } from "./commands/run-and-report.ts";
@@ -25,6 +25,7 @@ const isRunner = process.argv[2] === RUNNER_FLAG && process.send !== undefined;
 const processArgs = process.argv.slice(isRunner ? 3 : 2);
 const [argv, programArgs] = splitAtTerminator(processArgs);
 const canAsk = process.stdout.isTTY && !isRunner && !argv.includes("--json") && isatty(0);
+const hasKeys = canAsk && argv.includes("--watch") && !isBackgroundJob();
 const context: Context = {
   output,
   interruption,
@@ -38,7 +39,7 @@ const context: Context = {
   drawSeed,
   readFile: readInputFile,
   select: canAsk ? (question, choices) => selectInTerminal(question, choices, forceExit) : undefined,
-  readKey: canAsk ? readKeyInTerminal : undefined,
+  readKey: hasKeys ? readKeyInTerminal : undefined,
 };
 
 // A clone's `start` script sets the variable if the user's own Node is too old for the command that we would detect.

@@ -1,5 +1,5 @@
 /** In a terminal, `challenges --watch` and its keys lead through the course. */
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
@@ -12,6 +12,7 @@ import { openTerminal } from "./terminal.ts";
 
 const SCREEN = { columns: 100, colours: false, interactive: true };
 const PROMPT_END = "[q] quit";
+const WAIT_END = "Press Ctrl-C to stop.";
 const CTRL_C = "\u0003";
 
 /** Prints the exit code, and the terminal's modes with a hyphen before those that are off. */
@@ -85,13 +86,44 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 1, edit ../echo/server.ts");
   });
 
-  it("goes on testing as a background job, which may not read keys", async () => {
+  it("names the part that has failed, also if no result is recorded", async () => {
+    const root = createTestDirectory().path;
+    await createNode(root, "echo");
+    const ids = await createNode(root, "unique-ids", "-w", "unique-ids", "--empty");
+    writeFileSync(join(ids, "server.ts"), "let let let\n");
+    const terminal = openTerminal(root, "glomers challenges 1 2 --watch --official");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 2, edit unique-ids/");
+  });
+
+  it("keeps --store in a new folder, whose path may begin with a hyphen", async () => {
+    const root = createTestDirectory().path;
+    await createNode(root, "./-course/echo");
+    const store = join(root, "runs");
+    const command = `glomers challenges 1 --watch --module ./-course/echo/server.ts --store ${store}`;
+    const terminal = openTerminal(root, command);
+    await terminal.waitForText(PROMPT_END);
+    terminal.type("n");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 2, edit -course/unique-ids/server.ts");
+    expect(readdirSync(store)).toContain("unique-ids");
+  });
+
+  it("does not go on with our solutions once the node is removed", async () => {
+    const root = createTestDirectory().path;
+    writeFileSync(join(root, "node.js"), "let let let\n");
+    writeFileSync(join(root, "glomers.json"), '{ "parts": { "1": { "module": "node.js" } } }');
+    const terminal = openTerminal(root, "glomers challenges 1 --watch");
+    await terminal.waitForText(PROMPT_END);
+    for (const file of ["glomers.json", "node.js"]) rmSync(join(root, file));
+    await terminal.waitForText("There is no node here to watch");
+  });
+
+  it("offers commands instead of keys if it starts as a background job", async () => {
     const root = createTestDirectory().path;
     const echo = await createNode(root, "echo", "--empty");
     const solved = await createNode(root, "solved");
     const terminal = openTerminal(echo, "set -m; glomers challenges 1 --watch & wait");
-    await terminal.waitForText(PROMPT_END);
+    expect(await terminal.waitForText(WAIT_END)).toContain("glomers challenges 1 --hint");
     copyFileSync(join(solved, "server.ts"), join(echo, "server.ts"));
-    expect(await terminal.waitForText(PROMPT_END)).toContain("1 part passed.");
+    expect(await terminal.waitForText(WAIT_END)).toContain("1 part passed.");
   });
 });

@@ -28,7 +28,7 @@ export interface Context {
   readonly installDirectory: string;
   /** Lets the user choose with the arrow keys, and returns the index. Absent without a terminal. */
   readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;
-  /** Waits for a key, and returns null if the signal is aborted first. Absent without a terminal. */
+  /** Waits for a key, and returns null if the signal is aborted first. Only a watch in a terminal has it. */
   readonly readKey?: ((signal: AbortSignal) => Promise<string | null>) | undefined;
   /** Generates a seed for a run without `--seed`. */
   drawSeed(): number;

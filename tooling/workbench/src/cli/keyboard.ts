@@ -15,6 +15,11 @@ const CTRL_BACKSLASH = "\u001c";
 /** No signal tells a running job that the shell has moved it to the foreground. */
 const FOREGROUND_POLL_INTERVAL_MS = 500;
 
+/** A job that starts in the background may never get a key, as under `timeout` in a script. */
+export function isBackgroundJob(): boolean {
+  return readJobState() === "background";
+}
+
 /** Returns null if the signal is aborted first. */
 export async function readKeyInTerminal(signal: AbortSignal): Promise<string | null> {
   while (!signal.aborted) {

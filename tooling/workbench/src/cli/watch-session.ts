@@ -8,6 +8,9 @@ export class WatchSession {
   /** Whether the watch has keys. They replace the commands that lead to a hint, or to another part. */
   hasKeys = false;
 
+  /** The id of the part whose failure this round has reported. The keys then give its hints and its task. */
+  reportedPartId: string | null = null;
+
   /** Tells the watch of a run's folder, which a later round may then replace. */
   readonly claimRun: (folder: string) => void;
 

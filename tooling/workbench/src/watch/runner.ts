@@ -13,8 +13,7 @@ import { requestTask } from "../process/parent-side.ts";
 import { RUNNER_FLAG } from "../process/protocol.ts";
 import type { RoundEnd, RoundTask, RunnerNote } from "./serve-rounds.ts";
 
-export interface RoundResult {
-  readonly code: number;
+export interface RoundResult extends Pick<RoundEnd, "code" | "reportedPartId"> {
   /** The folders of the runs that the round has stored. */
   readonly folders: readonly string[];
 }
@@ -41,7 +40,7 @@ export class Runner {
     if (!this.#child.connected) this.#child = this.#start();
     this.#isCancelled = false;
     const folders: string[] = [];
-    const { code, wasInterrupted, isReusable } = await requestRound(
+    const { code, reportedPartId, wasInterrupted, isReusable } = await requestRound(
       this.#child,
       { hasKeys: this.#options.hasKeys },
       folders,
@@ -52,7 +51,7 @@ export class Runner {
       this.end();
       if (this.#options.interruption.cause === null) this.#child = this.#start();
     }
-    return { code, folders };
+    return { code, reportedPartId, folders };
   }
 
   /** Makes the round in progress end early. */
@@ -97,5 +96,10 @@ async function requestRound(child: ChildProcess, task: RoundTask, folders: strin
     if (note.kind === "stored") folders.push(note.folder);
   });
   if (end.kind === "finished") return end.result;
-  return { code: end.code ?? exitCode.crashed, wasInterrupted: true, isReusable: false };
+  return {
+    code: end.code ?? exitCode.crashed,
+    reportedPartId: null,
+    wasInterrupted: true,
+    isReusable: false,
+  };
 }

@@ -19,6 +19,7 @@ export type RunnerNote = { readonly kind: "started" } | { readonly kind: "stored
 
 export interface RoundEnd {
   readonly code: number;
+  readonly reportedPartId: string | null;
   readonly wasInterrupted: boolean;
   /** Whether this process can make another round. */
   readonly isReusable: boolean;
@@ -39,6 +40,7 @@ export async function serveRounds(
     const message = await receiveTask<RoundTask>(interruption.signal);
     if (message === null) break;
     watch.hasKeys = message.task.hasKeys;
+    watch.reportedPartId = null;
     const code = await runCommand({ ...context, output, watch });
     const { cause } = interruption;
     const isCancelled = cause?.code === exitCode.terminated;
@@ -46,7 +48,8 @@ export async function serveRounds(
       (cause === null || isCancelled) && !watch.hasStaleModules && process.memoryUsage.rss() < MAX_KEPT_BYTES;
     watch.reclaimWorker();
     if (isCancelled) interruption.reset();
-    const result: RoundEnd = { code, wasInterrupted: cause !== null, isReusable };
+    const { reportedPartId } = watch;
+    const result: RoundEnd = { code, reportedPartId, wasInterrupted: cause !== null, isReusable };
     // Not awaited: the next task may arrive first, and would find no listener.
     void sendToParent({ kind: "result", result });
   }

@@ -15,7 +15,7 @@ import { CONFIG_FILE } from "../program/find/config/config.ts";
 import { InputWatcher, type WatchedState } from "../program/inputs/input-watcher.ts";
 import { findInputScope } from "../program/inputs/scope.ts";
 import { OwnRuns } from "./own-runs.ts";
-import { Runner } from "./runner.ts";
+import { type RoundResult, Runner } from "./runner.ts";
 
 /** Defaults for a run that takes a few seconds, yet finds most bugs. */
 const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
@@ -44,12 +44,8 @@ export interface WatchedCommand {
   readonly workloadFile?: string | null;
 }
 
-/**
- * Talks to the user between two rounds, until the signal is aborted by a change or an interruption.
- *
- * @param code - the exit code of the round that has just ended
- */
-type Prompt = (code: number, signal: AbortSignal) => Promise<"repeat" | "stop">;
+/** Talks to the user after a round, until the signal is aborted by a change or an interruption. */
+type Prompt = (round: RoundResult, signal: AbortSignal) => Promise<"repeat" | "stop">;
 
 interface EndedRound {
   readonly code: number;
@@ -118,7 +114,8 @@ export async function watchAndRepeat(
       // Ctrl-C also ends the wait for a change.
       const isCancelled = await Promise.race([round.then(() => false), change.then(() => true)]);
       if (isCancelled) runner.cancelRound();
-      const { code, folders } = await round;
+      const result = await round;
+      const { code, folders } = result;
       ownRuns.addRound(folders, { isCancelled });
       const end = watcher.read();
       roundsWithDataChange = end.data === start.data ? 0 : roundsWithDataChange + 1;
@@ -135,7 +132,7 @@ export async function watchAndRepeat(
         continue;
       }
       await Promise.race([runner.waitUntilSettled(), change]);
-      const choice = await prompt(code, waitEnd.signal).finally(() => waitEnd.abort());
+      const choice = await prompt(result, waitEnd.signal).finally(() => waitEnd.abort());
       if (choice === "stop") return toExitCode(code);
     }
   } finally {

@@ -3,14 +3,15 @@ import { join, resolve } from "node:path";
 import { OptionError, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
 import type { Context } from "../../cli/context.ts";
+import { exitCode } from "../../cli/exit-code.ts";
 import { getSourceFile } from "../../new/project.ts";
 import type { ChosenProgram } from "../../program/find/choose-program.ts";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
+import type { RoundResult } from "../../watch/runner.ts";
 import { listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
 import { COURSE, listSharedWords, planStep, type Step, toOfficialPart } from "../print/next-step.ts";
-import { readProgress } from "../progress.ts";
 import { sortByPart } from "../run/tabulate.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "./route.ts";
 
@@ -39,10 +40,11 @@ interface WatchedPart {
 export async function readStage(
   table: ProgramTable,
   options: ChallengesOptions,
-  hasPassed: boolean,
+  { code, reportedPartId }: RoundResult,
   context: Context,
 ): Promise<Stage> {
-  const { part: watchedPart, program } = await findCurrent(table, options.store, hasPassed, context);
+  const hasPassed = code === exitCode.valid;
+  const { part: watchedPart, program } = findCurrent(table, hasPassed, reportedPartId);
   const { subject, entry, origin } = program;
   const part = toOfficialPart(watchedPart);
   // An executable that has failed to build does not exist.
@@ -77,22 +79,14 @@ export async function readStage(
   };
 }
 
-/** Of several parts, the user is working on the first that fails, as its report is on the screen. */
-async function findCurrent(
-  table: ProgramTable,
-  store: string,
-  hasPassed: boolean,
-  context: Context,
-): Promise<WatchedPart> {
+/** Of several parts, the user is working on the one whose report is on the screen, or on the last once all pass. */
+function findCurrent(table: ProgramTable, hasPassed: boolean, reportedPartId: string | null): WatchedPart {
   const watched = sortByPart(
     listAssignments(table).flatMap(({ program, parts }) => parts.map((part) => ({ part, program }))),
   );
-  const last = watched.at(-1);
-  if (last === undefined) throw new Error("a watch needs a program");
-  if (hasPassed || watched.length === 1) return last;
-  const { statuses } = await readProgress([...table.keys()], table, store, context);
-  const failed = watched.find(({ part }) => statuses.get(part.id) === "failed");
-  return failed ?? watched.find(({ part }) => statuses.get(part.id) !== "passed") ?? last;
+  const current = watched.find(({ part }) => part.id === reportedPartId) ?? watched.at(hasPassed ? -1 : 0);
+  if (current === undefined) throw new Error("a watch needs a program");
+  return current;
 }
 
 function findSourceFile({ subject, guess }: ChosenProgram, path: string): string | null {

@@ -7,10 +7,17 @@ import type { Part } from "@gossip-glomers/engine";
 import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context } from "../../cli/context.ts";
 import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
+import type { RoundResult } from "../../watch/runner.ts";
 import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import { formatCommandIn, formatStep, listCreateWords, type Step } from "../print/next-step.ts";
+import {
+  formatCommandIn,
+  formatStep,
+  listCreateWords,
+  listSharedWords,
+  type Step,
+} from "../print/next-step.ts";
 import { HINT_COUNT, renderHintText, renderLastHintNote, renderTaskText } from "../print/render-task.ts";
 import { renderCourseList } from "./render-course.ts";
 import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
@@ -61,23 +68,23 @@ class CourseWatch {
   }
 
   async run(command: WatchedCommand): Promise<ExitCode> {
-    const code = await watchAndRepeat(command, this.#context, (roundCode, signal) =>
-      this.#prompt(roundCode === exitCode.valid, signal),
-    );
+    const code = await watchAndRepeat(command, this.#context, (round, signal) => this.#prompt(round, signal));
     const step = this.#chosenStep;
     if (step === null) {
       this.#printWayBack();
       return code;
     }
-    const args = ["challenges", step.part.id, "--watch", ...(step.kind === "stay" ? step.words : [])];
+    // The progress is read from the store of the same name in each folder.
+    const words = step.kind === "stay" ? step.words : listSharedWords(this.#options).store;
+    const args = ["challenges", step.part.id, "--watch", ...words];
     const directory = "folder" in step ? step.folder : this.#context.directory;
     const shellDirectory = this.#shell.directory;
     return this.#tools.runCommand(args, { ...this.#context, directory, shellDirectory });
   }
 
-  async #prompt(hasPassed: boolean, signal: AbortSignal): Promise<"repeat" | "stop"> {
+  async #prompt(round: RoundResult, signal: AbortSignal): Promise<"repeat" | "stop"> {
     const { output } = this.#context;
-    const stage = await readStage(this.#table, this.#options, hasPassed, this.#context);
+    const stage = await readStage(this.#table, this.#options, round, this.#context);
     const isNewPart = stage.part !== this.#stage?.part;
     this.#stage = stage;
     this.#printLines(renderStage(stage, isNewPart, this.#shell));

@@ -48,8 +48,12 @@ export function formatCommandIn(folder: string, words: readonly string[], contex
 }
 
 function formatCd(folder: string): string {
-  // cd would take a leading hyphen for an option.
-  return `cd ${shellQuote(folder.startsWith("-") ? `./${folder}` : folder)}`;
+  return `cd ${shellQuote(toFolderOperand(folder))}`;
+}
+
+/** A command would take a leading hyphen for an option. */
+function toFolderOperand(folder: string): string {
+  return folder.startsWith("-") ? `./${folder}` : folder;
 }
 
 function formatCommand(cliName: string, words: readonly string[]): string {
@@ -86,7 +90,8 @@ export function listCreateWords(
   { directory }: Surroundings,
 ): readonly string[] {
   const templateWords = template === "library" ? ["--library"] : ["--lang", template];
-  return ["new", relative(directory, folder) || ".", ...templateWords, "-w", getWorkload(part), "--empty"];
+  const operand = toFolderOperand(relative(directory, folder) || ".");
+  return ["new", operand, ...templateWords, "-w", getWorkload(part), "--empty"];
 }
 
 export interface NextStep {

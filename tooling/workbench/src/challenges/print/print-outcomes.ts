@@ -110,6 +110,7 @@ async function printForOwnPrograms(
     started.find(({ result }) => result.outcome === "failed") ??
     unstarted[0] ??
     started.find(({ result }) => result.outcome !== "passed");
+  if (context.watch !== undefined) context.watch.reportedPartId = shown?.part.id ?? null;
   // One screen has room for one report. The other failures get a headline each.
   const explanation = shown === undefined ? null : explainPart(shown, parts.length, options);
   if (explanation !== null) output.print(parts.length > 1 ? `\n${explanation}` : explanation);
