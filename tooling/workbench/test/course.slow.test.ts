@@ -3,8 +3,8 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { join } from "node:path";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
+import { COURSE } from "../src/challenges/course/next-step.ts";
 import { describeProgress } from "../src/challenges/course/render-course.ts";
-import { COURSE } from "../src/challenges/print/next-step.ts";
 import { renderGoal, renderHintText } from "../src/challenges/print/render-task.ts";
 import { getPart } from "../src/challenges/results.fixture.ts";
 import { createTestDirectory, glomers } from "./glomers.ts";

@@ -4,9 +4,9 @@ import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileS
 import { join } from "node:path";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
+import { COURSE } from "../src/challenges/course/next-step.ts";
 import { getWorkload } from "../src/challenges/part-options.ts";
 import { recordResults } from "../src/challenges/passed-parts.ts";
-import { COURSE } from "../src/challenges/print/next-step.ts";
 import { namePart, renderGoal, renderHint, renderTask } from "../src/challenges/print/render-task.ts";
 import { getPart } from "../src/challenges/results.fixture.ts";
 import { snapshotInputs } from "../src/program/inputs/snapshot.ts";

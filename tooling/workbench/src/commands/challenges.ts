@@ -192,8 +192,8 @@ Exit codes:
     const table = await createProgramTable(options, context);
     const assignments = table === null ? [] : listAssignments(table);
     const subjects = assignments.map(({ program }) => program.subject);
-    // If the user has removed the node, a round would pass on our solutions, and the keys would lead on.
-    assertOptionsApply(context.watch?.hasKeys ? { ...options, watch: true } : options, subjects);
+    // If the user has removed the node, a round would pass on our solutions.
+    assertOptionsApply({ ...options, watch: options.watch || context.watch !== undefined }, subjects);
     if (options.list) return printList(options, table, context);
     if (table === null) return runTable(await createSolutionTable(options, context), options, context);
     if (options.watch) {

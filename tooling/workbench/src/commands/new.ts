@@ -1,7 +1,7 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
-import { buildLoopCommand, findFirstPart } from "../challenges/print/next-step.ts";
+import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
 import { getCliName, getCliNameIn } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";

@@ -4,8 +4,8 @@ import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
 import { createStyle, wrapText } from "@gossip-glomers/report/terminal";
 import type { Context, Output } from "../../cli/context.ts";
-import { COURSE } from "../print/next-step.ts";
 import { renderProse } from "../print/render-task.ts";
+import { COURSE } from "./next-step.ts";
 
 type Screen = Pick<Output, "columns" | "colours" | "interactive">;
 type Installation = Pick<Context, "installDirectory"> & { readonly output: Screen };

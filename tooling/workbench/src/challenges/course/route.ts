@@ -3,8 +3,8 @@ import { dirname } from "node:path";
 import type { Part } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
-import { COURSE, listLaterParts, locateNodeFolder } from "../print/next-step.ts";
 import { listEntries, listSolvedIds } from "../progress.ts";
+import { COURSE, listLaterParts, locateNodeFolder } from "./next-step.ts";
 
 export interface Route {
   /** Undefined if no part is left to solve. */

@@ -11,8 +11,8 @@ import type { RoundResult } from "../../watch/runner.ts";
 import { listAssignments, type ProgramTable } from "../assign/assign-programs.ts";
 import { findTemplateLanguage, identifyProgram } from "../assign/folder-node.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
-import { COURSE, listSharedWords, planStep, type Step, toOfficialPart } from "../print/next-step.ts";
 import { sortByPart } from "../run/tabulate.ts";
+import { COURSE, listSharedWords, planStep, type Step, toOfficialPart } from "./next-step.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "./route.ts";
 
 export interface Stage {

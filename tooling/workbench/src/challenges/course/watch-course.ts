@@ -11,14 +11,8 @@ import type { RoundResult } from "../../watch/runner.ts";
 import { type WatchedCommand, watchAndRepeat } from "../../watch/watch.ts";
 import type { ProgramTable } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
-import {
-  formatCommandIn,
-  formatStep,
-  listCreateWords,
-  listSharedWords,
-  type Step,
-} from "../print/next-step.ts";
 import { HINT_COUNT, renderHintText, renderLastHintNote, renderTaskText } from "../print/render-task.ts";
+import { formatCommandIn, formatStep, listCreateWords, listSharedWords, type Step } from "./next-step.ts";
 import { renderCourseList } from "./render-course.ts";
 import { type Key, renderPrompt, renderStage } from "./render-stage.ts";
 import { readStage, type Stage } from "./stage.ts";
@@ -160,6 +154,7 @@ class CourseWatch {
       const code = await this.#tools.runCommand(listCreateWords(step, this.#shell), quiet);
       if (code !== exitCode.valid) return null;
     }
+    // This part's watch stops, and `run` then starts that of the step.
     this.#chosenStep = step;
     return "stop";
   }

@@ -20,11 +20,6 @@ import { offerVirtualTime, REAL_TIME_NOTE } from "../../program/virtual-time-adv
 import { buildCheckCommand } from "../../run/print-run.ts";
 import { isInWorkspace } from "../assign/solutions.ts";
 import { type ChallengesOptions, isFullTest } from "../command-options.ts";
-import { describeProgress, renderEnding, renderSummary } from "../course/render-course.ts";
-import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
-import { getGoal, getTestArguments, getWorkload, listNodes } from "../part-options.ts";
-import type { DecidedPart, PartResult } from "../part-result.ts";
-import type { TestedProgram } from "../run/run-programs.ts";
 import {
   findLastMissedPart,
   formatStep,
@@ -34,7 +29,12 @@ import {
   planStep,
   type SharedWords,
   toOfficialPart,
-} from "./next-step.ts";
+} from "../course/next-step.ts";
+import { describeProgress, renderEnding, renderSummary } from "../course/render-course.ts";
+import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
+import { getGoal, getTestArguments, getWorkload, listNodes } from "../part-options.ts";
+import type { DecidedPart, PartResult } from "../part-result.ts";
+import type { TestedProgram } from "../run/run-programs.ts";
 import { buildHintCommand, namePart, offerTask, renderGoal } from "./render-task.ts";
 
 const COMMAND_INDENT = 2;

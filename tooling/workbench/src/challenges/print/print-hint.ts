@@ -6,8 +6,8 @@ import { type ExitCode, exitCode } from "../../cli/exit-code.ts";
 import { createProgramTable } from "../assign/assign-programs.ts";
 import { findChallenges } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";
+import { toOfficialPart } from "../course/next-step.ts";
 import { readProgress } from "../progress.ts";
-import { toOfficialPart } from "./next-step.ts";
 import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
 
 /** Its value is true if no number follows it. */

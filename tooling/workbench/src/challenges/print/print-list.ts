@@ -21,10 +21,10 @@ import {
   type ProgramTable,
 } from "../assign/assign-programs.ts";
 import type { ChallengesOptions } from "../command-options.ts";
+import { formatStep, type NextStep, planStart } from "../course/next-step.ts";
 import { describeProgress } from "../course/render-course.ts";
 import { listSolvedParts } from "../course/route.ts";
 import { type FolderResult, type Progress, readProgress } from "../progress.ts";
-import { formatStep, type NextStep, planStart } from "./next-step.ts";
 import { renderProgramTable } from "./render-program-table.ts";
 import { renderTask } from "./render-task.ts";
 

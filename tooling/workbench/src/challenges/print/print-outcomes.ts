@@ -30,13 +30,13 @@ import {
 } from "../assign/assign-programs.ts";
 import { isSolutionTable } from "../assign/solutions.ts";
 import type { ChallengesOptions } from "../command-options.ts";
+import { findNextPart, listSharedWords } from "../course/next-step.ts";
 import { getGoal } from "../part-options.ts";
 import type { DecidedPart, TimedResult } from "../part-result.ts";
 import { hasStarted, type ProgramOutcome } from "../run/run-programs.ts";
 import { addUnsolvedParts, exitCodeForResults, sortByPart } from "../run/tabulate.ts";
 import { concludeFailure, concludePass, describeBypassedProgram, renderAgain } from "./conclude.ts";
 import { describePart } from "./describe-part.ts";
-import { findNextPart, listSharedWords } from "./next-step.ts";
 import { type Headline, listNotes, renderHeadlines, renderVerdicts } from "./render-verdicts.ts";
 
 type Options = ChallengesOptions & { readonly seed: number };
