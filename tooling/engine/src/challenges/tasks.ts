@@ -163,7 +163,7 @@ const TASKS: Readonly<Record<string, Task>> = {
       "Do that in the background, with a task or a thread for each neighbour and number, so that no reply has to wait for it.",
     ],
     summary:
-      "One solution is to retry, for *at-least-once delivery*. A retry needs an *acknowledgement*, because nothing else tells the sender when to stop. The acknowledgement can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
+      "One solution is to retry, for *at-least-once delivery*. An *acknowledgement* tells the sender when to stop. It can be lost too, so a number may arrive twice, which is harmless because adding it is idempotent. Another is *anti-entropy*: nodes send each other all that they have, again and again. Either way, nodes may disagree during a partition, but agree after it: this is *eventual consistency*.",
   },
   "3d": {
     goal: "Now there are 25 nodes, and each message takes 100 ms. Every node must still get every number, even after a partition. But numbers must now spread quickly, and with few messages.",

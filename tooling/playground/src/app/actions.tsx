@@ -41,7 +41,7 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
       <button type="button" onClick={share}>
         Share
       </button>
-      <button type="button" onClick={takeHome}>
+      <button type="button" title="Download this node, to go on in a terminal" onClick={takeHome}>
         Take home
       </button>
     </span>

@@ -50,6 +50,7 @@ test("a project has the files of `glomers new --library`, with the learner's nod
   expect(listOwnFiles(project)).toEqual(listOwnFiles(files));
   expect(project.get("server.ts")).toBe(getSolution(getStep("3c")));
   expect(/^ {4}(.*)/m.exec(project.get("README.md") ?? "")?.[1]).toBe("glomers challenges 3c --watch");
+  expect(project.get("README.md")).toContain("kv.update");
 });
 
 test("`glomers` recognizes a project as one of the library's template", () => {

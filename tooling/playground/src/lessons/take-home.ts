@@ -28,7 +28,7 @@ export function zipProject(
     if (path.startsWith("vendor/")) files.set(path.replace("vendor", "node_modules/@gossip-glomers"), text);
   }
   files.set("server.ts", code);
-  files.set("README.md", createReadme(step));
+  files.set("README.md", `${createReadme(step)}\n${commonFiles["README.md"] ?? ""}`);
 
   const entries: Zippable = {};
   for (const [path, text] of files) {
@@ -49,7 +49,7 @@ function createReadme(step: Step): string {
 The README of the playground's repository says how to install \`glomers\`, which needs Node 20 or newer. This folder needs no
 installation: the packages that the node imports are in \`vendor\`, and \`node_modules\` has a copy of them.
 
-Maelstrom starts the node as a program, so compile it after each change. With the path of your Maelstrom for MAELSTROM, run:
+You may also try the node on Maelstrom, the challenges' official tester, which needs a compiled program. With its folder for MAELSTROM, run:
 
     npm install && npm run build
     MAELSTROM/maelstrom test ${maelstromOptions}

@@ -79,7 +79,7 @@ export async function readStage(
   };
 }
 
-/** Of several parts, the user is working on the one whose report is on the screen, or on the last once all pass. */
+/** The current part is the one whose report is on the screen, or the last once all have passed. */
 function findCurrent(table: ProgramTable, hasPassed: boolean, reportedPartId: string | null): WatchedPart {
   const watched = sortByPart(
     listAssignments(table).flatMap(({ program, parts }) => parts.map((part) => ({ part, program }))),
