@@ -39,8 +39,8 @@ export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
   ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),
   "bin.ts": readTemplate("library/bin.ts"),
-  // Only the README's second half is the same.
-  "README.md": readTemplate("library/guide.md"),
+  // The README's second half. The guide's last paragraph is about manuals and a type check that the project lacks.
+  "README.md": readTemplate("library/guide.md").replace(/\n\[vendor\/.*/s, ""),
 };
 
 /** Returns the source of each part's solution, by the part's id. */
