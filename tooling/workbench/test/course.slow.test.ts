@@ -45,7 +45,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     copyFileSync(join(solved, "server.ts"), join(first, "server.ts"));
     const passed = await terminal.waitForText(PROMPT_END);
     expect(passed).toContain("is a request handler");
-    expect(passed).toContain("packages/echo/README.md");
+    expect(passed).toContain("Our write-up: ");
 
     const next = await press("n");
     expect(next).toContain(renderGoal(getPart("2"), SCREEN).join("\n"));

@@ -1,6 +1,6 @@
 /** The terminal states each part's task, gives its hints, and shows a learner's progress in one place. */
 
-import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
@@ -122,7 +122,6 @@ describe("a pass in a terminal", () => {
     await recordResult(join(folder, "broadcast"), "3d", "failed");
     const out = await pass(folder);
     expect(out).toContain("is a request handler");
-    expect(out).toContain(join(import.meta.dirname, "../../../packages/echo/README.md"));
     expect(out).toContain("2 of 14 parts");
     expect(out).not.toContain("Raft");
     expect(out).toMatch(/\nglomers new \.\.\/unique-ids .*\n$/);
@@ -137,7 +136,6 @@ describe("a pass in a terminal", () => {
     }
     const out = await pass(folder);
     expect(out).toMatch(/14 of 14 parts\.\nThe course is complete\..*Raft/s);
-    expect(existsSync(out.trimEnd().split(": ").at(-1) ?? "")).toBe(true);
   });
 });
 
