@@ -7,6 +7,7 @@ export default defineConfig({
     "gossip/index": "src/gossip/index.ts",
     "reference/index": "src/reference/index.ts",
     "services/index": "src/services/index.ts",
+    "stdio/console-to-stderr": "src/stdio/console-to-stderr.ts",
     "stdio/index": "src/stdio/index.ts",
     "testing/index": "src/testing/index.ts",
     "topology/index": "src/topology/index.ts",

@@ -5,9 +5,9 @@ import { dirname, join, posix, relative } from "node:path";
 import { build } from "esbuild";
 import { PROJECT_TEMPLATE } from "./sources.ts";
 
-/** The entry points that a learner's code can import, and `stdio`, which runs it as a program. */
+/** The entry points that a learner's code can import, and those with which `bin.ts` runs it as a program. */
 const ENTRY_POINTS_BY_PACKAGE: Readonly<Record<string, readonly string[]>> = {
-  protocol: [".", "./gossip", "./stdio"],
+  protocol: [".", "./console-to-stderr", "./gossip", "./stdio", "./topology"],
   "kv-client": ["."],
 };
 

@@ -1,6 +1,6 @@
 /** The projects that `glomers new` creates must work without changes. */
-import { execFile } from "node:child_process";
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { execFile, spawnSync } from "node:child_process";
+import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -66,6 +66,20 @@ it.each(["server.ts", "bin.ts"])(
     await expectCounterToPass(join(folder, file));
   },
 );
+
+it("the library's bin.ts keeps stdout for messages, although its server prints as it loads", async () => {
+  const folder = await createProject(directory, "prints-at-load", "ts", "echo", "--library");
+  appendFileSync(join(folder, "server.ts"), 'console.log("starting up");\n');
+  const body = { type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0"] };
+  const input = `${JSON.stringify({ src: "c0", dest: "n0", body })}\n`;
+  const { stdout, stderr } = spawnSync(process.execPath, ["bin.ts"], {
+    cwd: folder,
+    input,
+    encoding: "utf8",
+  });
+  expect(JSON.parse(stdout).body.type).toBe("init_ok");
+  expect(stderr).toContain("starting up");
+});
 
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",

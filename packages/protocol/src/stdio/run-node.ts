@@ -41,7 +41,8 @@ const DEFAULT_HELP_COLUMNS = 100;
  * - 2 if the command line is invalid.
  *
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
- * `console.log` prints to stderr from `setup` on, unless the line is a message.
+ * `console.log` prints to stderr from `setup` on, unless the line is a message. For modules that print as they
+ * load, first import `@gossip-glomers/protocol/console-to-stderr`.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
  * @param program The options, and the texts for `--help` and `--version`.

@@ -24,6 +24,9 @@ export interface Cluster {
 /**
  * Creates a cluster and initialises all of its nodes.
  *
+ * Only the node's own timers are simulated: use `node.every`, not `setInterval`. The nodes share the module of
+ * `setup`, so keep their state inside that function.
+ *
  * @throws {Error} if a node does not reply with `init_ok`.
  *
  * @example

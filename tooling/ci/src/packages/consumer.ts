@@ -87,10 +87,17 @@ export function listEntryPoints(
   });
 }
 
+/** These are imported for their effect, and export nothing. */
+const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set(["@gossip-glomers/protocol/console-to-stderr"]);
+
 /**
  * Returns a program that imports every entry point. It uses them, or the compiler could elide the imports.
  */
-export function importAllSource(entries: readonly string[]): string {
+export function importAllSource(allEntries: readonly string[]): string {
+  const bareImports = allEntries
+    .filter((entry) => SIDE_EFFECT_ENTRIES.has(entry))
+    .map((entry) => `import "${entry}";`);
+  const entries = allEntries.filter((entry) => !SIDE_EFFECT_ENTRIES.has(entry));
   const imports = entries.map((entry, index) =>
     entry.endsWith(".json")
       ? `import entry${index} from "${entry}" with { type: "json" };`
@@ -98,7 +105,7 @@ export function importAllSource(entries: readonly string[]): string {
   );
   const names = entries.map((_, index) => `entry${index}`).join(", ");
   const use = `for (const entry of [${names}]) if (Object.keys(entry).length === 0) throw new Error("an entry exports nothing");`;
-  return [...imports, use, ""].join("\n");
+  return [...bareImports, ...imports, use, ""].join("\n");
 }
 
 /** Finds development files that should not be published. The templates of `glomers new` may contain tests. */
