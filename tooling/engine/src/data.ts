@@ -98,7 +98,6 @@ export {
   createWorkloadError,
   type Locate,
   type PartPath,
-  parseStack,
   type SourceLocation,
   WorkloadError,
 } from "./workloads/define/workload-error.ts";

@@ -127,6 +127,7 @@ export { isAbortedRun, isRun, operationError, readStoredRun, type StoredRun } fr
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export type { TestCrash } from "./run-store/test-crash.ts";
+export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
 export { decodeText, excerpt } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
 export type {

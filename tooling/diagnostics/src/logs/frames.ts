@@ -2,6 +2,7 @@
  * Reads the frames of a stack trace, and tells whose code each is in. The mistake is almost never in a library,
  * nor in the helper that `glomers new` writes, so a location is the innermost frame outside both.
  */
+import { parseFileAndLine, parseStackFrame } from "@gossip-glomers/history";
 
 export interface Frame {
   /** As the runtime printed it, but without `file://`. For the JVM, the package's folders and the file. */
@@ -17,8 +18,8 @@ export interface PrintedFrame extends Frame {
 }
 
 export interface FrameFormat {
-  /** Matches the line with the location, in the groups `file` and `line`, and on the JVM `package`. */
-  readonly location: RegExp;
+  /** Returns null for any line but that with a frame's location. */
+  readonly readLocation: (text: string) => Frame | null;
   /** Set if the function is named on the line above the location. */
   readonly hasFunctionAbove?: true;
   /** These two are matched against the location's line, after the function's and a newline if it has one. */
@@ -41,13 +42,16 @@ const JVM_LIBRARY_PACKAGES =
 /** In a clone of this repository, our own packages are outside node_modules. */
 const JAVASCRIPT_LIBRARY_FOLDERS = "node_modules|vendor|packages/(protocol|kv-client)|tooling/[a-z]+/dist";
 
+/** Node prints such a location above an error. For a syntax error, it is the only one. */
+const BARE_LOCATION = /^(file:\/\/)?\/.*\.[cm]?[jt]s:\d+$/;
+
 type Runtime = "go" | "rust" | "python" | "ruby" | "jvm" | "javascript";
 
 export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   // main.(*server).handleSend(…)
   //     /home/me/kafka/main.go:55 +0x1f
   go: {
-    location: /^\t(?<file>.+\.go):(?<line>\d+)/,
+    readLocation: matchLocation(/^\t(?<file>.+\.go):(?<line>\d+)/),
     hasFunctionAbove: true,
     library: new RegExp(`^(created by )?(${GO_STANDARD_PACKAGES})[./(]|/pkg/mod/|\\svendor/|/vendor/|@v\\d`),
     helper: /^(created by )?[^\s(]*\/maelstrom(\/demo\/go)?\./,
@@ -56,7 +60,7 @@ export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   //              at ./src/main.rs:4:11
   // The template's helper is the library of the crate `node`. In any other crate, lib.rs is the author's.
   rust: {
-    location: /(^\s+| panicked )at ('.*', )?(?<file>.+?\.rs):(?<line>\d+)/,
+    readLocation: matchLocation(/(^\s+| panicked )at ('.*', )?(?<file>.+?\.rs):(?<line>\d+)/),
     hasFunctionAbove: true,
     library:
       /[\\/](rustc|\.cargo|\.rustup|cargo[\\/](registry|git)|registry[\\/]src)[\\/]|[\s\\/]vendor[\\/]|at library\//,
@@ -64,29 +68,28 @@ export const FRAME_FORMATS: { readonly [runtime in Runtime]: FrameFormat } = {
   },
   //   File "node.py", line 9, in handle
   python: {
-    location: /^ {2}File "(?<file>.+)", line (?<line>\d+)/,
+    readLocation: matchLocation(/^ {2}File "(?<file>.+)", line (?<line>\d+)/),
     library:
       /[\\/]lib(64)?[\\/](python|pypy)\d|[\\/]Lib[\\/]|(site|dist)-packages|glomers_runner|["\\/]_?vendor[\\/]|"</,
     helper: /["\\/]maelstrom\.py"/,
   },
   //     from /home/me/node.rb:9:in `handle'
   ruby: {
-    location: /^(\tfrom )?(?<file>\S.*?):(?<line>\d+):(in [`']| syntax error)/,
+    readLocation: matchLocation(/^(\tfrom )?(?<file>\S.*?):(?<line>\d+):(in [`']| syntax error)/),
     library: /^(\tfrom )?(<internal:|\(eval|(\S*\/)?(lib(64)?\/ruby|share\/ruby|gems|rubygems|vendor)\/)/,
     helper: /^(\tfrom )?([^:]*\/)?maelstrom\.rb:/,
   },
   //     at app.Node.handle(Node.java:31)
   jvm: {
-    location:
+    readLocation: matchLocation(
       /^\s+at ([^\s(]*\/)?(?<package>([^\s./]+\.)*)[^\s./]+\.[^\s.]+\((?<file>[^\s:]+):(?<line>\d+)\)/,
+    ),
     library: new RegExp(`at ([^\\s(]*/)?(${JVM_LIBRARY_PACKAGES})\\.`),
   },
   //     at handle (/home/me/node.js:31:14)
   //     at async /home/me/node.js:31:14 {
-  // Node also prints a bare location above an error. For a syntax error, it is the only one.
   javascript: {
-    location:
-      /(\s\sat (async )?([^(]*\((?=.*\)( \{)?$))?|^(?=(file:\/\/)?\/.*\.[cm]?[jt]s:\d+$))(?<file>.+?):(?<line>\d+)(:\d+\)?( \{)?)?$/,
+    readLocation: (text) => (BARE_LOCATION.test(text) ? parseFileAndLine(text) : parseStackFrame(text)),
     library: new RegExp(
       `[\\s(](node:|internal/|ext:|<anonymous>)|[\\s(\\\\/](${JAVASCRIPT_LIBRARY_FOLDERS})[\\\\/]`,
     ),
@@ -107,12 +110,11 @@ export function readFrames(
   const frames: PrintedFrame[] = [];
   for (let index = start; index < end; index++) {
     const text = lines[index] ?? "";
-    const groups = text.length > MAX_FRAME_CHARS ? undefined : format.location.exec(text)?.groups;
-    if (groups?.file === undefined) continue;
-    const folders = (groups.package ?? "").replaceAll(".", "/");
+    const location = text.length > MAX_FRAME_CHARS ? null : format.readLocation(text);
+    if (location === null) continue;
     const indexes = format.hasFunctionAbove ? [index - 1, index] : [index];
     const owner = findOwner(format, indexes.map((printed) => lines[printed]).join("\n"));
-    frames.push({ file: folders + toPath(groups.file), line: Number(groups.line), owner, indexes });
+    frames.push({ ...location, owner, indexes });
   }
   return frames;
 }
@@ -122,12 +124,12 @@ export function findOwner({ library, helper }: FrameFormat, frame: string): Prin
   return helper?.test(frame) ? "helper" : "author";
 }
 
-function toPath(file: string): string {
-  if (!file.startsWith("file://")) return file;
-  const path = file.slice("file://".length);
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path;
-  }
+/** @param pattern - has the groups `file` and `line`, and on the JVM `package` */
+function matchLocation(pattern: RegExp): FrameFormat["readLocation"] {
+  return (text) => {
+    const groups = pattern.exec(text)?.groups;
+    if (groups?.file === undefined) return null;
+    const folders = (groups.package ?? "").replaceAll(".", "/");
+    return { file: folders + groups.file, line: Number(groups.line) };
+  };
 }

@@ -126,7 +126,7 @@ function findTraceStart(lines: readonly string[], index: number, lastStart: numb
   const previous = lines[index - 1] ?? "";
   if (PYTHON_HEADER.test(line)) return PYTHON_CHAIN.test(previous) ? null : index;
   // A syntax error has no header.
-  if (FRAME_FORMATS.python.location.test(line))
+  if (FRAME_FORMATS.python.readLocation(line) !== null)
     return previous.startsWith(" ") || PYTHON_HEADER.test(previous) ? null : index;
   if (RUBY_ERROR.test(line)) {
     const isCause = previous.startsWith("\tfrom ") && RUBY_WRAPPER.test(lines[lastStart] ?? "");
@@ -215,7 +215,7 @@ const PYTHON_GROUP_MARGIN = /^ +\| /;
  */
 function parsePythonTraceback(printed: readonly string[]): ParsedError | null {
   const lines = printed.map((line) => line.replace(PYTHON_GROUP_MARGIN, ""));
-  const innermost = lines.findLastIndex((line) => FRAME_FORMATS.python.location.test(line));
+  const innermost = lines.findLastIndex((line) => FRAME_FORMATS.python.readLocation(line) !== null);
   const index = lines.findIndex((line, lineIndex) => lineIndex > innermost && !line.startsWith(" "));
   const message = lines[index];
   if (innermost < 0 || message === undefined) return null;
@@ -295,7 +295,7 @@ function parseAtFrames(lines: readonly string[]): ParsedError | null {
   const index = findHeader(lines, lastFrame);
   const header = lines[index];
   if (header === undefined) return null;
-  const isJvm = FRAME_FORMATS.jvm.location.test(lines[lastFrame] ?? "");
+  const isJvm = FRAME_FORMATS.jvm.readLocation(lines[lastFrame] ?? "") !== null;
   const format = isJvm ? FRAME_FORMATS.jvm : FRAME_FORMATS.javascript;
 
   const frames = [...readFrames(format, lines, index + 1, lastFrame + 1)];

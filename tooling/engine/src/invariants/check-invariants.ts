@@ -7,6 +7,7 @@
 import {
   listCrashes,
   type NodeFaultEvent,
+  parseStack,
   printExactJson,
   type Run,
   runOfEvents,
@@ -14,7 +15,7 @@ import {
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { milliseconds } from "@gossip-glomers/simulator";
-import { parseStack, WorkloadError } from "../workloads/define/workload-error.ts";
+import { WorkloadError } from "../workloads/define/workload-error.ts";
 import type { Invariants, Observation, ObservedMessage } from "./invariant.ts";
 
 const VIOLATION_SHAPE = "Return nothing, or { text, messages } with at least one message that it was given.";

@@ -7,9 +7,7 @@
  */
 import { readFileSync } from "node:fs";
 import { isAbsolute, relative, sep } from "node:path";
-import { fileURLToPath } from "node:url";
-import { parseStack } from "@gossip-glomers/engine/data";
-import { isExactRecord, type SourceLocation } from "@gossip-glomers/history";
+import { isExactRecord, parseStack, type SourceLocation } from "@gossip-glomers/history";
 import type { Contract, Definition, Message, Node } from "@gossip-glomers/protocol";
 import type { SenderLocator } from "@gossip-glomers/simulator";
 import type { Envelope } from "@gossip-glomers/simulator/host";
@@ -105,8 +103,7 @@ function captureStack(callee: CallableFunction): string {
 }
 
 function findAuthorsFrame(stack: string, { folder, directory, otherFiles }: SourceRoot): Frame | undefined {
-  for (const { file, line } of parseStack(stack)) {
-    const path = file.startsWith("file:") ? fileURLToPath(file) : file;
+  for (const { file: path, line } of parseStack(stack)) {
     const isOwn = isAuthorsFile(path, folder) || otherFiles?.includes(path) === true;
     if (isOwn) return { path, location: { file: toUserPath(path, directory), line } };
   }

@@ -1,6 +1,7 @@
 /** The source files of a workload, in which the lines of its mistakes are looked up. */
-import { type Locate, type PartPath, parseStack, type SourceLocation } from "@gossip-glomers/engine/data";
+import type { Locate, PartPath, SourceLocation } from "@gossip-glomers/engine/data";
 import type { MappedCode } from "@gossip-glomers/guests/typescript";
+import { parseStack } from "@gossip-glomers/history";
 import { displayPath } from "../files.ts";
 
 type Origins = NonNullable<MappedCode["origins"]>;

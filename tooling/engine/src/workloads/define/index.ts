@@ -1,8 +1,9 @@
 /** The module `glomers/workload`. `api.ts` has its published types. */
+import { parseStack } from "@gossip-glomers/history";
 import type { Workload } from "../workload.ts";
 import type { Messages, WorkloadDefinition } from "./api.ts";
 import { buildWorkload } from "./build-workload.ts";
-import { locateByCaller, parseStack } from "./workload-error.ts";
+import { locateByCaller } from "./workload-error.ts";
 
 export type { Json } from "./api.ts";
 export { t } from "./schema.ts";

@@ -1,4 +1,5 @@
 /** Reports a mistake in the code of a workload, so that it is never taken for one of the node. */
+import { parseStack, type StackFrame } from "@gossip-glomers/history";
 import { OptionError } from "../../options/option.ts";
 
 /** Like a bad option, it ends the command with 254 and without a verdict. */
@@ -52,17 +53,6 @@ function nameSubject(role: CodeRole, part: PartPath): string {
   if (part.length === 0) return `the ${role}`;
   const name = part.join(".");
   return role === "workload" ? name : `the invariant ${JSON.stringify(name)}`;
-}
-
-export interface StackFrame {
-  readonly file: string;
-  readonly line: number;
-}
-
-/** Parses a stack in V8's format, innermost frame first. Frames of native code have no line, and are omitted. */
-export function parseStack(stack: string): readonly StackFrame[] {
-  const frames = stack.matchAll(/^\s+at (?:async )?(?:[^(\n]* \()?(.+?):(\d+):\d+\)?$/gm);
-  return [...frames].map(([, file = "", line]) => ({ file, line: Number(line) }));
 }
 
 /** Locates mistakes without the source: in the file that called `defineWorkload`, or else at that call. */

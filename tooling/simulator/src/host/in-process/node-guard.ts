@@ -6,7 +6,7 @@
  * hardly moves, and `Math.random()` would keep a seed from repeating its run.
  */
 import { isAbsolute, relative } from "node:path";
-import { fileURLToPath } from "node:url";
+import { parseStack } from "@gossip-glomers/history";
 import type { NodeGuard } from "./in-process-host.ts";
 import { currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
 import { type SimulatedGlobals, SimulatedTimer } from "./simulated-globals.ts";
@@ -142,10 +142,9 @@ function overrideProperty(owner: object, key: string, value: unknown): () => voi
 function locateCaller(trap: CallableFunction): string {
   const holder: { stack?: string } = {};
   Error.captureStackTrace(holder, trap);
-  const frame = holder.stack?.split("\n").find((line) => /:\d+:\d+\)?$/.test(line)) ?? "";
-  const [, location, line] = /(?:\(|at )([^()]*?):(\d+):\d+\)?$/.exec(frame) ?? [];
-  if (location === undefined) return "a place that the stack does not show";
-  const path = location.startsWith("file://") ? fileURLToPath(location) : location;
+  const [frame] = parseStack(holder.stack ?? "");
+  if (frame === undefined) return "a place that the stack does not show";
+  const { file: path, line } = frame;
   const relativePath = relative(process.cwd(), path);
   return `${isAbsolute(path) && !relativePath.startsWith("..") ? relativePath : path}:${line}`;
 }
