@@ -43,18 +43,38 @@ export function listNodes(options: string): readonly string[] {
   return Array.from({ length: count }, (_, index) => `n${index}`);
 }
 
+/** Returns the first partition that can be drawn. A hard run may have a one-way cut before it. */
 export function getPartition(options: string): Partition | null {
-  const script = getOption(options, "--at");
-  return script === null ? null : parsePartition(script, listNodes(options));
+  return findPartition(splitShellWords(options), listNodes(options))?.partition ?? null;
+}
+
+function findPartition(
+  argv: readonly string[],
+  nodes: readonly string[],
+): { readonly partition: Partition; readonly index: number } | null {
+  for (const [index, word] of argv.entries()) {
+    const partition = argv[index - 1] === "--at" ? parsePartition(word, nodes) : null;
+    if (partition !== null) return { partition, index };
+  }
+  return null;
 }
 
 export function withPartition(options: string, partition: Partition | null): string {
   if (partition === null || partition.links.length === 0) return withoutPartitions(options);
-  return withOption(options, "--at", formatPartition(partition, listNodes(options)));
+  const argv = splitShellWords(options);
+  const nodes = listNodes(options);
+  const script = formatPartition(partition, nodes);
+  const shown = findPartition(argv, nodes);
+  if (shown === null) return withOption(options, "--at", script);
+  return argv.with(shown.index, script).map(shellQuote).join(" ");
 }
 
 /** The controls show only the first partition, but a hard run may have several in a row. */
 function withoutPartitions(options: string): string {
-  const rest = withOption(options, "--at", null);
-  return getPartition(rest) === null ? rest : withoutPartitions(rest);
+  const kept: string[] = [];
+  for (const word of splitShellWords(options)) {
+    if (kept.at(-1) === "--at" && /\scut\s/.test(word)) kept.pop();
+    else kept.push(word);
+  }
+  return kept.map(shellQuote).join(" ");
 }

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { withPartition } from "./options.ts";
+import { getPartition, withPartition } from "./options.ts";
 import {
   formatPartition,
   getLinkKey,
@@ -48,4 +48,12 @@ test.each(["3s kill n0", "2-6s cut n9", "2-6s cut n0->n1", "2s cut n0"])(
 test("healing the network removes every partition of a run that has several", () => {
   const options = "--node-count 3 --at '0-1s cut n0' --at '1-2s cut n1' --at '2-3s cut n2' --rate 5";
   expect(withPartition(options, null)).toBe("--node-count 3 --rate 5");
+});
+
+test("the controls show and edit the partition after a one-way cut, and heal both", () => {
+  const options = "--node-count 3 --at '0-1s cut n0->n1' --at '1-3s cut n1' --at '2s n0 read'";
+  const links = ["n0 n1", "n1 n2"];
+  expect(getPartition(options)).toEqual({ from: 1, to: 3, links });
+  expect(withPartition(options, { from: 1, to: 2, links })).toBe(options.replace("1-3s", "1-2s"));
+  expect(withPartition(options, null)).toBe("--node-count 3 --at '2s n0 read'");
 });
