@@ -19,6 +19,8 @@ it.each([
   { id: "3a", mode: "unwritten", name: "smoke" },
   { id: "3c", mode: "no-retry", name: "healed partition" },
   { id: "3c", mode: "removes-by-stale-index", name: "rolling partition" },
+  { id: "3c", mode: "credits-last-neighbour", name: "rolling partition" },
+  { id: "4", mode: "counts-resent-adds", name: "final partition" },
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },

@@ -28,6 +28,26 @@ function listFixedSettings(args: readonly string[]): unknown {
   return [workload, nodes, Object.entries(options).filter(([name]) => !FREE_OPTIONS.includes(name))];
 }
 
+/** The partitions of MAELSTROM.md 6 that cut a link. */
+const KINDS_BY_NODE_COUNT: { readonly [nodeCount: number]: readonly string[] } = {
+  2: ["side of 1"],
+  3: ["side of 1", "ring"],
+  5: ["side of 1", "side of 2", "ring"],
+  25: ["side of 1", "side of 8", "side of 12", "ring"],
+};
+
+/** In a ring, every node hears a different bare majority. Links work both ways, but with three nodes none does. */
+function classifyCut(targets: readonly string[], nodes: readonly string[]): string {
+  if (targets.every((target) => nodes.includes(target))) return `side of ${targets.length}`;
+  const isCut = (src: string, dest: string) => targets.includes(`${src}->${dest}`);
+  const views = nodes.map((dest) => nodes.filter((src) => !isCut(src, dest)));
+  const areMajorities = views.every(({ length }) => length === Math.floor(nodes.length / 2) + 1);
+  const areDifferent = new Set(views.map(String)).size === nodes.length;
+  const oneWayLinks = nodes.flatMap((src) => nodes.filter((dest) => isCut(src, dest) && !isCut(dest, src)));
+  const hasDirections = oneWayLinks.length === (nodes.length === 3 ? 3 : 0);
+  return areMajorities && areDifferent && hasDirections ? "ring" : "other";
+}
+
 describe.each(PARTS)("the hard runs of $id", (part) => {
   const officialArgs = part.args.split(" ");
   const hardRuns = listHardRuns(part);
@@ -50,25 +70,32 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
     expect(new Set(verbs)).toEqual(new Set(isAsked ? ["cut"] : []));
   });
 
-  it("make one partition at a time, of a size that Maelstrom's nemesis makes", () => {
+  it("make one partition at a time", () => {
     for (const { args } of hardRuns) {
-      const { nodes, script } = parse(args);
-      const sizes = [1, Math.floor(nodes.length / 2), Math.floor((nodes.length - 1) / 3)];
       let healedAt = 0;
-      for (const { from, to, targets } of script?.faults ?? []) {
-        expect(sizes).toContain(targets.length);
+      for (const { from, to } of parse(args).script?.faults ?? []) {
         expect(from).toBeGreaterThanOrEqual(healedAt);
         healedAt = to;
       }
     }
   });
 
+  it("make every kind of partition that Maelstrom's nemesis does, and no other, if they make any", () => {
+    const { nodes } = parse(officialArgs);
+    const cuts = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []);
+    const kinds = new Set(cuts.map(({ targets }) => classifyCut(targets, nodes)));
+    if (kinds.size > 0) expect(kinds).toEqual(new Set(KINDS_BY_NODE_COUNT[nodes.length]));
+  });
+
   it("make no more broadcasts than the official run", () => {
     const official = parse(officialArgs);
     if (official.workload !== "broadcast") return;
+    const officialRequests = official.rate * official.timeLimitSeconds;
     for (const { args } of hardRuns) {
-      const { rate, timeLimitSeconds } = parse(args);
-      expect(rate * timeLimitSeconds).toBeLessThanOrEqual(official.rate * official.timeLimitSeconds);
+      const { rate, timeLimitSeconds, script } = parse(args);
+      expect(rate * timeLimitSeconds).toBeLessThanOrEqual(officialRequests);
+      // Half of the generated requests are reads.
+      expect(script?.operations.length ?? 0).toBeLessThanOrEqual(officialRequests / 2);
     }
   });
 
@@ -98,14 +125,42 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
   });
 });
 
+function parseRollingPartition(id: string) {
+  const hardRuns = PARTS.filter((part) => part.id === id).flatMap(listHardRuns);
+  const rolling = hardRuns.find(({ name }) => name === "rolling partition");
+  const { nodes, script, timeLimitSeconds } = parse(rolling?.args ?? []);
+  return { nodes, timeLimitSeconds, cuts: script?.faults ?? [], operations: script?.operations ?? [] };
+}
+
 it.each(["3c", "3d", "3e"])(
-  "the rolling partition of %s cuts off each node once, and heals under load",
+  "the rolling partition of %s cuts off each node once in at most a third, and heals under load",
   (id) => {
-    const hardRuns = PARTS.filter((part) => part.id === id).flatMap(listHardRuns);
-    const rolling = hardRuns.find(({ name }) => name === "rolling partition");
-    const { nodes, script, timeLimitSeconds } = parse(rolling?.args ?? []);
-    const cuts = script?.faults ?? [];
-    expect(cuts.flatMap(({ targets }) => targets).toSorted()).toEqual(nodes.toSorted());
+    const { nodes, cuts, timeLimitSeconds } = parseRollingPartition(id);
+    const thirds = cuts.filter(({ targets }) => targets.length < nodes.length / 3);
+    expect(thirds.flatMap(({ targets }) => targets).toSorted()).toEqual(nodes.toSorted());
     expect(cuts.at(-1)?.to).toBeLessThan(timeLimitSeconds * 1e9);
   },
 );
+
+describe("the rolling partition of five nodes", () => {
+  const { nodes, cuts, operations } = parseRollingPartition("3c");
+
+  it("makes all ten splits of two against three", () => {
+    const pairs = cuts.filter(({ targets }) => targets.length === 2);
+    expect(new Set(pairs.map(({ targets }) => targets.toSorted().join(" "))).size).toBe(10);
+  });
+
+  it("cuts every link in one of its rings", () => {
+    const rings = cuts.filter(({ targets }) => classifyCut(targets, nodes) === "ring");
+    expect(new Set(rings.flatMap(({ targets }) => targets)).size).toBe(20);
+  });
+
+  it("gives every node a new value during each partition, and after the last", () => {
+    const afterHeal = { from: cuts.at(-1)?.to ?? 0, to: Number.POSITIVE_INFINITY };
+    for (const { from, to } of [...cuts, afterHeal]) {
+      const during = operations.filter(({ at }) => from < at && at < to);
+      expect(during.map(({ thread }) => nodes[thread])).toEqual(nodes);
+    }
+    expect(new Set(operations.map(({ value }) => value)).size).toBe(operations.length);
+  });
+});

@@ -7,8 +7,8 @@
  * Invariant: a hard run stays within the world of the official run, so a program that fails one is wrong for
  * that challenge. It keeps the official nodes, clients and models: more clients would give one node concurrent
  * requests that the challenge never sends. Links keep their order, seq-kv is no staler than Maelstrom's can be,
- * and a burst gets time to drain. There is a partition only if the page asks for one. Other faults belong to
- * `sweep`.
+ * and a burst gets time to drain. There is a partition only if the page asks for one, and then the hard runs make
+ * every kind that Maelstrom does. Other faults belong to `sweep`.
  */
 import type { TestOptions } from "../options/read-options.ts";
 import { toRunArguments } from "../options/write-options.ts";
@@ -16,6 +16,7 @@ import { parseScript } from "../script/notation.ts";
 import { selectWorkload } from "../workloads/registry.ts";
 import { hasDemand, type Part } from "./challenges.ts";
 import { getOfficialOptions } from "./official-options.ts";
+import { type Cut, cutToRing, isSmallCluster, listHalves, listRings, listThirds } from "./partition-turns.ts";
 
 export type HardRunName =
   | "smoke"
@@ -57,17 +58,25 @@ const SLOW_NODE_DELAY_MS = 50;
  */
 const LAST_ADDS = ["0s n0 add 1", "0.1s n1 add 2", "0.2s n2 add 3", "0.3s n0 add 4", "0.4s n0 add 4"];
 
-/** A node of 25 then gets about three requests during its turn in a rolling partition. */
-const ROLLING_RATE = 200;
+/** A node of 25 then gets about two requests during each turn of a rolling partition. */
+const ROLLING_RATE = 130;
 
 /**
- * A rolling partition cuts off each group of nodes for this long. It is no round number, so that a new value can
- * follow a heal before a node's timer resends the lost ones.
+ * A rolling partition makes each cut for this long. It is no round number, so that a new value can follow a heal
+ * before a node's timer resends the lost ones.
  */
 const TURN_MS = 370;
 
+/** In a side of several nodes, a value must also have time to spread: by one tick of a timer of 1 s, or two of 0.5 s. */
+const LONG_TURN_MS = 1_130;
+
 /** The load lasts this long for each turn, so that it goes on after the last heal. */
 const LOAD_PER_TURN_MS = 400;
+
+/** A scripted value follows the start of its turn by this long, so that the new cut is in force. */
+const VALUE_DELAY_MS = 10;
+
+const FINAL_CUT = "1-3s cut n1";
 
 /** Messages get through before it. It then lasts long enough to catch a batch, and leaves a timeout 1.7 s to expire. */
 const PROCESS_RUN_CUT = "0.3-1s cut n0";
@@ -82,6 +91,12 @@ interface Plan {
   /** The lines of its script. */
   readonly script?: readonly string[];
   readonly hasPartition?: true;
+}
+
+interface Turn {
+  readonly cut: Cut;
+  readonly fromMs: number;
+  readonly toMs: number;
 }
 
 interface Recipe extends Pick<HardRun, "name" | "difference"> {
@@ -151,17 +166,25 @@ const RECIPES: readonly Recipe[] = [
     name: "healed partition",
     difference: "In this run, n0 is cut off from the other nodes until shortly before the clients stop.",
     appliesTo: mustToleratePartitions,
-    plan: (official) => planPartition(official, "0.5-2.5s cut n0"),
+    plan: (official) => planPartition(official, ["0.5-2.5s cut n0"]),
   },
   {
     name: "final partition",
     difference: "In this run, n1 is cut off from the other nodes from 1 s until the clients stop.",
-    appliesTo: mustToleratePartitions,
-    plan: (official) => planPartition(official, "1-3s cut n1"),
+    appliesTo: (official, part) => mustToleratePartitions(official, part) && !hasOneWayRing(official),
+    plan: (official) => planPartition(official, [FINAL_CUT]),
+  },
+  {
+    name: "final partition",
+    difference:
+      "In this run, each link works in only one direction for 1 s. Then n1 is cut off until the clients stop.",
+    appliesTo: (official, part) => mustToleratePartitions(official, part) && hasOneWayRing(official),
+    plan: (official) =>
+      planPartition(official, [`0-1s cut ${cutToRing(official.nodes).join(" ")}`, FINAL_CUT]),
   },
   {
     name: "rolling partition",
-    difference: "In this run, one node or group after another is cut off, while clients send many values.",
+    difference: "In this run, one partition follows another, and clients send new values during each.",
     appliesTo: (official, part) =>
       official.workload === "broadcast" && mustToleratePartitions(official, part),
     plan: planRollingPartition,
@@ -227,6 +250,11 @@ function mustToleratePartitions(official: TestOptions, part: Part): boolean {
   return hasPartitions(official) || hasDemand(part, "partition tolerance");
 }
 
+/** Of three nodes, Maelstrom's ring is the only partition that does more than to cut off one. Of two, it cuts nothing. */
+function hasOneWayRing({ nodes }: TestOptions): boolean {
+  return nodes.length === 3;
+}
+
 function hasKeys({ workload }: TestOptions): boolean {
   return workload === "kafka" || workload === "txn-rw-register";
 }
@@ -249,31 +277,10 @@ function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
 }
 
 /** Like Maelstrom's partitions, a scripted one never cuts off clients or services. */
-function planPartition(official: TestOptions, scriptLine: string): Plan {
+function planPartition(official: TestOptions, script: readonly string[]): Plan {
   return {
     rate: CALM_RATE,
     seconds: 3,
-    changes: addLatency(official),
-    script: [scriptLine],
-    hasPartition: true,
-  };
-}
-
-/**
- * A retry queue that drops the wrong entry loses a value only if it holds a lost message when another one is
- * acknowledged, and if no second path brings the value. Any link may be the only path in a node's overlay, so each
- * is cut and healed under load.
- */
-function planRollingPartition(official: TestOptions): Plan {
-  const groups = groupForTurns(official.nodes);
-  const seconds = (groups.length * LOAD_PER_TURN_MS) / 1000;
-  const officialRequests = official.rate * official.timeLimitSeconds;
-  const script = groups.map(
-    (group, turn) => `${turn * TURN_MS}-${(turn + 1) * TURN_MS}ms cut ${group.join(" ")}`,
-  );
-  return {
-    rate: Math.min(ROLLING_RATE, officialRequests / seconds),
-    seconds,
     changes: addLatency(official),
     script,
     hasPartition: true,
@@ -281,17 +288,54 @@ function planRollingPartition(official: TestOptions): Plan {
 }
 
 /**
- * The first node is often a hub, and is cut off alone. The others go in groups of the size of Maelstrom's
- * `minority-third` (MAELSTROM.md 6). They are dealt out like cards, which parts the neighbours in a grid of 25.
+ * A retry queue that drops the wrong entry loses a value only if it holds a lost message when another one is
+ * acknowledged, and if no second path brings the value. Any link may be the only path in a node's overlay, so each
+ * is cut and healed under load. And a node that confuses its peers loses a value only while it reaches some of them.
  */
-function groupForTurns(nodes: readonly string[]): readonly (readonly string[])[] {
-  const others = nodes.slice(1);
-  const groupSize = Math.max(1, Math.floor(others.length / 3));
-  const groupCount = Math.ceil(others.length / groupSize);
-  const groups = Array.from({ length: groupCount }, (_, group) =>
-    others.filter((_, index) => index % groupCount === group),
-  );
-  return [nodes.slice(0, 1), ...groups];
+function planRollingPartition(official: TestOptions): Plan {
+  const { nodes } = official;
+  const common = { changes: addLatency(official), hasPartition: true } as const;
+  const wideCuts = [...listHalves(nodes), ...listRings(nodes)];
+  if (!isSmallCluster(nodes)) {
+    const turns = scheduleTurns([...listThirds(nodes), ...wideCuts], 0, TURN_MS);
+    const seconds = (turns.length * LOAD_PER_TURN_MS) / 1000;
+    return { ...common, rate: ROLLING_RATE, seconds, script: turns.map(scriptCut) };
+  }
+
+  const shortTurns = scheduleTurns(listThirds(nodes), 0, TURN_MS);
+  const turns = [...shortTurns, ...scheduleTurns(wideCuts, shortTurns.length * TURN_MS, LONG_TURN_MS)];
+  const lastHealMs = turns.at(-1)?.toMs ?? 0;
+  const valueTimesMs = [...turns.map(({ fromMs }) => fromMs), lastHealMs];
+  return {
+    ...common,
+    rate: official.rate,
+    seconds: Math.ceil((lastHealMs + VALUE_DELAY_MS) / 1000),
+    script: [...turns.map(scriptCut), ...scriptBroadcasts(valueTimesMs, nodes)],
+  };
+}
+
+function scheduleTurns(cuts: readonly Cut[], startMs: number, turnMs: number): readonly Turn[] {
+  return cuts.map((cut, index) => ({
+    cut,
+    fromMs: startMs + index * turnMs,
+    toMs: startMs + (index + 1) * turnMs,
+  }));
+}
+
+function scriptCut({ cut, fromMs, toMs }: Turn): string {
+  return `${fromMs}-${toMs}ms cut ${cut.join(" ")}`;
+}
+
+/**
+ * Gives every node a new value right after each of these times. The official run of five nodes has about a hundred
+ * values. At random times, so few would leave some side of some partition without one.
+ */
+function scriptBroadcasts(timesMs: readonly number[], nodes: readonly string[]): readonly string[] {
+  const lines: string[] = [];
+  for (const atMs of timesMs) {
+    for (const node of nodes) lines.push(`${atMs + VALUE_DELAY_MS}ms ${node} broadcast ${lines.length}`);
+  }
+  return lines;
 }
 
 /**

@@ -1,0 +1,67 @@
+/**
+ * The partitions of Maelstrom's nemesis (MAELSTROM.md 6), each as the targets of a script's `cut`. The nemesis draws a
+ * kind and its nodes at random, and an official run has time for about two. Hard runs make them in turn instead.
+ */
+
+/** The nodes on one side of a partition, or the links that it cuts. */
+export type Cut = readonly string[];
+
+/** Up to this size, a cluster has so few splits that a run can make them all. */
+const MAX_SMALL_CLUSTER_NODES = 5;
+
+export function isSmallCluster(nodes: readonly string[]): boolean {
+  return nodes.length <= MAX_SMALL_CLUSTER_NODES;
+}
+
+/**
+ * Returns partitions of the kinds `one` and `minority-third` that cut off every node once. The first node is often a
+ * hub, and goes alone. The others are dealt out like cards, which parts the neighbours in a grid of 25.
+ */
+export function listThirds(nodes: readonly string[]): readonly Cut[] {
+  const others = nodes.slice(1);
+  const groupSize = Math.max(1, Math.floor(others.length / 3));
+  const groupCount = Math.ceil(others.length / groupSize);
+  const groups = Array.from({ length: groupCount }, (_, group) =>
+    others.filter((_, index) => index % groupCount === group),
+  );
+  return [nodes.slice(0, 1), ...groups];
+}
+
+/**
+ * Returns partitions of the kind `majority`, for five nodes or more. Of five, every pair is cut off. Of 25, every
+ * second node is, which cuts all links of the grid.
+ */
+export function listHalves(nodes: readonly string[]): readonly Cut[] {
+  if (!isSmallCluster(nodes)) return [nodes.filter((_, index) => index % 2 === 1)];
+  const pairs: Cut[] = [];
+  // In this order, no link stays cut for long, so a message that it has lost soon meets a heal.
+  for (const distance of [1, 2]) {
+    for (const first of nodes.keys()) {
+      const second = (first + distance) % nodes.length;
+      pairs.push(nodes.filter((_, index) => index === first || index === second));
+    }
+  }
+  return pairs;
+}
+
+/** Returns partitions of the kind `majorities-ring`. The two rings of a small cluster together cut every link. */
+export function listRings(nodes: readonly string[]): readonly Cut[] {
+  if (!isSmallCluster(nodes)) return [cutToRing(nodes)];
+  const evenNodes = nodes.filter((_, index) => index % 2 === 0);
+  const oddNodes = nodes.filter((_, index) => index % 2 === 1);
+  return [cutToRing(nodes), cutToRing([...evenNodes, ...oddNodes])];
+}
+
+/** Each node receives only from the majority around it on the ring. Of three nodes, that is itself and the one before. */
+export function cutToRing(ring: readonly string[]): Cut {
+  const majority = Math.floor(ring.length / 2) + 1;
+  const links: string[] = [];
+  for (const [destIndex, dest] of ring.entries()) {
+    const windowStart = destIndex - Math.floor(majority / 2);
+    for (const [srcIndex, src] of ring.entries()) {
+      const offset = (srcIndex - windowStart + ring.length) % ring.length;
+      if (offset >= majority) links.push(`${src}->${dest}`);
+    }
+  }
+  return links;
+}
