@@ -6,6 +6,7 @@ import { isatty } from "node:tty";
 import { fileURLToPath } from "node:url";
 import manifest from "../package.json" with { type: "json" };
 import { splitAtTerminator } from "./cli/argv.ts";
+import { readBuildId } from "./cli/build-id.ts";
 import { detectCliName, setCliName } from "./cli/cli-name.ts";
 import type { Context } from "./cli/context.ts";
 import { type ExitCode, exitCode } from "./cli/exit-code.ts";
@@ -26,16 +27,18 @@ const processArgs = process.argv.slice(isRunner ? 3 : 2);
 const [argv, programArgs] = splitAtTerminator(processArgs);
 const canAsk = process.stdout.isTTY && !isRunner && !argv.includes("--json") && isatty(0);
 const hasKeys = canAsk && argv.includes("--watch") && !isBackgroundJob();
+const installDirectory = fileURLToPath(new URL(".", import.meta.url));
 const context: Context = {
   output,
   interruption,
   directory: process.cwd(),
   env: process.env,
   version: manifest.version,
+  buildId: readBuildId(installDirectory),
   entryPoint: realpathSync(process.argv[1] ?? ""),
   argv,
   programArgs,
-  installDirectory: fileURLToPath(new URL(".", import.meta.url)),
+  installDirectory,
   drawSeed,
   readFile: readInputFile,
   select: canAsk ? (question, choices) => selectInTerminal(question, choices, forceExit) : undefined,

@@ -7,7 +7,7 @@ import { type PartStatus, renderStatusSuffix } from "@gossip-glomers/report/term
 import { describe, expect, it } from "vitest";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { createRepository, ECHO, env, MODULE } from "./config-file.ts";
-import { glomers, glomersInChild, glomersWithEnv } from "./glomers.ts";
+import { glomers, glomersInChild, glomersOfBuild, glomersWithEnv } from "./glomers.ts";
 
 describe("an entry", () => {
   it("gives its variables and arguments to the run, to its Again command and to shrink", async () => {
@@ -86,6 +86,20 @@ describe("--changed", () => {
     expect((await glomers(folder, "challenges", "1", "--list")).out).toContain(describeStatus("changed"));
     expect(await runChanged(folder)).toBe("failed");
     expect(await runChanged(folder)).toBe("failed");
+  });
+
+  it("tests again after an update to another build of the same version, which still lists the pass", async () => {
+    const folder = createRepository({ 1: MODULE });
+    async function isSkippedBy(buildId: string): Promise<boolean> {
+      const { out } = await glomersOfBuild(buildId, folder, "challenges", "--virtual", "--changed", "--json");
+      return JSON.parse(out).tests[0].unchanged === true;
+    }
+    expect(await isSkippedBy("old")).toBe(false);
+    expect(await isSkippedBy("old")).toBe(true);
+    const { out } = await glomersOfBuild("new", folder, "challenges", "1", "--list");
+    expect(out).toContain(describeStatus("passed"));
+    expect(await isSkippedBy("new")).toBe(false);
+    expect(await isSkippedBy("new")).toBe(true);
   });
 
   it("a report in the folder leaves a pass listed", async () => {

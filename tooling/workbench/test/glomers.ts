@@ -197,6 +197,15 @@ export function glomersInstalledIn(
   return runInProcess({ env: environment, installDirectory }, directory, args);
 }
 
+/** Runs `glomers` in this process, as the build with this id. */
+export function glomersOfBuild(
+  buildId: string,
+  directory: string,
+  ...args: readonly string[]
+): Promise<CliResult> {
+  return runInProcess({ env: environment, buildId }, directory, args);
+}
+
 /** Runs `glomers` in this process, with a user who answers its menus. */
 export function glomersAnswering(
   select: Context["select"],

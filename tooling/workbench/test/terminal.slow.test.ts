@@ -8,9 +8,15 @@ import { bin, createTempDirectory, fixture, glomersInChild } from "./glomers.ts"
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
 
+it("--version prints only the version on stdout, and the build on stderr", () => {
+  const { stdout, stderr } = spawnSync(process.execPath, [bin, "--version"], { encoding: "utf8" });
+  expect(stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+  expect(stderr).toMatch(/^build [0-9a-f]{12}\n$/);
+});
+
 it.skipIf(!existsSync("/dev/full"))("reports an error if stdout cannot be written", () => {
   const full = openSync("/dev/full", "w");
-  const { stderr } = spawnSync(process.execPath, [bin, "--version"], {
+  const { stderr } = spawnSync(process.execPath, [bin, "--help"], {
     stdio: ["ignore", full, "pipe"],
     encoding: "utf8",
   });

@@ -25,7 +25,7 @@ import {
   listRecordedParts,
 } from "./passed-parts.ts";
 
-type Place = Pick<Context, "directory" | "env" | "version">;
+type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
 
 export interface Progress {
   /** The status of each part that has a program in the table, by its id. */

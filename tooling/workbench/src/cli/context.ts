@@ -18,6 +18,8 @@ export interface Context {
   readonly env: NodeJS.ProcessEnv;
   /** The version of `glomers`. */
   readonly version: string;
+  /** Tells builds with one version apart. */
+  readonly buildId?: string | undefined;
   /** The script that this process runs, for starting `glomers` again as a child process. */
   readonly entryPoint: string;
   /** The arguments before `--`. */

@@ -25,7 +25,7 @@ const NO_COLOR = { flags: "--no-color", description: "disable colours, like NO_C
 
 type ProgramContext = Pick<
   Context,
-  "version" | "output" | "directory" | "entryPoint" | "env" | "readFile" | "select"
+  "version" | "buildId" | "output" | "directory" | "entryPoint" | "env" | "readFile" | "select"
 >;
 
 type SplitArguments = Pick<CommandLine, "argv" | "programArgs">;
@@ -51,7 +51,7 @@ export async function runProgram(
   invoke: (invocation: Invocation, name: string) => ExitCode | Promise<ExitCode>,
   onRejected: (message: string) => void = () => {},
 ): Promise<ExitCode> {
-  const { output, directory, env, readFile, select } = context;
+  const { output, directory, env, readFile, select, buildId } = context;
   const [argv, programArgs] = splitAtTerminator(args);
   let code: ExitCode = exitCode.valid;
   const program = createRootCommand(context);
@@ -71,6 +71,8 @@ export async function runProgram(
       return exitCode.badArguments;
     }
     if (!(error instanceof CommanderError)) throw error;
+    // Scripts take all of stdout for the version, so the build goes to stderr.
+    if (error.code === "commander.version" && buildId !== undefined) output.printError(`build ${buildId}`);
     // Commander has already printed its message. It also throws after --help and --version, with code 0.
     if (error.exitCode === 0) return exitCode.valid;
     onRejected(error.message);

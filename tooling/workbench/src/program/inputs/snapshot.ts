@@ -41,7 +41,7 @@ export interface InputSnapshot extends Digests {
   readonly olderDigests: ReadonlyMap<string, string>;
 }
 
-type Place = Pick<Context, "directory" | "env" | "version">;
+type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;
 
 /**
  * Returns null if the program does not exist.
@@ -89,8 +89,9 @@ function digestInputs(
     ([path, hash]) => `${isWithin(path, root) ? relative(root, path) : ""} ${hash}`,
   );
   const listFacts = ({ kind, build }: Subject) => [
-    // Another version of glomers may judge more strictly.
+    // Another build of glomers may judge more strictly.
     context.version,
+    context.buildId,
     kind,
     build,
     subject.args,

@@ -1,0 +1,34 @@
+/**
+ * Identifies a build of the command line by its content. A version number cannot, because all commits between two
+ * releases share one. A commit's hash could, but then no build would ever come from Turborepo's cache.
+ */
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+
+const FILE_NAME = "build-id.txt";
+
+const ID_DIGITS = 12;
+
+/** Later tasks of the build write the manuals and the playground, and Python writes its cache at any time. */
+const OMITTED_PATHS = /\.md$|^playground\.html\.br$|(^|\/)__pycache__\//;
+
+/** Hashes a bundle once, at the end of its build, so that no command has to. */
+export function writeBuildId(folder: string): void {
+  const hash = createHash("sha256");
+  for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" }).sort()) {
+    if (path === FILE_NAME || OMITTED_PATHS.test(path) || !statSync(join(folder, path)).isFile()) continue;
+    const content = readFileSync(join(folder, path));
+    hash.update(`${path}\0${content.length}\0`).update(content);
+  }
+  writeFileSync(join(folder, FILE_NAME), `${hash.digest("hex").slice(0, ID_DIGITS)}\n`);
+}
+
+/** Returns undefined for a bundle without one, such as that of the task `judge`. */
+export function readBuildId(folder: string): string | undefined {
+  try {
+    return readFileSync(join(folder, FILE_NAME), "utf8").trim();
+  } catch {
+    return undefined;
+  }
+}
