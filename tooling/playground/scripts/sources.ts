@@ -33,14 +33,13 @@ export const LESSON_DEFINES: Readonly<Record<string, string>> = Object.fromEntri
 
 /** The files of `glomers new --library` that are the same for every workload. */
 export const PROJECT_TEMPLATE: Readonly<Record<string, string>> = {
-  // The playground checks no types, and drops an import of a type without `type`. Such code must still compile.
-  "package.json": readTemplate("library/package.json").replace('"tsc ', '"tsc --noCheck '),
-  "tsconfig.json": readTemplate("library/tsconfig.json").replace(/^.*"verbatimModuleSyntax".*\n/m, ""),
+  "package.json": readTemplate("library/package.json"),
+  "tsconfig.json": readTemplate("library/tsconfig.json"),
   ".gitignore": readTemplate("library/gitignore"),
   ".npmrc": readTemplate("library/npmrc"),
   "bin.ts": readTemplate("library/bin.ts"),
-  // The README's second half. The guide's last paragraph is about manuals and a type check that the project lacks.
-  "README.md": readTemplate("library/guide.md").replace(/\n\[vendor\/.*/s, ""),
+  // The README's second half. One paragraph of the guide is about manuals, which the project lacks.
+  "README.md": readTemplate("library/guide.md").replace(/\[vendor\/.*?\n\n/s, ""),
 };
 
 /** Returns the source of each part's solution, by the part's id. */

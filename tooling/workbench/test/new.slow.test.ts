@@ -1,6 +1,6 @@
 /** The projects that `glomers new` creates must work without changes. */
 import { execFile, spawnSync } from "node:child_process";
-import { appendFileSync, copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { appendFileSync, copyFileSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -66,6 +66,13 @@ it.each(["server.ts", "bin.ts"])(
     await expectCounterToPass(join(folder, file));
   },
 );
+
+it("a clone of a project on our library runs, although it has no node_modules", async () => {
+  const folder = await createProject(directory, "clone", "ts", "g-counter", "--library", "--empty");
+  copyFileSync(fixture("cas-counter.ts"), join(folder, "server.ts"));
+  rmSync(join(folder, "node_modules"), { recursive: true });
+  await expectCounterToPass(join(folder, "server.ts"));
+});
 
 it("the library's bin.ts keeps stdout for messages, although its server prints as it loads", async () => {
   const folder = await createProject(directory, "prints-at-load", "ts", "echo", "--library");

@@ -124,7 +124,8 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
       {nextStep === null && (
         <p class="step-summary">
           That was the last step. <Markup text={COURSE_ENDING.text} /> To read and test it, see{" "}
-          <code>{COURSE_ENDING.guide}</code>.
+          <code>{COURSE_ENDING.guide}</code>. To run your node on Maelstrom, press <b>Take home</b>, and build
+          the project with <code>npm install && npm run build</code>. Its README has Maelstrom’s command.
         </p>
       )}
     </>

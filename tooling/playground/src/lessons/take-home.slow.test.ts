@@ -14,6 +14,8 @@ import { getStep } from "./steps.ts";
 import { zipProject } from "./take-home.ts";
 
 const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
+const ESBUILD = join(import.meta.dirname, "../../node_modules/.bin/esbuild");
+const TYPE_ROOTS = join(import.meta.dirname, "../../node_modules/@types");
 
 const commonFiles = await collectProjectFiles();
 const { code: javaScriptOf3c } = await loadWorkspace(RELEASED_LINKS.solutionOf3c);
@@ -67,18 +69,27 @@ test.each([
     name: "code with a type error, and a type among its imported values",
     code: `${getSolution(getStep("3c")).replace("type Json", "Json")}const wrong: number = "text";\n`,
   },
+  {
+    name: "code that imports node:crypto and a file without its extension, and prints as it loads",
+    code: `import { randomUUID } from "node:crypto";
+import { Counter } from "./counter";
+console.log(randomUUID());
+export const server = (node) => new Counter(node);`,
+  },
 ])("the build makes a program for Maelstrom of $name", ({ code }) => {
-  const project = unzipProject("3c", code);
+  const project = new Map(unzipProject("3c", code));
+  // As under `glomers`, the initializer of a field can use a parameter property.
+  project.set("counter.ts", "export class Counter { log = this.node.log; constructor(private node) {} }");
   const cwd = writeProject(project);
   const { scripts } = JSON.parse(project.get("package.json") ?? "");
-  execSync(scripts.build.replace("tsc", TSC), { cwd });
+  execSync(scripts.build.replace("esbuild", ESBUILD), { cwd, stdio: "pipe" });
   expectAnswerToInit(cwd, "dist/bin.js");
 });
 
 test("a project has the types of its packages", () => {
   const misuse = "// @ts-expect-error\nlinKv(7);\n";
   const cwd = writeProject(unzipProject("5b", getSolution(getStep("5b")) + misuse));
-  expect(() => execFileSync(TSC, ["--noEmit"], { cwd })).not.toThrow();
+  expect(() => execFileSync(TSC, ["--typeRoots", TYPE_ROOTS], { cwd })).not.toThrow();
 });
 
 function expectAnswerToInit(cwd: string, program: string): void {

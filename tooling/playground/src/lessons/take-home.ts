@@ -53,7 +53,5 @@ You may also try the node on Maelstrom, the challenges' official tester, which n
 
     npm install && npm run build
     MAELSTROM/maelstrom test ${maelstromOptions}
-
-Like the playground, these commands check no types. After \`npm install\`, \`npx tsc --noEmit\` does.
 `;
 }

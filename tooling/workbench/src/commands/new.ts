@@ -6,6 +6,7 @@ import { namePart, offerTask, renderGoal } from "../challenges/print/render-task
 import { getCliName, getCliNameIn } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
+import { exercises } from "../new/exercises.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
 import {
   type LanguageName,
@@ -69,7 +70,9 @@ Exit codes:
       const { output } = context;
       lines.push(`It is for ${namePart(part)}.`, ...renderGoal(part, output), offerTask(part, output), "");
     }
+    const { shortcoming } = exercises[workload];
     if (empty) lines.push(`Write the handlers marked TODO in ${language.source}.`);
+    else if (shortcoming !== undefined) lines.push(shortcoming);
     if (part === undefined) {
       lines.push("Test it with", project.testCommand);
     } else {

@@ -6,6 +6,8 @@ interface Exercise {
   readonly options: string;
   /** The last paragraph of the README: a test that the template fails, if there is one. */
   readonly next: string;
+  /** Why the template fails the first part of its challenge, if it does. */
+  readonly shortcoming?: string;
 }
 
 const SINGLE_NODE = "--node-count 1 --rate 100 --time-limit 5";
@@ -26,7 +28,11 @@ export const exercises: Readonly<Record<WorkloadName, Exercise>> = {
   },
   broadcast: GOSSIP_EXERCISE,
   "g-set": GOSSIP_EXERCISE,
-  "g-counter": GOSSIP_EXERCISE,
+  "g-counter": {
+    ...GOSSIP_EXERCISE,
+    shortcoming:
+      "This node does not pass yet: it sends each add to its peers only once, so a partition loses adds.",
+  },
   "pn-counter": GOSSIP_EXERCISE,
   kafka: { options: `${SINGLE_NODE} --concurrency 2n --recovery 1`, next: ADD_SECOND_NODE },
   "lin-kv": { options: SINGLE_NODE, next: ADD_SECOND_NODE },

@@ -33,6 +33,14 @@ test.each([
   expect(getTestCommand("ts", "n", version)).toContain(`--bin n/${program} `),
 );
 
+test("the README of the library's template has the build, and Maelstrom's command for each part", () => {
+  const cliNames = { here: "glomers", inFolder: "glomers" };
+  const { files } = planProject("library", resolveLanguage("library", "24.0.0"), "kafka", "n", cliNames);
+  const readme = (files.get("README.md") ?? []).map((part) => ("text" in part ? part.text : "")).join("");
+  expect(readme).toContain("    npm install && npm run build\n");
+  expect(readme.match(/maelstrom test -w kafka --bin dist\/bin\.js /g)).toHaveLength(3);
+});
+
 test("only a project in Go points to sweep", () => {
   const plan = (name: "go" | "js") =>
     planProject(name, resolveLanguage(name, "24.0.0"), "echo", "n", { here: "glomers", inFolder: "glomers" });

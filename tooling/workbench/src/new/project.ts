@@ -8,6 +8,7 @@ import type { WorkloadName } from "@gossip-glomers/protocol";
 import { buildSweepCommand, SWEEP_OFFER } from "../cli/sweep-offer.ts";
 import { renderEmptyNode } from "./empty-node.ts";
 import { exercises } from "./exercises.ts";
+import { buildMaelstromCommand, LIBRARY_BUILD_OUTPUT, NPM_BUILD_COMMAND } from "./maelstrom-commands.ts";
 import { stripsTypes } from "./node-version.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
 
@@ -116,7 +117,7 @@ export function getSourceFile(name: TemplateName): string {
   return (name === "library" ? LIBRARY : LANGUAGES[name]).source;
 }
 
-const LIBRARY_PACKAGES = ["protocol", "kv-client"];
+export const LIBRARY_PACKAGES: readonly string[] = ["protocol", "kv-client"];
 
 /** The packages in `node_modules` are the copies that `npm install` would make of those in `vendor`. */
 const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];
@@ -125,8 +126,8 @@ const PACKAGE_FOLDERS = ["vendor", "node_modules/@gossip-glomers"];
 export function resolveLanguage(name: TemplateName, nodeVersion: string): Language {
   const language = name === "library" ? LIBRARY : LANGUAGES[name];
   if (!language.program.endsWith(".ts") || stripsTypes(nodeVersion)) return language;
-  const program = name === "library" ? "dist/bin.js" : "node.js";
-  return { ...language, program, buildCommand: "npm install && npm run build" };
+  const program = name === "library" ? LIBRARY_BUILD_OUTPUT : "node.js";
+  return { ...language, program, buildCommand: NPM_BUILD_COMMAND };
 }
 
 /** The path of a file in `templates/`, or generated text. */
@@ -196,7 +197,8 @@ export function planProject(
   if (hasUnitTest) files.set("conversation.json", [{ template: `conversations/${workload}.json` }]);
   const commands = { testCommand, challengeCommand, virtualTestCommand, sweepCommand };
   const readme = renderReadme(language, workload, commands, { isEmpty, hasUnitTest });
-  files.set("README.md", [{ text: readme }, { template: `${name}/guide.md` }]);
+  const maelstromSection = name === "library" ? [{ text: renderMaelstromSection(workload) }] : [];
+  files.set("README.md", [{ text: readme }, ...maelstromSection, { template: `${name}/guide.md` }]);
   const folders = new Map<string, string>();
   for (const parent of name === "library" ? PACKAGE_FOLDERS : []) {
     folders.set(parent, "library/vendor");
@@ -237,6 +239,8 @@ function renderReadme(
   const next = isEmpty
     ? "The tests fail until you have written the handlers marked TODO."
     : exercises[workload].next;
+  const { shortcoming } = exercises[workload];
+  const caveat = isEmpty || shortcoming === undefined ? "" : ` ${shortcoming}`;
   const trigger = language.buildCommand === null ? "change" : "build";
   const virtualTime =
     virtualTestCommand === null
@@ -249,7 +253,7 @@ function renderReadme(
       : `Run the command below in this folder. It tests the node on the first part of its challenge, and again after each change. Once the node passes, the output names the next part:\n\n    ${challengeCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
-\`${language.source}\` is the node. A *workload* is a problem that nodes must solve: the requests that clients send, and the rules for the replies. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
+\`${language.source}\` is the node.${caveat} A *workload* is a problem that nodes must solve: the requests that clients send, and the rules for the replies. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
 
     ${testCommand}
 
@@ -258,5 +262,24 @@ ${explainOptions(exercises[workload].options)} Add \`--watch\` to test again aft
 ${virtualTime}${sweep}${next}
 
 \`glomers workloads ${workload}\` prints the JSON of this workload's messages. \`glomers workloads seq-kv\` and \`glomers workloads lin-kv\` print the messages of the key-value stores that a node may use.
+`;
+}
+
+/** Every template passes these on Maelstrom, whose `lin-kv` needs two clients for each node. */
+const OPTIONS_WITHOUT_CHALLENGE = "--node-count 1 --concurrency 2n --time-limit 10";
+
+function renderMaelstromSection(workload: WorkloadName): string {
+  const parts = PARTS.filter((part) => part.limit !== null && getOfficialOptions(part).workload === workload);
+  const lines = parts.flatMap(({ id, args }) => [`# Challenge ${id}`, buildMaelstromCommand(args)]);
+  if (parts.length === 0) lines.push(buildMaelstromCommand(`-w ${workload} ${OPTIONS_WITHOUT_CHALLENGE}`));
+  return `## On Maelstrom
+
+[Maelstrom](https://fly.io/dist-sys/1/), the challenges' official tester, starts each node from an executable file. Run this command in this folder, and again after each change. It writes \`${LIBRARY_BUILD_OUTPUT}\`, which runs on Node 20 or newer:
+
+    ${NPM_BUILD_COMMAND}
+
+Then test that file, with Maelstrom's folder in place of MAELSTROM:
+
+${lines.map((line) => `    ${line}`).join("\n")}
 `;
 }

@@ -7,6 +7,7 @@ import type { ChosenProgram } from "./find/choose-program.ts";
 import { type InputSnapshot, isUnedited, snapshotInputs } from "./inputs/snapshot.ts";
 import { createProgram, type Program } from "./program.ts";
 import { resolveSubjectPath } from "./resolve-subject.ts";
+import { restoreLibrary } from "./restore-library.ts";
 import { detectLanguage } from "./runtimes/detect.ts";
 import type { Language } from "./runtimes/runtime.ts";
 
@@ -34,6 +35,8 @@ export async function resolveProgram(
   const takeSnapshot = async () =>
     store === null || isSolution ? null : snapshotInputs(chosen.subject, store, context);
 
+  // Which files are inputs depends on the installed packages, so loading the program would be too late for this.
+  restoreLibrary(resolve(directory, chosen.subject.file));
   const beforeBuild = await takeSnapshot();
   const subject = await buildProgram(chosen, context);
 

@@ -21,6 +21,7 @@ import { listNamedFiles } from "./command-line.ts";
 import { createModuleError } from "./invalid-option.ts";
 import { resolveExecutable } from "./resolve-executable.ts";
 import type { ResolvedSubject } from "./resolved-subject.ts";
+import { restoreLibrary } from "./restore-library.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
 import type { Runtime } from "./runtimes/runtime.ts";
@@ -44,6 +45,7 @@ export async function resolveSubject(
   controls: BuildControls = { directory, env: process.env },
 ): Promise<ResolvedSubject> {
   const { kind, file, env = {} } = subject;
+  restoreLibrary(resolve(directory, file));
   if (kind === "bin") return { kind, ...(await resolveExecutable(subject, directory)) };
   const path = await resolveModule(file, directory);
   const workerOptions = getWorkerOptions(directory);

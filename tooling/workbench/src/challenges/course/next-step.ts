@@ -47,7 +47,7 @@ export function formatCommandIn(folder: string, words: readonly string[], contex
   return `${formatCd(path)} && ${formatCommand(getCliNameIn(path, context), words)}`;
 }
 
-function formatCd(folder: string): string {
+export function formatCd(folder: string): string {
   return `cd ${shellQuote(toFolderOperand(folder))}`;
 }
 

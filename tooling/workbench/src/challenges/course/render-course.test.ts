@@ -5,7 +5,7 @@ import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
 import { createProject } from "../../program/files/project.fixture.ts";
 import { getPart } from "../results.fixture.ts";
 import { COURSE } from "./next-step.ts";
-import { renderEnding, renderSummary } from "./render-course.ts";
+import { renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";
 
 const output = createRecordedOutput({ interactive: true });
 
@@ -25,4 +25,17 @@ it("the ending names the parts that were skipped, and does not call the course c
   const text = renderEnding(solved, { installDirectory: createProject({}), output }).join("\n");
   expect(text).toMatch(/Still open: 3d, 3e\..*Raft/s);
   expect(text).not.toContain("complete");
+});
+
+it("only a node on our library's template is shown the way to Maelstrom, from the working directory", () => {
+  const directory = createProject({
+    "txn/vendor/protocol/dist/index.js": "",
+    "txn/server.ts": "",
+    "py/node.py": "",
+  });
+  const render = (program: string) =>
+    renderMaelstromSteps(getPart("6c"), join(directory, program), { directory, output }).join("\n");
+  expect(render("txn/server.ts")).toContain("cd txn && npm install && npm run build");
+  expect(render("txn/server.ts")).toContain("maelstrom test -w txn-rw-register --bin dist/bin.js ");
+  expect(render("py/node.py")).toBe("");
 });

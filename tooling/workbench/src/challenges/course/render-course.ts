@@ -1,11 +1,14 @@
 /** Renders what only a terminal shows of the course: the idea of a solved part, the progress, and the ending. */
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { COURSE_ENDING, getTask, type Part } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
 import { createStyle, wrapText } from "@gossip-glomers/report/terminal";
+import { layOutCommand } from "../../cli/command-layout.ts";
 import type { Context, Output } from "../../cli/context.ts";
+import { buildMaelstromCommand, NPM_BUILD_COMMAND } from "../../new/maelstrom-commands.ts";
+import { identifyProgram } from "../assign/folder-node.ts";
 import { renderProse } from "../print/render-task.ts";
-import { COURSE } from "./next-step.ts";
+import { COURSE, formatCd } from "./next-step.ts";
 
 type Screen = Pick<Output, "columns" | "colours" | "interactive">;
 type Installation = Pick<Context, "installDirectory"> & { readonly output: Screen };
@@ -34,6 +37,29 @@ export function renderEnding(solved: readonly Part[], context: Installation): re
       : wrapText(`No later part is left. Still open: ${openIds.join(", ")}.`, output.columns)),
     ...renderProse(COURSE_ENDING.text, output),
     `To read and test Raft: ${locatePage(COURSE_ENDING.guide, context)}`,
+  ];
+}
+
+/**
+ * Shows how to take a node on our library's template to Maelstrom. Other programs get no lines.
+ *
+ * @param program - the absolute path of the node that has passed the part
+ */
+export function renderMaelstromSteps(
+  part: Part,
+  program: string,
+  { directory, output }: Pick<Context, "directory"> & { readonly output: Screen },
+): readonly string[] {
+  const { language, folder } = identifyProgram(program);
+  if (language !== "library" || folder === null) return [];
+  const path = relative(directory, folder);
+  const build = path === "" ? NPM_BUILD_COMMAND : `${formatCd(path)} && ${NPM_BUILD_COMMAND}`;
+  const introduction =
+    "To run your node on Maelstrom, the official tester, with its folder in place of MAELSTROM:";
+  const commands = [build, buildMaelstromCommand(part.args)];
+  return [
+    ...wrapText(introduction, output.columns),
+    ...commands.map((command) => layOutCommand(command, output)),
   ];
 }
 

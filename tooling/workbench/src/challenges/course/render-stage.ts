@@ -3,7 +3,7 @@ import { relative } from "node:path";
 import { createStyle, escapeControls } from "@gossip-glomers/report/terminal";
 import type { Context } from "../../cli/context.ts";
 import { namePart, renderGoal, renderLimits } from "../print/render-task.ts";
-import { describeProgress, renderEnding, renderSummary } from "./render-course.ts";
+import { describeProgress, renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";
 import type { Stage } from "./stage.ts";
 
 export interface Key {
@@ -17,7 +17,7 @@ const KEY_SEPARATOR = "   ";
 
 /** @param isNewPart - whether this is the first round of the part */
 export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): readonly string[] {
-  const { part, hasPassed, solved, isAtEnd, nextStep } = stage;
+  const { part, hasPassed, solved, sourceFile, isAtEnd, nextStep } = stage;
   const { output } = shell;
   if (!hasPassed) {
     const { bold } = createStyle(output.colours).palette;
@@ -25,8 +25,10 @@ export function renderStage(stage: Stage, isNewPart: boolean, shell: Shell): rea
     return isNewPart ? [title, ...renderGoal(part, output), ...renderLimits(part, output)] : [];
   }
   const lines = [...renderSummary(part, shell), "", describeProgress(solved)];
-  if (isAtEnd) lines.push(...renderEnding(solved, shell));
-  else if (nextStep !== null)
+  if (isAtEnd) {
+    lines.push(...renderEnding(solved, shell));
+    if (sourceFile !== null) lines.push(...renderMaelstromSteps(part, sourceFile, shell));
+  } else if (nextStep !== null)
     lines.push(`Next is ${namePart(nextStep.part)}.`, ...renderGoal(nextStep.part, output));
   return lines;
 }

@@ -30,7 +30,12 @@ import {
   type SharedWords,
   toOfficialPart,
 } from "../course/next-step.ts";
-import { describeProgress, renderEnding, renderSummary } from "../course/render-course.ts";
+import {
+  describeProgress,
+  renderEnding,
+  renderMaelstromSteps,
+  renderSummary,
+} from "../course/render-course.ts";
 import { hasLimits, listOpenLaterParts, listSolvedParts, planRoute } from "../course/route.ts";
 import { getGoal, getTestArguments, getWorkload, listNodes } from "../part-options.ts";
 import type { DecidedPart, PartResult } from "../part-result.ts";
@@ -75,14 +80,16 @@ export function concludePass(
 
   const { output } = context;
   const { next, afterLimits } = planRoute(listOpenLaterParts(last, path, options.store, context));
+  const maelstromSteps = next === undefined ? renderMaelstromSteps(toOfficialPart(last), path, context) : [];
   if (output.interactive) {
     if (isOnlyPart) lines.push("", ...renderSummary(toOfficialPart(last), context));
     const solved = listSolvedParts(path, isFullTest(options) ? parts : [], options.store, context);
     lines.push("", describeProgress(solved));
-    if (next === undefined) return [...lines, ...renderEnding(solved, context)];
+    if (next === undefined) return [...lines, ...renderEnding(solved, context), ...maelstromSteps];
   } else lines.push("");
-  if (listLaterParts(last).length === 0) return [...lines, "No challenge comes after this one."];
-  if (next === undefined) return [...lines, "You have passed all later parts, too."];
+  if (listLaterParts(last).length === 0)
+    return [...lines, ...maelstromSteps, "No challenge comes after this one."];
+  if (next === undefined) return [...lines, ...maelstromSteps, "You have passed all later parts, too."];
   const formatStepTo = (part: Part): string =>
     formatStep(planStep(last, part, program, sharedWords, context), context);
   lines.push(`Next is ${namePart(next)}.`);
