@@ -45,8 +45,8 @@ const jsonText: fc.Arbitrary<string> = fc.letrec<{ json: string }>((tie) => ({
 
 test("numbers survive a round trip through a process", async () => {
   const clock = new WallClock();
-  const bin = fileURLToPath(new URL("fixtures/mirror.mjs", import.meta.url));
-  const harness = new HostHarness(clock, new ProcessHost({ clock, bin }));
+  const args = [fileURLToPath(new URL("fixtures/mirror.mjs", import.meta.url))];
+  const harness = new HostHarness(clock, new ProcessHost({ clock, bin: process.execPath, args }));
   const node = await harness.start("n0");
   const texts = fc.sample(jsonText, { numRuns: 200, seed: 1 });
   for (const text of texts)

@@ -23,7 +23,7 @@ describe("a program that cannot be started", () => {
     ["gone", () => {}, /^Failed to validate "--bin gone": .*does not exist/],
     ["pithon echo.py", () => {}, /there is no such file, and pithon is not on the PATH/],
     ["make && ./node", () => {}, /&& needs a shell\. Give a build to --build/],
-    ["python3", () => {}, /does not exist.*; to start the python3 on your PATH, .* --bin "python3 FILE"/],
+    ["node", () => {}, /does not exist.*; to start the node on your PATH, .* --bin "node FILE"/],
     ["plain.py", (path) => writeFileSync(path, "#!/usr/bin/env python3\n", { mode: 0o644 }), /chmod \+x/],
     [
       "Node.java",
