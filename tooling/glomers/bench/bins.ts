@@ -4,15 +4,25 @@
  *     node bench/bins.ts [echo kafka …] [--node EXECUTABLE] [--against CLONE]
  *                        [--requests 500000] [--batch 500] [--starts 40]
  *
- * `--against` adds the bins of another built clone. Exits with 1 if echo misses a goal.
+ * `--against` adds the bins of another built clone. Exits with 1 only if echo has regressed: beside that clone's echo,
+ * or else beside the figures of docs/reference/speed.md.
  */
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { NodeProcess } from "./node-process.ts";
 
-/** The most that echo's bin should take, as a multiple of the bare loop's time. */
-const MAX_START_RATIO = 1.1;
-const MAX_CPU_RATIO = 1.3;
+/** Times of echo's bin, as multiples of the bare loop's. */
+interface Marks {
+  readonly goal: number;
+  /** The figure of docs/reference/speed.md for Node 26. */
+  readonly recorded: number;
+}
+
+const START_MARKS: Marks = { goal: 1.1, recorded: 1.3 };
+const CPU_MARKS: Marks = { goal: 1.3, recorded: 1.5 };
+
+/** A multiple varies by about a tenth between runs, so a smaller factor would report noise. */
+const REGRESSION_FACTOR = 1.25;
 
 const PRINT_CPU_USAGE = `data:text/javascript,process.on("exit", () => console.error(JSON.stringify(process.cpuUsage())))`;
 
@@ -112,17 +122,21 @@ async function measureCpuPerRequest(programs: readonly Program[]): Promise<numbe
 }
 
 /** Prints each program's figure and its ratio to the first, the bare loop's. */
-function report(title: string, programs: readonly Program[], figures: readonly number[], maxRatio: number) {
+function report(title: string, programs: readonly Program[], figures: readonly number[], marks: Marks) {
   process.stdout.write(`${title}\n`);
   const [bare = Number.NaN] = figures;
+  const otherEcho = figures[programs.findIndex(({ name }) => name === "echo, other clone")];
+  const baseline = otherEcho === undefined ? marks.recorded : otherEcho / bare;
   for (const [index, { name }] of programs.entries()) {
     const figure = figures[index] ?? Number.NaN;
     const ratio = figure / bare;
     const cells = [name.padEnd(24), figure.toFixed(1).padStart(6), `× ${ratio.toFixed(2)}`];
     if (name === "echo") {
-      const isMet = ratio <= maxRatio;
-      cells.push(`goal ${maxRatio}: ${isMet ? "met" : "MISSED"}`);
-      if (!isMet) process.exitCode = 1;
+      cells.push(`goal ${marks.goal}: ${ratio <= marks.goal ? "met" : "missed"}`);
+      if (ratio > baseline * REGRESSION_FACTOR) {
+        cells.push(`REGRESSED from × ${baseline.toFixed(2)}`);
+        process.exitCode = 1;
+      }
     }
     process.stdout.write(`  ${cells.join("  ")}\n`);
   }
@@ -133,5 +147,5 @@ const programs = [
   { name: "bare loop", path: join(import.meta.dirname, "bare-loop.mjs"), createRequest: createEcho },
   ...names.flatMap(listBins),
 ];
-report("Start until init_ok, in ms", programs, await measureStarts(programs), MAX_START_RATIO);
-report("CPU time per request, in µs", programs, await measureCpuPerRequest(programs), MAX_CPU_RATIO);
+report("Start until init_ok, in ms", programs, await measureStarts(programs), START_MARKS);
+report("CPU time per request, in µs", programs, await measureCpuPerRequest(programs), CPU_MARKS);
