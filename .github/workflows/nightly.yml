@@ -22,6 +22,8 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
+          # The rehearsal writes changelogs, which name commits.
+          fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains
         with:

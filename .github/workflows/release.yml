@@ -82,6 +82,8 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
+          # The tests get the history that they had in CI.
+          fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/toolchains
         with:

@@ -47,3 +47,23 @@ test("the workflow Nightly runs .ci/nightly on a schedule, and no release is pub
     },
   });
 });
+
+interface Step {
+  readonly uses?: string;
+  readonly with?: { readonly "fetch-depth"?: number };
+}
+
+const jobsWithTests = ["ci.yml", "newest.yml", "nightly.yml", "release.yml"]
+  .flatMap((file) => {
+    const { jobs } = parse(readFileSync(join(root, ".github/workflows", file), "utf8"));
+    return Object.entries<{ steps?: Step[] }>(jobs).map(([name, job]) => ({ name: `${file} ${name}`, job }));
+  })
+  .filter(({ job }) => /\.ci\/(run|nightly)\b|test:all|changeset/.test(collectRunScripts(job).join("\n")));
+
+test.each(jobsWithTests)(
+  "$name has the whole history, as the clones in which we try its scripts",
+  ({ job }) => {
+    const checkout = job.steps?.find(({ uses }) => uses?.startsWith("actions/checkout@"));
+    expect(checkout?.with?.["fetch-depth"]).toBe(0);
+  },
+);

@@ -3,7 +3,9 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, delimiter, dirname, join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
+import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { getPackages } from "@manypkg/get-packages";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { findMissingReleases } from "./missing-releases.ts";
@@ -103,4 +105,17 @@ test("only the root's script makes versions, and a break then reaches no user as
     expect(manifest).toMatchObject({ version: "2.0.0" });
     expect(readFileSync(join(folder, "CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
   }
+});
+
+test("the root's script makes versions in a clone of a shallow checkout, which cannot be deepened", () => {
+  addChangeset("@gossip-glomers/echo");
+  runGit("clone", "--depth", "1", pathToFileURL(copy).href, "checkout");
+  runGit("clone", "checkout", "clone");
+  const clone = join(copy, "clone");
+  symlinkSync(join(root, "tooling/config/src"), join(clone, "tooling/config/src"));
+  const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
+  const options = { cwd: clone, env: { ...process.env, PATH }, timeout: HANG_TIMEOUT_MS };
+
+  execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
+  expect(readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
 });

@@ -1,6 +1,7 @@
 /** The root's script `changeset`: the command line of Changesets, whose plans then have the inherited changesets too. */
 import { spawnSync } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
+import { devNull } from "node:os";
 import { join } from "node:path";
 import { readChangesets } from "@changesets/read";
 import { getPackages } from "@manypkg/get-packages";
@@ -10,11 +11,23 @@ const PLANNING_COMMANDS = ["status", "version"];
 
 const args = process.argv.slice(2);
 const files = PLANNING_COMMANDS.includes(args[0] ?? "") ? await writeInheritedChangesets() : [];
-const { status, error } = spawnSync("changeset", args, { stdio: "inherit" });
+const env = args[0] === "version" ? hideShallowHistory(process.env) : process.env;
+const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env });
 // Only a successful `version` has consumed them.
 for (const file of files) rmSync(file, { force: true });
 if (error !== undefined) throw error;
 process.exitCode = status ?? 1;
+
+/**
+ * Changesets names the commit that added each changeset, and deepens a shallow clone until it has found them all. If the
+ * clone's origin is shallow too, that never ends. Outside a repository, it names no commits.
+ */
+function hideShallowHistory(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  const { stdout } = spawnSync("git", ["rev-parse", "--is-shallow-repository"], { encoding: "utf8" });
+  if (stdout?.trim() !== "true") return env;
+  process.stderr.write("This clone is shallow, so the changelogs will name no commits.\n");
+  return { ...env, GIT_DIR: devNull };
+}
 
 /** @returns the paths of the new files */
 async function writeInheritedChangesets(): Promise<readonly string[]> {
