@@ -1,6 +1,6 @@
 /**
  * `check:release`: packs every published package, and installs and tests the tarballs as a user would, with
- * npm and pnpm. It also installs `glomers` from a git URL. Nothing is published, and no package of this
+ * npm and pnpm. It also installs `glomers` from a git URL, and types the guides' commands to install. Nothing is published, and no package of this
  * workspace is fetched from a registry.
  *
  * With `--quick`, it only installs the tarball of `glomers` with npm, and runs one challenge in virtual time.
@@ -22,7 +22,7 @@ import {
 } from "node:fs";
 import { createRequire } from "node:module";
 import { availableParallelism, tmpdir } from "node:os";
-import { dirname, join, resolve, sep } from "node:path";
+import { delimiter, dirname, join, resolve, sep } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs, promisify } from "node:util";
 import { hasGo } from "@gossip-glomers/config/go";
@@ -30,6 +30,7 @@ import { canTest } from "@gossip-glomers/config/languages";
 import { listDeadLinks } from "@gossip-glomers/config/packed-pages";
 import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
 import { pathWithPython } from "@gossip-glomers/config/python";
+import { findGitInstall, findTarballInstall } from "../documented-installs.ts";
 import { extractExamples } from "../examples.ts";
 import {
   consumerEnv,
@@ -37,22 +38,25 @@ import {
   importAllSource,
   listEntryPoints,
   NPM,
+  NPMRC,
   type PackageManager,
   PNPM,
   type Sources,
 } from "./consumer.ts";
 
 interface Check {
-  readonly manager: PackageManager;
-  readonly name: string;
-  readonly sources: Sources;
-  readonly steps: readonly Step[];
+  readonly title: string;
+  /** @param project - an empty folder */
+  readonly perform: (project: string) => Promise<void>;
 }
 
 /** Uses the packages of these names, which are installed in the project. */
 type Step = (project: string, names: readonly string[]) => Promise<void>;
 
 const LIBRARIES: readonly string[] = ["@gossip-glomers/protocol", "@gossip-glomers/kv-client"];
+
+/** The newest major version. It refuses git URLs and install scripts, unless an option allows them. */
+const NEWEST_NPM = "npm@12.2.3";
 
 const { values: flags } = parseArgs({ options: { quick: { type: "boolean", default: false } } });
 const root = resolve(import.meta.dirname, "../../../..");
@@ -78,13 +82,11 @@ const checks = flags.quick ? [await prepareQuickCheck()] : await prepareAllCheck
 let failed = 0;
 const queue = checks.entries();
 const worker = async (): Promise<void> => {
-  for (const [index, { manager, name, sources, steps }] of queue) {
-    const title = `${manager.name.padEnd(4)} ${name}`;
+  for (const [index, { title, perform }] of queue) {
     const project = join(folder, `project-${index}`);
     mkdirSync(project);
     try {
-      await install(manager, sources, project);
-      for (const step of steps) await step(project, Object.keys(sources));
+      await perform(project);
       print(`✓ ${title}`);
     } catch (error) {
       failed += 1;
@@ -98,7 +100,7 @@ if (failed > 0) process.exitCode = 1;
 
 async function prepareQuickCheck(): Promise<Check> {
   const glomers = await pack(NPM, join(root, "tooling/glomers"));
-  return { manager: NPM, name: "glomers from its tarball", sources: { glomers }, steps: [runFirstChallenge] };
+  return checkInstall(NPM, "glomers from its tarball", { glomers }, [runFirstChallenge]);
 }
 
 async function prepareAllChecks(): Promise<Check[]> {
@@ -110,13 +112,66 @@ async function prepareAllChecks(): Promise<Check[]> {
     const { glomers = "", ...scoped } = await packAll(manager);
     const libraries = Object.fromEntries(Object.entries(scoped).filter(([name]) => LIBRARIES.includes(name)));
     all.push(
-      { manager, name: "all packages of the scope", sources: scoped, steps: [checkPackages] },
-      { manager, name: "glomers from its tarball", sources: { glomers }, steps: glomersSteps },
-      { manager, name: "glomers from a git URL", sources: gitSource, steps: glomersSteps },
-      { manager, name: "the guide to TypeScript", sources: { glomers, ...libraries }, steps: guideSteps },
+      checkInstall(manager, "all packages of the scope", scoped, [checkPackages]),
+      checkInstall(manager, "glomers from its tarball", { glomers }, glomersSteps),
+      checkInstall(manager, "glomers from a git URL", gitSource, glomersSteps),
+      checkInstall(manager, "the guide to TypeScript", { glomers, ...libraries }, guideSteps),
     );
   }
+  all.push(...listGuideChecks("npm", env, gitSource.glomers));
+  all.push(...listGuideChecks(NEWEST_NPM, await installNewestNpm(), gitSource.glomers));
   return all;
+}
+
+function checkInstall(
+  manager: PackageManager,
+  name: string,
+  sources: Sources,
+  steps: readonly Step[],
+): Check {
+  async function perform(project: string): Promise<void> {
+    await install(manager, sources, project);
+    for (const step of steps) await step(project, Object.keys(sources));
+  }
+  return { title: `${manager.name.padEnd(4)} ${name}`, perform };
+}
+
+/** @param npmEnv - has the npm of that name on its PATH */
+function listGuideChecks(npm: string, npmEnv: NodeJS.ProcessEnv, gitUrl: string): Check[] {
+  async function installFromGit(project: string): Promise<void> {
+    const command = findGitInstall(readGuide("try-your-node.md")).replace("git+URL", '"$GIT_URL"');
+    const variables = { GIT_URL: gitUrl, TURBO_CACHE_DIR, npm_config_prefix: project };
+    await run("sh", ["-c", command], project, { ...npmEnv, ...variables });
+    await run(join(project, "bin/glomers"), "challenges 1 --virtual --seed 1".split(" "), project);
+  }
+
+  async function installTarballs(project: string): Promise<void> {
+    // The guide does not ask for a clone that is installed or built.
+    const clone = `${project}-clone`;
+    await run("git", ["clone", "--quiet", root, clone], folder);
+    writeFiles(project, { ".npmrc": NPMRC });
+    const commands = findTarballInstall(readGuide("typescript.md"));
+    await run("sh", ["-e", "-c", commands], project, { ...npmEnv, GLOMERS: clone, TURBO_CACHE_DIR });
+    await checkPackages(project, LIBRARIES);
+    await runFirstChallenge(project);
+  }
+
+  return [
+    { title: `${npm.padEnd(4)} the guide's words for a git URL`, perform: installFromGit },
+    { title: `${npm.padEnd(4)} the guide's words for tarballs`, perform: installTarballs },
+  ];
+}
+
+/** @returns an environment with that npm, on the toolchain's Node, because it does not run on Node 20 */
+async function installNewestNpm(): Promise<NodeJS.ProcessEnv> {
+  const prefix = join(folder, "newest-npm");
+  const newest = consumerEnv(env, process.execPath);
+  await run("npm", ["install", "--global", "--prefix", prefix, NEWEST_NPM], folder, newest);
+  return { ...newest, PATH: [join(prefix, "bin"), newest.PATH].join(delimiter) };
+}
+
+function readGuide(name: string): string {
+  return readFileSync(join(root, "docs/guides", name), "utf8");
 }
 
 /** @returns the git URL of the clone's commit */
@@ -282,7 +337,7 @@ function followGuide(project: string): Promise<void> {
 }
 
 function readGuideExamples(): Readonly<Record<string, string>> {
-  return extractExamples(readFileSync(join(root, "docs/guides/typescript.md"), "utf8"));
+  return extractExamples(readGuide("typescript.md"));
 }
 
 async function runGuideExamples(examples: Readonly<Record<string, string>>, project: string): Promise<void> {
@@ -308,7 +363,7 @@ async function runGuideExamples(examples: Readonly<Record<string, string>>, proj
  */
 async function checkOwnWorkload(project: string): Promise<void> {
   const glomers = binPath(project, "glomers");
-  const page = readFileSync(join(root, "docs/guides/your-protocol.md"), "utf8");
+  const page = readGuide("your-protocol.md");
   const files = extractExamples(page);
   const bareFolder = mkdtempSync(join(folder, "bare-"));
   writeFiles(bareFolder, files);

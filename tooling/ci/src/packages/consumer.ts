@@ -21,7 +21,7 @@ export interface PackageManager {
  * listens.
  */
 const UNREACHABLE_REGISTRY = "http://127.0.0.1:9/";
-const NPMRC = `@gossip-glomers:registry=${UNREACHABLE_REGISTRY}\n`;
+export const NPMRC: string = `@gossip-glomers:registry=${UNREACHABLE_REGISTRY}\n`;
 
 export const NPM: PackageManager = {
   name: "npm",

@@ -3,10 +3,11 @@
  * has a minor change to protocol, which before 1.0.0 may break them, and they update.
  */
 import assert from "node:assert/strict";
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { publishedPackages } from "@gossip-glomers/config/published";
+import { findRegistryInstall } from "../documented-installs.ts";
 import { consumerEnv } from "../packages/consumer.ts";
 import { startRegistry } from "./registry.ts";
 import { run } from "./run.ts";
@@ -47,9 +48,9 @@ const projects: Project[] = [];
 for (const manager of ["npm", "pnpm"] as const) {
   const project = await createProject({ manager, cwd: join(folder, manager), env: registry.env }, names);
   await checkOneNodeClass(project, names);
-  checkPages(project);
+  if (manager === "npm") await followPages(project);
   projects.push(project);
-  print(`${manager} installs every package, and each page says how`);
+  print(`${manager} installs every package`);
 }
 const globalPrefix = { cwd: join(folder, "global"), env: registry.env };
 await installGlobally(globalPrefix, KAFKA, "glomers-kafka");
@@ -102,11 +103,24 @@ async function release(): Promise<void> {
   await run(clone, "git", "restore", ".");
 }
 
-function checkPages(project: Project): void {
+/** Types the command of each package's page, as npm shows it, in an empty project. */
+async function followPages(project: Project): Promise<void> {
   for (const name of names) {
     const page = readInstalledFile(project, name, "README.md");
-    const saysHow = new RegExp(`npm install (--[\\w-]+ )*${name}\\s`).test(page);
-    assert.ok(saysHow && !page.includes("Not on npm"), `The page of ${name} does not say how to install it.`);
+    assert.ok(!page.includes("Not on npm"), `The page of ${name} says that it is not on npm.`);
+    const command = findRegistryInstall(page, name);
+    const cwd = join(folder, `page-${basename(name)}`);
+    mkdirSync(cwd);
+    writeFileSync(join(cwd, "package.json"), "{}");
+    const place = { cwd, env: { ...project.env, npm_config_prefix: cwd } };
+    await run(place, "sh", "-c", command);
+    if (command.includes("--global")) {
+      const [bin = ""] = readdirSync(join(cwd, "bin"));
+      await run(place, join(cwd, "bin", bin), "--version");
+    } else {
+      await run(place, "node", "--input-type=module", "-e", `import "${name}";`);
+    }
+    print(`\`${command}\` works`);
   }
 }
 

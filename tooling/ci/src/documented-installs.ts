@@ -1,0 +1,26 @@
+/** The commands with which our pages install something. The checks type these words, and add no option of their own. */
+
+/** Returns the command for a git URL, with `git+URL` in place of the address. */
+export function findGitInstall(page: string): string {
+  return findCommand(page, /`(npm install [^`]*git\+URL)`/, "npm install … git+URL");
+}
+
+/** Returns the commands that pack the clone in `$GLOMERS`, and install the tarballs. */
+export function findTarballInstall(page: string): string {
+  return findCommand(page, /^```bash\n([^`]*^npm pack "\$GLOMERS"[^`]*)^```/m, 'npm pack "$GLOMERS"');
+}
+
+/** Returns the line that installs a package from the registry. */
+export function findRegistryInstall(page: string, name: string): string {
+  return findCommand(
+    page,
+    new RegExp(`^(npm install (--[\\w-]+ )*${name}( .*)?)$`, "m"),
+    `npm install ${name}`,
+  );
+}
+
+function findCommand(page: string, pattern: RegExp, description: string): string {
+  const command = pattern.exec(page)?.[1];
+  if (command === undefined) throw new Error(`The page does not say \`${description}\`.`);
+  return command;
+}
