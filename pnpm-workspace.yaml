@@ -24,6 +24,8 @@ publicHoistPattern:
   - node-bin-*
   - node-darwin-*
   - node-linux-*
+  # Turborepo runs every task with the pnpm on the PATH. With this one, `npx turbo` needs no other.
+  - pnpm
   - publint
   - turbo
   - typescript
@@ -38,10 +40,11 @@ pmOnFail: ignore
 # to start pnpm.
 nodeVersion: 26.10.0
 
-# Both work without their install scripts.
+# Biome and esbuild work without their install scripts. Without its script, pnpm would start Node for every task.
 allowBuilds:
   "@biomejs/biome": false
   esbuild: false
+  pnpm: true
 
 # Bins and packages run on Node 20 (`engines`), so they are checked against its types, not the newest ones.
 # This also changes vitest's peer dependency. `@types/node:peer` would say so, but pnpm reads that only since 12.17.
@@ -49,5 +52,6 @@ overrides:
   "vitest>@types/node": ">=20"
 
 # Sucrase takes the colon in `x ? a.async(1) : y` for a return type, even in JavaScript. Effect has such a line.
+# The patch also applies to tsup's copy, so it lies with the toolchain.
 patchedDependencies:
-  sucrase@3.35.1: tooling/guests/patches/sucrase.patch
+  sucrase@3.35.1: tooling/config/patches/sucrase.patch

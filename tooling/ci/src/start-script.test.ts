@@ -37,7 +37,7 @@ writeStub("node", 'echo "table $*"');
 
 async function start(build: "succeeds" | "fails" | "is interrupted") {
   const scripts = typeof manifest === "object" && manifest !== null ? Reflect.get(manifest, "scripts") : {};
-  const env = { PATH: `${folder}:${process.env.PATH}`, BUILD: build };
+  const env = { PATH: `${folder}:${process.env.PATH}`, BUILD: build, npm_config_user_agent: "pnpm/12.0.0" };
   // A separate process group, because Ctrl-C signals the whole foreground group.
   const child = spawn("sh", ["-c", `${PNPM_PRELUDE}${scripts.start} 3d`], {
     cwd: new URL("../../../", import.meta.url),

@@ -53,6 +53,14 @@ test("every toolchain is installed in an exact version", () => {
   expect(versions.filter((version) => !EXACT_VERSION.test(version))).toEqual([]);
 });
 
+// The workflow with the newest toolchains rewrites `packageManager` to a newer version.
+test("Turborepo's tasks run on a pnpm that is no newer than the pinned one", () => {
+  const pinned = JSON.parse(readText("package.json")).packageManager.replace(/^pnpm@|\+.*/g, "");
+  const { pnpm } = JSON.parse(readText("tooling/config/package.json")).devDependencies;
+  expect(pnpm).toMatch(EXACT_VERSION);
+  expect(pnpm.localeCompare(pinned, "en", { numeric: true })).toBeLessThanOrEqual(0);
+});
+
 test("the oldest and the newest Python are those that we call tested", () => {
   const { oldest, newest } = JSON.parse(readText("tooling/guests/src/python/tested-versions.json"));
   const minorVersions = listVersions(action).map((version) => version.replace(/\.\d+$/, ""));

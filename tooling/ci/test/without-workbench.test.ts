@@ -1,6 +1,6 @@
 /** Somebody who keeps only `tooling/config` of the tooling can still release all of `packages/`. */
 import { readdirSync, readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { root } from "./documents.ts";
 
@@ -28,14 +28,15 @@ test("the tools for a release are installed with tooling/config", () => {
   expect(Object.keys(devDependencies)).toEqual(expect.arrayContaining(["@changesets/cli", "publint"]));
 });
 
-test.each([".ci/prepack", ".ci/postpack", ".ci/ready-to-publish"])("%s runs no other tooling", (file) => {
-  expect(listDeletedPaths(readText(file))).toEqual([]);
-});
+test.each([".ci/exec", ".ci/prepack", ".ci/postpack", ".ci/ready-to-publish"])(
+  "%s runs no other tooling",
+  (file) => {
+    expect(listDeletedPaths(readText(file))).toEqual([]);
+  },
+);
 
-test("the recipe restores the files that pnpm-workspace.yaml names, without which pnpm installs nothing", () => {
-  for (const path of listDeletedPaths(readText("pnpm-workspace.yaml").replace(/#.*/g, ""))) {
-    expect(readText("docs/internals/releasing.md")).toContain(`git restore ${dirname(path)}\n`);
-  }
+test("pnpm-workspace.yaml names no file of the other tooling, without which pnpm would install nothing", () => {
+  expect(listDeletedPaths(readText("pnpm-workspace.yaml").replace(/#.*/g, ""))).toEqual([]);
 });
 
 describe.each(keptFolders)("%s", (folder) => {

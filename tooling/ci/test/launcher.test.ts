@@ -1,0 +1,70 @@
+/** `.ci/exec`, behind the root's scripts, in a repository whose tools are stand-ins that print their arguments. */
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { root } from "./documents.ts";
+import { runProgram } from "./run-program.ts";
+
+const TOOLS = {
+  "node_modules/.bin/turbo": `echo "turbo $# $*"; echo "cache \${NODE_COMPILE_CACHE:-none}"; exit 3`,
+  "node_modules/.bin/pnpm": 'echo "pnpm $1"; shift; exec "$@"',
+};
+
+interface Launch {
+  readonly manager: "npm" | "pnpm";
+  readonly script?: string;
+  readonly hasTools?: boolean;
+  readonly install?: string;
+}
+
+function launch({ manager, script = "build", hasTools = true, install = "mv tools/node_modules ." }: Launch) {
+  const folder = mkdtempSync(join(tmpdir(), "glomers-launcher-"));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  function writeScript(path: string, text: string): void {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
+  }
+  for (const [path, text] of Object.entries(TOOLS)) writeScript(hasTools ? path : join("tools", path), text);
+  writeScript(".ci/pnpm", `echo "pinned pnpm $*"; ${install}`);
+  const env = {
+    PATH: `${folder}/node_modules/.bin:${process.env.PATH}`,
+    TMPDIR: "/scratch",
+    npm_config_user_agent: `${manager}/12.0.0`,
+    npm_lifecycle_event: script,
+  };
+  return runProgram("sh", [join(root, ".ci/exec"), "turbo", "run", "a b"], { cwd: folder, env });
+}
+
+test("under pnpm, it passes on the arguments and the exit code, and starts no second pnpm", async () => {
+  expect(await launch({ manager: "pnpm" })).toMatchObject({
+    code: 3,
+    output: "turbo 2 run a b\ncache none\n",
+  });
+});
+
+test("under npm, it goes through the workspace's pnpm", async () => {
+  const { stdout } = await launch({ manager: "npm" });
+  expect(stdout).toBe("pnpm exec\nturbo 2 run a b\ncache none\n");
+});
+
+test.each(["npm", "pnpm"] as const)(
+  "under %s, it installs the tools if they are missing",
+  async (manager) => {
+    const { output, stdout } = await launch({ manager, hasTools: false });
+    expect(output).toContain("pinned pnpm install\n");
+    expect(stdout).toContain("turbo 2 run a b\n");
+  },
+);
+
+test("it runs nothing after an install that has failed", async () => {
+  const result = await launch({ manager: "npm", hasTools: false, install: "exit 7" });
+  expect(result).toMatchObject({ code: 7, stdout: "" });
+});
+
+test("only the tests get Node's compile cache", async () => {
+  expect((await launch({ manager: "pnpm", script: "test:all" })).stdout).toContain(
+    "cache /scratch/node-compile",
+  );
+  expect((await launch({ manager: "pnpm", script: "bench" })).stdout).toContain("cache none");
+});
