@@ -38,8 +38,8 @@ jobs:
           key: turbo-${{ runner.os }}-${{ github.sha }}
           restore-keys: turbo-${{ runner.os }}-
       - run: pnpm lint
-      - name: From a clone to the table of challenges
-        run: pnpm start
+      - name: The README's start and test, on a bare machine
+        run: bash .ci/bare-machine
       - run: pnpm typecheck
       - run: bash .ci/go --need-tools
       - run: pnpm test
