@@ -46,7 +46,7 @@ const MAX_EXAMINED_VALUES = 5;
 const MAX_REACTION_FRACTION = 0.25;
 
 /** This share of the copies must be reactions. It is below 1, because a busy node reacts late at times. */
-const MIN_REACTION_SHARE = 0.8;
+export const MIN_REACTION_SHARE = 0.8;
 
 /** Returns the last messages between nodes, if they were sent shortly before the end of the run. */
 export function sampleFinalTraffic(run: Run, traffic: readonly SendEvent[]): readonly SendEvent[] {

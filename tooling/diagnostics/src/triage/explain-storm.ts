@@ -147,11 +147,11 @@ function listTurnOfLoop(run: Run, repetition: Repetition, failed: SendEvent): re
 }
 
 function describeRepetition(run: Run, repetition: Repetition): readonly Phrase[] {
-  const { first, copies, received } = repetition;
+  const { first, copies, received, comesBack } = repetition;
   const duration = (copies.at(-1) ?? first).at - first.at;
   const sent = phrase("sent-repeatedly", { from: first.src, to: first.dest, count: copies.length, duration });
   if (!isCirculating(repetition)) return [sent, ...describeResending(run, repetition)];
-  if (received.length < MIN_REPEATS) return [sent];
+  if (!comesBack) return [sent];
   return [sent, phrase("received-repeatedly", { node: first.src, count: received.length })];
 }
 
@@ -216,17 +216,16 @@ function isBurst(copies: readonly SendEvent[]): boolean {
 
 /** A copy, what came back for it (another copy, or else a reply), and the next copy after that had arrived. */
 function pickMessagesToShow(run: Run, repetition: Repetition): readonly SendEvent[] {
-  const { copies, received } = repetition;
+  const { copies, received, comesBack } = repetition;
   const journal = Journal.of(run);
   const lastSent = journal.sendPosition(copies.at(-1) ?? repetition.first);
   const isAnsweredInTime = (copy: SendEvent) => {
     const reply = journal.replyTo(copy);
     return reply !== undefined && journal.arrivalPosition(reply) < lastSent;
   };
-  const hasComeBack = received.length >= MIN_REPEATS;
-  const answered = hasComeBack ? undefined : copies.find(isAnsweredInTime);
+  const answered = comesBack ? undefined : copies.find(isAnsweredInTime);
   const first = answered ?? repetition.first;
-  const returned = hasComeBack
+  const returned = comesBack
     ? received.find(({ id }) => id > first.id)
     : answered && journal.replyTo(answered);
   const since = returned === undefined ? journal.sendPosition(first) : journal.arrivalPosition(returned);

@@ -9,7 +9,8 @@
  *
  * - The traffic is heavy, compared with the operations, and also fast, compared with the time.
  * - The traffic is heavy, and the message that is repeated most goes round for no reason.
- * - An exchange never ends, however light it is (endless-exchange.ts), or retries never do (endless-retries.ts).
+ * - An exchange never ends, however light it is (endless-exchange.ts) and however slow the nodes are
+ *   (endless-forwarding.ts), or retries never do (endless-retries.ts).
  */
 
 import {
@@ -25,6 +26,7 @@ import {
 import { fingerprintMessage, fingerprintPayload } from "../evidence/message-body.ts";
 import { isTimeout } from "../exceptions/client-failure.ts";
 import { findCirculatingValue, findReplyChain, MIN_REPEATS, sampleFinalTraffic } from "./endless-exchange.ts";
+import { findEndlessForwarding } from "./endless-forwarding.ts";
 import { type EndlessRetries, findEndlessRetries } from "./endless-retries.ts";
 
 /** A node that sends each peer its whole state ten times a second stays far below one of these limits. */
@@ -57,8 +59,10 @@ export interface Storm {
 export interface Repetition {
   readonly first: SendEvent;
   readonly copies: readonly SendEvent[];
-  /** The copies from other nodes that reached the sender. There are many if the message circulates. */
+  /** The copies from other nodes that reached the sender. */
   readonly received: readonly SendEvent[];
+  /** Whether the sender keeps receiving the message from other nodes. */
+  readonly comesBack: boolean;
   /** Whether the message is a client's request that the nodes pass on unchanged. */
   readonly isClientRequest: boolean;
 }
@@ -91,23 +95,29 @@ function detectStorm(run: Run): Storm | null {
   const excess = isStandstill ? standstill : traffic;
   const repeated =
     isStandstill || isHeavy ? findMostRepeated(run, excess) : findCirculatingValue(run, finalTraffic);
-  const repetition = repeated === null ? null : traceRepetition(run, repeated);
+  const repetition = repeated === null ? null : traceFrequentRepetition(run, repeated);
 
   const isHeavyStorm =
     isHeavy && (isFast(run, traffic) || circulatesNeedlessly(run, repetition, finalTraffic));
   const isLightStorm = !isHeavy && repetition !== null && isCirculating(repetition);
   const isStorm = isStandstill || isHeavyStorm || isLightStorm || replyChain !== null;
-  const retries = isStorm ? null : findEndlessRetries(run, finalTraffic);
-  if (!isStorm && retries === null) return null;
-  return {
+  const storm: Storm = {
     messageCount: traffic.length,
     operationCount: operations.length,
     standstillCount: standstill.length,
     repetition,
     replyChain,
-    retries,
+    retries: null,
     timeouts: hasFaults(run) ? 0 : run.history.filter((op) => isTimeout(run, op)).length,
   };
+  if (isStorm) return storm;
+
+  const forwarded = findEndlessForwarding(run, finalTraffic);
+  // Slow nodes make few copies, but their causes prove that they come back.
+  if (forwarded !== null)
+    return { ...storm, repetition: { ...traceRepetition(run, forwarded), comesBack: true } };
+  const retries = findEndlessRetries(run, finalTraffic);
+  return retries === null ? null : { ...storm, retries };
 }
 
 /**
@@ -132,8 +142,8 @@ function isFast(run: Run, traffic: readonly SendEvent[]): boolean {
 }
 
 /** Whether the sender keeps receiving the message, from other nodes or from itself. */
-export function isCirculating({ first, received }: Repetition): boolean {
-  return received.length >= MIN_REPEATS || first.src === first.dest;
+export function isCirculating({ first, comesBack }: Repetition): boolean {
+  return comesBack || first.src === first.dest;
 }
 
 function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | null {
@@ -143,20 +153,26 @@ function findMostRepeated(run: Run, traffic: readonly SendEvent[]): SendEvent | 
   return largestGroup?.[0] ?? null;
 }
 
-/** Collects the copies of a message on its link. Returns null if there are few. */
-function traceRepetition(run: Run, sample: SendEvent): Repetition | null {
+function traceFrequentRepetition(run: Run, sample: SendEvent): Repetition | null {
+  const repetition = traceRepetition(run, sample);
+  return repetition.copies.length < MIN_REPEATS ? null : repetition;
+}
+
+/** Collects the copies of a message on its link. */
+function traceRepetition(run: Run, sample: SendEvent): Repetition {
   const journal = Journal.of(run);
   const payload = fingerprintPayload(sample);
   const isCopy = (message: SendEvent) => fingerprintPayload(message) === payload;
   const copies = journal.sentOnLink(sample.src, sample.dest).filter(isCopy);
-  const [first] = copies;
-  if (first === undefined || copies.length < MIN_REPEATS) return null;
+  const [first = sample] = copies;
   const arrivals = journal.deliveriesTo(sample.src).map(({ message }) => message);
   const fromPeers = arrivals.filter(({ src }) => !isClient(src) && src !== sample.src);
+  const received = fromPeers.filter(isCopy);
   return {
     first,
     copies,
-    received: fromPeers.filter(isCopy),
+    received,
+    comesBack: received.length >= MIN_REPEATS,
     isClientRequest: [...run.messages.values()].some((message) => isClient(message.src) && isCopy(message)),
   };
 }

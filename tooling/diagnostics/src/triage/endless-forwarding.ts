@@ -1,0 +1,138 @@
+/**
+ * Recognises nodes that forward every value which they receive, however slowly. storm.ts reports that.
+ *
+ * endless-exchange.ts knows a reaction by how soon it follows a receipt. But a slow node has a queue, in which a copy
+ * waits as long as it would for a timer. So this file compares no times, and only counts. On every link a → b:
+ *
+ * 1. Each copy has a cause of its own: a has received the value, from a client or from a node other than b. Periodic
+ *    gossip breaks this rule, because it sends a value again without having received it again.
+ * 2. When a acknowledges a client's value, it has sent as many copies as it had received values before that one. A node
+ *    that ignores known values breaks this rule, and so does one that keeps values for its next tick.
+ *
+ * Such nodes never stop once a value has gone round. It has, if the causes of a copy lead back to its own link.
+ */
+
+import {
+  clientRequests,
+  countBefore,
+  groupBy,
+  isBetweenNodes,
+  isClient,
+  isExactList,
+  isExactRecord,
+  Journal,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
+import { ENVELOPE_FIELDS } from "../evidence/message-body.ts";
+import { maxBy } from "../performance/max-by.ts";
+import { MIN_REACTION_SHARE, MIN_REPEATS } from "./endless-exchange.ts";
+
+/** Returns the client's value that a message carries, or undefined if it carries none, or anything else. */
+type ValueReader = (message: SendEvent) => number | undefined;
+
+interface Cause {
+  readonly receipt: SendEvent;
+  /** How many copies of the value had passed the link before. */
+  readonly earlierCopies: number;
+}
+
+/**
+ * Returns a copy of a value that was still going round at the end of the run, or null.
+ *
+ * @param sample - the last messages between nodes
+ */
+export function findEndlessForwarding(run: Run, sample: readonly SendEvent[]): SendEvent | null {
+  if (sample.every((message) => readSoleNumber(message) === undefined)) return null;
+  const valueRequests = clientRequests(run).filter(({ request }) => readSoleNumber(request) !== undefined);
+  // Rule 2 says nothing about a run with few acknowledgements.
+  if (valueRequests.filter(({ reply }) => reply !== undefined).length < MIN_REPEATS) return null;
+  const clientValues = new Set(valueRequests.map(({ request }) => readSoleNumber(request)));
+  const readValue: ValueReader = (message) => {
+    if (!isBetweenNodes(message) && !isClient(message.src)) return undefined;
+    const value = Journal.of(run).isReply(message) ? undefined : readSoleNumber(message);
+    return clientValues.has(value) ? value : undefined;
+  };
+
+  const causes = new Map<SendEvent, Cause>();
+  const traffic = [...run.messages.values()].filter(isBetweenNodes);
+  for (const messages of groupBy(traffic, nameLink).values()) {
+    const copies = messages.filter((message) => readValue(message) !== undefined);
+    const causesOnLink = matchCauses(run, copies, readValue);
+    if (causesOnLink === null) return null;
+    for (const [copy, cause] of causesOnLink) causes.set(copy, cause);
+  }
+  const circling = sample.flatMap((copy) => findCopyOnCycle(copy, causes) ?? []);
+  return maxBy(circling, (copy) => causes.get(copy)?.earlierCopies ?? 0) ?? null;
+}
+
+/** Pairs the copies on one link with the receipts that caused them. Returns null if they break a rule. */
+function matchCauses(
+  run: Run,
+  copies: readonly SendEvent[],
+  readValue: ValueReader,
+): ReadonlyMap<SendEvent, Cause> | null {
+  const journal = Journal.of(run);
+  const causes = new Map<SendEvent, Cause>();
+  const [link] = copies;
+  if (link === undefined) return causes;
+  const receipts = journal
+    .deliveriesTo(link.src)
+    .filter(({ message }) => message.src !== link.dest && readValue(message) !== undefined);
+
+  const receiptsByValue = groupBy(receipts, ({ message }) => readValue(message));
+  for (const [value, copiesOfValue] of groupBy(copies, readValue)) {
+    for (const [earlierCopies, copy] of copiesOfValue.entries()) {
+      const receipt = receiptsByValue.get(value)?.[earlierCopies];
+      if (receipt === undefined || receipt.position > journal.sendPosition(copy)) return null;
+      causes.set(copy, { receipt: receipt.message, earlierCopies });
+    }
+  }
+  const received = receipts.map(({ message }) => message);
+  return forwardsInTurn(journal, received, copies) ? causes : null;
+}
+
+/** Checks rule 2. Concurrent handlers overtake each other at times, so it need not hold at every acknowledgement. */
+function forwardsInTurn(
+  journal: Journal,
+  received: readonly SendEvent[],
+  copies: readonly SendEvent[],
+): boolean {
+  let acknowledgementCount = 0;
+  let inTurnCount = 0;
+  for (const [earlierReceipts, message] of received.entries()) {
+    const reply = isClient(message.src) ? journal.replyTo(message) : undefined;
+    if (reply === undefined) continue;
+    acknowledgementCount += 1;
+    const sentCount = countBefore(copies, (copy) => journal.sendPosition(copy), journal.sendPosition(reply));
+    if (sentCount >= earlierReceipts) inTurnCount += 1;
+  }
+  return acknowledgementCount > 0 && inTurnCount >= acknowledgementCount * MIN_REACTION_SHARE;
+}
+
+/** Follows the causes of a copy back. Returns the latest copy on a link that they pass twice, or null. */
+function findCopyOnCycle(last: SendEvent, causes: ReadonlyMap<SendEvent, Cause>): SendEvent | null {
+  const latestByLink = new Map<string, SendEvent>();
+  let copy: SendEvent | undefined = last;
+  while (copy !== undefined) {
+    const later = latestByLink.get(nameLink(copy));
+    if (later !== undefined) return later;
+    latestByLink.set(nameLink(copy), copy);
+    copy = causes.get(copy)?.receipt;
+  }
+  return null;
+}
+
+function nameLink({ src, dest }: SendEvent): string {
+  return `${src} ${dest}`;
+}
+
+/** A node may forward `{"message": 5}` as `{"value": 5}` or `{"messages": [5]}`. */
+function readSoleNumber({ body }: SendEvent): number | undefined {
+  if (!isExactRecord(body)) return undefined;
+  const [name, ...otherNames] = Object.keys(body).filter((field) => !ENVELOPE_FIELDS.includes(field));
+  if (name === undefined || otherNames.length > 0) return undefined;
+  const field = body[name];
+  const value = isExactList(field) && field.length === 1 ? field[0] : field;
+  return typeof value === "number" ? value : undefined;
+}
