@@ -265,8 +265,8 @@ ${virtualTime}${sweep}${next}
 `;
 }
 
-/** Every template passes these on Maelstrom, whose `lin-kv` needs two clients for each node. */
-const OPTIONS_WITHOUT_CHALLENGE = "--node-count 1 --concurrency 2n --time-limit 10";
+/** On Maelstrom, `lin-kv` needs two clients for each node, and enough requests for some `cas` to succeed. */
+const OPTIONS_WITHOUT_CHALLENGE = "--node-count 1 --concurrency 2n --rate 100 --time-limit 10";
 
 function renderMaelstromSection(workload: WorkloadName): string {
   const parts = PARTS.filter((part) => part.limit !== null && getOfficialOptions(part).workload === workload);
