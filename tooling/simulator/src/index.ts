@@ -16,6 +16,7 @@ export {
   type ServerModule,
 } from "./host/in-process/in-process-host.ts";
 export { type SimulatedGlobals, simulatedGlobals } from "./host/in-process/simulated-globals.ts";
+export { simulatedModules } from "./host/in-process/simulated-modules.ts";
 export { type BaselineSend, listBaselineSends } from "./network/baseline.ts";
 export type {
   Delays,

@@ -3,10 +3,8 @@
  * draw random numbers belong to the node. All others are real.
  */
 import { promisify } from "node:util";
-import type { SimulatedGlobals } from "@gossip-glomers/simulator";
-import { createSeededCrypto } from "../javascript/run/crypto.ts";
+import { type SimulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
 import { overrideReal, requireReal } from "../javascript/run/real-modules.ts";
-import { createTimerPromises } from "../javascript/run/timers.ts";
 
 /**
  * Each module gets these as variables, as in the playground. The real globals lead to the running node too, but cannot
@@ -35,45 +33,30 @@ export function createNodeScope(
   simulated: SimulatedGlobals,
   createRequire: (from: string | URL) => unknown,
 ): NodeScope {
-  const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = simulated;
-  const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
-  const promises = createTimerPromises(timers);
-  Reflect.set(setTimeout, promisify.custom, promises.setTimeout);
-  Reflect.set(setImmediate, promisify.custom, promises.setImmediate);
   const webcrypto = overlay(() => crypto, simulated.crypto);
   const nodePerformance = overlay(() => performance, simulated.performance);
-
-  function listReplacements(name: string): object | null {
-    switch (name) {
-      case "timers":
-        return { ...timers, promises };
-      case "timers/promises":
-        return promises;
-      case "perf_hooks":
-        return { performance: nodePerformance };
-      case "module":
-        return { createRequire };
-      case "crypto": {
-        const seeded = createSeededCrypto(simulated.crypto, simulated.Math.random, setImmediate);
-        return { ...simulated.crypto, ...seeded, webcrypto };
-      }
-      default:
-        return null;
-    }
-  }
+  const modules = simulatedModules(
+    { ...simulated, crypto: webcrypto, performance: nodePerformance },
+    Buffer.alloc,
+  );
+  Reflect.set(simulated.setTimeout, promisify.custom, modules["timers/promises"].setTimeout);
+  Reflect.set(simulated.setImmediate, promisify.custom, modules["timers/promises"].setImmediate);
+  const replacementsByModule = new Map<string, object>(
+    Object.entries({ ...modules, module: { createRequire } }),
+  );
 
   return {
     globals: { ...simulated, crypto: webcrypto, performance: nodePerformance },
     getBuiltin(specifier) {
       const name = specifier.replace(/^node:/, "");
-      const replacements = listReplacements(name);
-      return replacements === null ? requireReal(name) : overrideReal(name, replacements);
+      const replacements = replacementsByModule.get(name);
+      return replacements === undefined ? requireReal(name) : overrideReal(name, replacements);
     },
   };
 }
 
 /** Completes a simulated object with the members of the real one, whose methods accept no other `this`. */
-function overlay(getReal: () => object, simulated: object): object {
+function overlay<Simulated extends object>(getReal: () => object, simulated: Simulated): Simulated {
   return new Proxy(simulated, {
     get(_, key) {
       if (key in simulated) return Reflect.get(simulated, key);

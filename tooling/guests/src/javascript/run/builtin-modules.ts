@@ -1,11 +1,12 @@
 /** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
+import type { Timers } from "@gossip-glomers/simulator/host";
 import { createCryptoModule, createWebCrypto, type WebCrypto } from "./crypto.ts";
 import { createFileSystem, type FileSystemModules } from "./file-system.ts";
 import { createConsole, createOs, createPerformance, createProcess, type ProcessParts } from "./process.ts";
 import { overrideReal, requireReal } from "./real-modules.ts";
-import { createTimers, type Timers } from "./timers.ts";
+import { createTimers } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
 
 /** These depend on neither time nor chance, and reach nothing outside. All nodes share them. */

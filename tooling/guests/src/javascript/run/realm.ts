@@ -9,11 +9,11 @@ import {
   moveMessagePortToContext,
   receiveMessageOnPort,
 } from "node:worker_threads";
+import type { Timers } from "@gossip-glomers/simulator/host";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
 import type { EventLoop } from "./event-loop.ts";
 import type { ProcessParts } from "./process.ts";
 import { acceptThreadValues } from "./shared-types.ts";
-import type { Timers } from "./timers.ts";
 import { REASONS } from "./unsupported.ts";
 
 /**

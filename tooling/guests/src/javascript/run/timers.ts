@@ -1,7 +1,12 @@
 /** `node:timers` and `node:timers/promises` on the simulator's clock. */
 import { AsyncResource } from "node:async_hooks";
 import { promisify } from "node:util";
-import { milliseconds, type Scheduled } from "@gossip-glomers/simulator/host";
+import {
+  createTimerPromises,
+  milliseconds,
+  type Scheduled,
+  type Timers,
+} from "@gossip-glomers/simulator/host";
 import type { EventLoop } from "./event-loop.ts";
 
 /** As in Node, a delay that is not between 1 and this counts as 1 ms. */
@@ -97,20 +102,6 @@ interface TimerIds {
   readonly timers: Map<number, Timer>;
 }
 
-interface TimerHandle {
-  close(): unknown;
-  unref(): unknown;
-}
-
-export interface Timers {
-  setTimeout(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
-  setInterval(callback: Callback, delayMs?: unknown, ...args: unknown[]): TimerHandle;
-  setImmediate(callback: Callback, ...args: unknown[]): TimerHandle;
-  clearTimeout(timer: unknown): void;
-  clearInterval(timer: unknown): void;
-  clearImmediate(timer: unknown): void;
-}
-
 /** @returns the exports of `node:timers`, and those of `node:timers/promises` */
 export function createTimers(loop: EventLoop): { readonly timers: Timers; readonly promises: object } {
   const ids: TimerIds = { last: 0, timers: new Map() };
@@ -148,77 +139,4 @@ export function createTimers(loop: EventLoop): { readonly timers: Timers; readon
   Reflect.set(timers.setTimeout, promisify.custom, promises.setTimeout);
   Reflect.set(timers.setImmediate, promisify.custom, promises.setImmediate);
   return { timers, promises };
-}
-
-/** The exports of `node:timers/promises`. */
-type TimerPromises = Readonly<Record<"setTimeout" | "setImmediate" | "setInterval" | "scheduler", object>>;
-
-interface TimerOptions {
-  readonly signal?: AbortSignal;
-  readonly ref?: boolean;
-}
-
-export function createTimerPromises(timers: Timers): TimerPromises {
-  const setTimeout = (delayMs?: number, value?: unknown, options?: TimerOptions) =>
-    waitForTimer((callback) => timers.setTimeout(callback, delayMs), value, options);
-  const setImmediate = (value?: unknown, options?: TimerOptions) =>
-    waitForTimer((callback) => timers.setImmediate(callback), value, options);
-
-  /** Ticks that pass while the consumer is busy are yielded later, as in Node. */
-  async function* setInterval(delayMs?: number, value?: unknown, { signal, ref = true }: TimerOptions = {}) {
-    let dueTicks = 0;
-    let wake = (): void => {};
-    const onAbort = (): void => wake();
-    const timer = timers.setInterval(() => {
-      dueTicks += 1;
-      wake();
-    }, delayMs);
-    if (!ref) timer.unref();
-    signal?.addEventListener("abort", onAbort);
-    try {
-      while (signal?.aborted !== true) {
-        if (dueTicks === 0) {
-          await new Promise<void>((resolve) => {
-            wake = resolve;
-          });
-        }
-        for (; dueTicks > 0; dueTicks -= 1) yield value;
-      }
-      throw createAbortError(signal);
-    } finally {
-      timer.close();
-      signal?.removeEventListener("abort", onAbort);
-    }
-  }
-
-  const scheduler = {
-    wait: (delayMs: number, options?: TimerOptions) => setTimeout(delayMs, undefined, options),
-    yield: () => setImmediate(),
-  };
-  return { setTimeout, setImmediate, setInterval, scheduler };
-}
-
-function waitForTimer(
-  start: (callback: () => void) => TimerHandle,
-  value: unknown,
-  { signal, ref = true }: TimerOptions = {},
-): Promise<unknown> {
-  return new Promise((resolve, reject) => {
-    if (signal?.aborted === true) throw createAbortError(signal);
-    const onAbort = (): void => {
-      timer.close();
-      reject(createAbortError(signal));
-    };
-    const timer = start(() => {
-      signal?.removeEventListener("abort", onAbort);
-      resolve(value);
-    });
-    if (!ref) timer.unref();
-    signal?.addEventListener("abort", onAbort, { once: true });
-  });
-}
-
-function createAbortError(signal: AbortSignal | undefined): Error {
-  const error = new Error("The operation was aborted", { cause: signal?.reason });
-  return Object.assign(error, { name: "AbortError", code: "ABORT_ERR" });
 }

@@ -1,7 +1,7 @@
 /** The global `Bun`, and Bun's additions to `console`: the standard streams, and what Node has too. */
 import { inspect, types } from "node:util";
+import type { Timers } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "../process.ts";
-import type { Timers } from "../timers.ts";
 import { REASONS } from "../unsupported.ts";
 import { createStandIn, createStdinStream } from "./stand-in.ts";
 

@@ -1,0 +1,33 @@
+/**
+ * The exports of Node's modules that tell the time, set timers or draw random numbers, on one node's globals. The
+ * terminal and the playground both take them from here, so a seed gives the same run in both.
+ */
+import { createSeededCrypto } from "./seeded-crypto.ts";
+import type { SimulatedGlobals } from "./simulated-globals.ts";
+import { createTimerPromises, type TimerPromises } from "./timer-promises.ts";
+
+/** By the module's name, without `node:`. */
+export interface SimulatedModules {
+  readonly crypto: object;
+  readonly perf_hooks: object;
+  readonly timers: object;
+  readonly "timers/promises": TimerPromises;
+}
+
+/** @param allocate - makes the result of `randomBytes` */
+export function simulatedModules(
+  globals: Omit<SimulatedGlobals, "console">,
+  allocate: (size: number) => Uint8Array,
+): SimulatedModules {
+  const { crypto, performance } = globals;
+  const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate } = globals;
+  const timers = { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval, clearImmediate };
+  const promises = createTimerPromises(timers);
+  const seeded = createSeededCrypto(crypto, globals.Math.random, setImmediate, allocate);
+  return {
+    crypto: { ...crypto, ...seeded, webcrypto: crypto },
+    perf_hooks: { performance },
+    timers: { ...timers, promises },
+    "timers/promises": promises,
+  };
+}
