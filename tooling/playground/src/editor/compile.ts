@@ -17,6 +17,7 @@ import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
 import { findMisplacedAwait, MISPLACED_AWAIT_ERROR } from "./misplaced-await.ts";
+import { findMissingSyntax } from "./missing-syntax.ts";
 
 const typescriptParser = parser.configure({ dialect: "ts" });
 
@@ -31,6 +32,8 @@ export function compile(source: string): CompileResult {
   try {
     const tree = typescriptParser.parse(source);
     const { code } = transform(instrument(source, tree), { transforms: ["typescript", "imports"] });
+    const missing = findMissingSyntax(tree);
+    if (missing !== null) return { ok: false, error: missing.error, line: getLine(missing.node, source) };
     const misplacedAwait = findMisplacedAwait(tree);
     if (misplacedAwait === null) return { ok: true, code };
     return { ok: false, error: MISPLACED_AWAIT_ERROR, line: getLine(misplacedAwait, source) };

@@ -22,9 +22,13 @@ export function findMisplacedAwait(tree: Tree): SyntaxNode | null {
 }
 
 function isInAsyncFunction(node: SyntaxNode): boolean {
+  return Boolean(findEnclosingFunction(node)?.getChild("async"));
+}
+
+export function findEnclosingFunction(node: SyntaxNode): SyntaxNode | null {
   for (let ancestor = node.parent; ancestor !== null; ancestor = ancestor.parent) {
     const isObjectMethod = ancestor.name === "Property" && ancestor.getChild("ParamList") !== null;
-    if (isObjectMethod || FUNCTIONS.has(ancestor.name)) return ancestor.getChild("async") !== null;
+    if (isObjectMethod || FUNCTIONS.has(ancestor.name)) return ancestor;
   }
-  return false;
+  return null;
 }

@@ -2,7 +2,7 @@
 import { isInvalidJsonError } from "@gossip-glomers/kv-client";
 import { type InvalidArgumentError, isInvalidArgumentError, isRpcError } from "@gossip-glomers/protocol";
 import { createStoppedRun, type LineNote, type StoppedRun } from "./messages.ts";
-import { findPackageExporting } from "./packages.ts";
+import { findPackageExporting, PACKAGE_NAMES } from "./packages.ts";
 import { findSourceLines } from "./stack.ts";
 
 /** These names would mean nothing to a learner, so only the message is shown. */
@@ -62,6 +62,13 @@ export function explainCrash(error: unknown): StoppedRun {
   const text = describeError(error) + importHint;
   const [line] = findSourceLines(error);
   return line === undefined ? createStoppedRun(text, "") : createCodeErrorRun({ line, text });
+}
+
+export function explainMissingFeature(error: Error): StoppedRun {
+  const [line = null] = findSourceLines(error);
+  const imports = `You can import ${PACKAGE_NAMES.join(", ")}, node:timers/promises and the random functions of node:crypto.`;
+  const because = `${imports} For anything else, press Take home, and go on in a terminal.`;
+  return { ...createStoppedRun(error.message, because, line), isCodeError: true };
 }
 
 export function explainUnhandledRejection(reason: unknown, code: string): StoppedRun {

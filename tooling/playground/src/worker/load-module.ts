@@ -4,10 +4,9 @@
  * The module is evaluated once per node, with a `globalThis` of its own, so that nodes share no state, just
  * like processes.
  */
-import { simulatedGlobals } from "@gossip-glomers/engine";
 import type { Node } from "@gossip-glomers/protocol";
-import { type CodeObserver, observeErrorLog, observeNode, observeTimers } from "./observe-node.ts";
-import { requirePackage } from "./packages.ts";
+import { createNodeScope } from "./node-scope.ts";
+import { type CodeObserver, observeNode } from "./observe-node.ts";
 import { SOURCE_FILE } from "./stack.ts";
 
 /**
@@ -16,19 +15,21 @@ import { SOURCE_FILE } from "./stack.ts";
  */
 const HIDDEN_GLOBALS = ["self", "window", "postMessage", "onmessage", "close", "fetch", "importScripts"];
 
+const FIRST_PID = 1000;
+
 /** @param code instrumented CommonJS, from `editor/compile.ts` */
 export function loadServer(code: string, observer: CodeObserver): (node: Node) => void {
+  let nextPid = FIRST_PID;
   return (node) => {
     const moduleExports: { server?: unknown } = {};
-    const simulated = simulatedGlobals(node.runtime);
-    const globals = { ...simulated, ...observeTimers(simulated, observer) };
-    observeErrorLog(globals.console, observer);
+    const scope = createNodeScope(node.runtime, nextPid++, observer);
+    const { globals } = scope;
     evaluate(code, createGlobalObject(globals), {
       ...Object.fromEntries(HIDDEN_GLOBALS.map((name) => [name, undefined])),
       ...globals,
       ...createProbes(node, observer),
       exports: moduleExports,
-      require: requirePackage,
+      require: scope.require,
     });
     if (typeof moduleExports.server !== "function") {
       throw new Error("The file must export a function named server: export function server(node) { … }");
@@ -43,7 +44,7 @@ function createGlobalObject(globals: object): object {
   const globalObject: object = new Proxy(Object.assign(Object.create(null), globals), {
     get: (own, name) => (name in own ? own[name] : Reflect.get(globalThis, name)),
   });
-  return Object.assign(globalObject, { globalThis: globalObject });
+  return Object.assign(globalObject, { globalThis: globalObject, global: globalObject });
 }
 
 /** Returns the functions that `editor/compile.ts` inserts calls to. */
@@ -72,7 +73,8 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
 /** Runs `code` with the fields of `scope` as its variables. The slower `with` only resolves other names. */
 function evaluate(code: string, globalObject: object, scope: Readonly<Record<string, unknown>>): void {
   // The wrapper shares the code's first line, so that stack traces have the learner's line numbers.
-  const script = `(function(){with(this)return function(${Object.keys(scope)}){${code}\n}})\n//# sourceURL=${SOURCE_FILE}`;
+  // In a function of its own, the code may declare a name that the scope has too, as in `const process = …`.
+  const script = `(function(){with(this)return function(${Object.keys(scope)}){(function(){${code}\n})()}})\n//# sourceURL=${SOURCE_FILE}`;
   // biome-ignore lint/complexity/noCommaOperator: an indirect eval cannot see this function's variables
   // biome-ignore lint/security/noGlobalEval: running the learner's code is the purpose
   const runModule = (0, eval)(script).call(globalObject);

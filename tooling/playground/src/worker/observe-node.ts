@@ -30,6 +30,8 @@ export interface CodeObserver {
   onUncaughtError(error: unknown): void;
   /** An error escaped from an init hook or from a global timer, which ends the run. */
   onFatalError(error: unknown): void;
+  /** The code used something that only the terminal has. The error names it. */
+  onMissingFeature(error: Error): void;
   /** The code registered a handler that begins on this line. */
   onHandler(type: string, line: number): void;
   /** The handler that begins on this line is about to run. */
@@ -47,6 +49,7 @@ export const NULL_OBSERVER: CodeObserver = {
   onLoggedError() {},
   onUncaughtError() {},
   onFatalError() {},
+  onMissingFeature() {},
   onHandler() {},
   onHandlerCall() {},
   onTimerCall() {},

@@ -10,6 +10,7 @@ test("linKv is imported from kv-client, although protocol has a deprecated expor
 test.each([
   ["@gossip-glomers/protocol", "deprecated.ts"],
   ["@gossip-glomers/protocol/gossip", "gossip/deprecated.ts"],
+  ["@gossip-glomers/protocol/topology", "topology/deprecated.ts"],
 ])("no deprecated export of %s is suggested", (packageName, file) => {
   const source = readFileSync(new URL(`../../../../packages/protocol/src/${file}`, import.meta.url), "utf8");
   const declarations = [...source.matchAll(/^export (?:const|class|function) (\w+)/gm)];

@@ -2,6 +2,7 @@
 import * as kvClient from "@gossip-glomers/kv-client";
 import * as protocol from "@gossip-glomers/protocol";
 import * as gossip from "@gossip-glomers/protocol/gossip";
+import * as topology from "@gossip-glomers/protocol/topology";
 
 interface Package {
   readonly exports: object;
@@ -15,15 +16,16 @@ const PACKAGES: ReadonlyMap<string, Package> = new Map<string, Package>([
     { exports: protocol, deprecatedNames: ["linKv", "BatchRoom", "serializeMessage"] },
   ],
   ["@gossip-glomers/protocol/gossip", { exports: gossip, deprecatedNames: ["ReplicatedLog", "SharedLog"] }],
+  ["@gossip-glomers/protocol/topology", { exports: topology, deprecatedNames: ["spanningTree"] }],
   ["@gossip-glomers/kv-client", { exports: kvClient, deprecatedNames: [] }],
 ]);
 
-/** The `require` of a learner's module. */
-export function requirePackage(name: string): object {
+export const PACKAGE_NAMES: readonly string[] = [...PACKAGES.keys()];
+
+/** Returns a package's exports, or null if the playground does not have it. */
+export function findPackage(name: string): object | null {
   const found = PACKAGES.get(name);
-  if (found === undefined) {
-    throw new Error(`There is no package ${name} here. There are ${[...PACKAGES.keys()].join(", ")}.`);
-  }
+  if (found === undefined) return null;
   return new Proxy(found.exports, {
     get(exports, exportName) {
       // The compiler's interop helpers probe for `__esModule`.

@@ -13,7 +13,7 @@ import {
   type TraceEvent,
 } from "@gossip-glomers/history";
 import type { ErrorTracker } from "./error-tracker.ts";
-import { createCodeErrorRun } from "./explain-error.ts";
+import { createCodeErrorRun, explainMissingFeature } from "./explain-error.ts";
 import type { LineTracker } from "./line-tracker.ts";
 import { createStoppedRun, type LineNote, type SimulateRequest, type StoppedRun } from "./messages.ts";
 import { chooseWording } from "./wording.ts";
@@ -97,6 +97,11 @@ export class RunGuard {
     if (this.#hasTimedOut()) this.#stopForTraffic("The run took too long.");
     if (this.#isStorm(event.at / NANOSECONDS_PER_SECOND))
       this.#stopForTraffic("The nodes send too many messages.");
+  }
+
+  /** A verdict would say nothing about the node, so the run gets none. */
+  stopForMissingFeature(error: Error): never {
+    this.#stop(explainMissingFeature(error));
   }
 
   /** A node that retries on every error also retries a request that no handler will ever accept. */

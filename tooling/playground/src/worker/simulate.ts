@@ -147,6 +147,7 @@ function createObserver({ lines, errors }: Trackers, guard: RunGuard): CodeObser
     onLoggedError: (error) => errors.recordLogged(error),
     onUncaughtError: (error) => errors.recordUncaught(error),
     onFatalError: (error) => errors.recordFatal(error),
+    onMissingFeature: (error) => guard.stopForMissingFeature(error),
     onHandler: (type, line) => lines.recordHandler(type, line),
     onHandlerCall: (line) => errors.recordCall(line),
     onTimerCall: () => errors.forgetLastCall(),

@@ -1,0 +1,43 @@
+/** The result of `randomBytes`. A browser has no `Buffer`, so this has the methods with which a node makes an id. */
+import type { Refuse } from "./missing-features.ts";
+
+export function createBytes(size: number, refuse: Refuse): Uint8Array {
+  const bytes = new Uint8Array(size);
+  const view = new DataView(bytes.buffer);
+  const methods = {
+    toString: (encoding = "utf8") => encode(bytes, encoding) ?? refuse(`encoding ${encoding} for a Buffer`),
+    toJSON: () => ({ type: "Buffer", data: [...bytes] }),
+    readUInt32BE: (offset = 0) => view.getUint32(offset),
+    readUInt32LE: (offset = 0) => view.getUint32(offset, true),
+    readBigUInt64BE: (offset = 0) => view.getBigUint64(offset),
+    readBigUInt64LE: (offset = 0) => view.getBigUint64(offset, true),
+  };
+  // A proxy of the array itself would be no typed array, so only the search for a missing method reaches one.
+  const prototype = new Proxy(Object.assign(Object.create(Uint8Array.prototype), methods), {
+    get(target, key, receiver) {
+      const isMissing = typeof key === "string" && /^(read|write)/.test(key) && !(key in target);
+      return isMissing ? refuse(`method ${key} of a Buffer`) : Reflect.get(target, key, receiver);
+    },
+  });
+  return Object.setPrototypeOf(bytes, prototype);
+}
+
+function encode(bytes: Uint8Array, encoding: string): string | null {
+  switch (encoding) {
+    case "hex":
+      return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+    case "base64":
+      return toBase64(bytes);
+    case "base64url":
+      return toBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+    case "utf8":
+    case "utf-8":
+      return new TextDecoder().decode(bytes);
+    default:
+      return null;
+  }
+}
+
+function toBase64(bytes: Uint8Array): string {
+  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+}

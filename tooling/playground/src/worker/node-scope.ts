@@ -1,0 +1,126 @@
+/**
+ * The part of Node.js that a learner's code sees on one node. The clock, the timers and the random functions are those
+ * of the terminal's `--module`. Whatever else Node.js has is refused by name.
+ */
+import { simulatedGlobals, simulatedModules } from "@gossip-glomers/engine";
+import type { Runtime } from "@gossip-glomers/protocol";
+import { format, inspect } from "node-inspect-extracted";
+import { createBytes } from "./bytes.ts";
+import { type Refuse, refuseOthers } from "./missing-features.ts";
+import { type CodeObserver, observeErrorLog, observeTimers } from "./observe-node.ts";
+import { findPackage } from "./packages.ts";
+import { replaceUselessStack } from "./stack.ts";
+
+type Globals = ReturnType<typeof simulatedGlobals>;
+
+const NANOSECONDS_PER_MS = 1e6;
+
+export interface NodeScope {
+  readonly globals: Readonly<Record<string, unknown>>;
+  require(specifier: string): object;
+}
+
+/** @param pid - differs for each start of a node */
+export function createNodeScope(runtime: Runtime, pid: number, observer: CodeObserver): NodeScope {
+  const refuse: Refuse = (feature) => {
+    const error = new Error(`The playground has no ${feature}`);
+    observer.onMissingFeature(error);
+    throw error;
+  };
+  const simulated = simulatedGlobals(runtime);
+  const globals = {
+    ...simulated,
+    ...observeTimers(simulated, observer),
+    crypto: refuseOthers("crypto", simulated.crypto, refuse),
+    performance: refuseOthers("performance", simulated.performance, refuse),
+  };
+  const console = createConsole(simulated.console);
+  observeErrorLog(console, observer);
+  const process = createProcess(simulated, pid, refuse);
+  const modules = new Map<string, object>(
+    Object.entries({ ...simulatedModules(globals, (size) => createBytes(size, refuse)), process }),
+  );
+
+  function requireModule(specifier: string): object {
+    const name = specifier.replace(/^node:/, "");
+    const members = modules.get(name);
+    if (members === undefined) return findPackage(specifier) ?? refuse(describeImport(specifier));
+    // As an ES module, it is not copied by `import * as`, which would lose the refusals.
+    const module = refuseOthers(name, { ...members, __esModule: true }, refuse);
+    return Object.assign(module, { default: module });
+  }
+
+  return {
+    globals: {
+      ...globals,
+      console: refuseOthers("console", console, refuse),
+      process: refuseOthers("process", process, refuse),
+      Buffer: refuseOthers("Buffer", {}, refuse),
+      AbortSignal: createAbortSignalClass(simulated),
+    },
+    require: requireModule,
+  };
+}
+
+function describeImport(specifier: string): string {
+  if (specifier.startsWith(".")) return `second file, such as ${specifier}`;
+  return `${specifier.startsWith("node:") ? "module" : "package"} ${specifier}`;
+}
+
+/** Formats values as Node.js does, so that a log reads the same as in a terminal. */
+function createConsole(simulated: Globals["console"]) {
+  const formatFor =
+    (print: (text: string) => void) =>
+    (...parts: readonly unknown[]): void => {
+      for (const part of parts) replaceUselessStack(part);
+      print(format(...parts));
+    };
+  const error = formatFor(simulated.error);
+  return {
+    log: formatFor(simulated.log),
+    info: formatFor(simulated.info),
+    debug: formatFor(simulated.debug),
+    warn: formatFor(simulated.warn),
+    error,
+    dir: (value: unknown, options = {}) => simulated.log(inspect(value, options)),
+    assert(condition: unknown, ...parts: readonly unknown[]): void {
+      if (!condition)
+        error(parts.length === 0 ? "Assertion failed" : `Assertion failed: ${format(...parts)}`);
+    },
+  };
+}
+
+function createProcess(
+  { console, performance, queueMicrotask }: Globals,
+  pid: number,
+  refuse: Refuse,
+): object {
+  const write = (text: string): boolean => {
+    console.error(text.replace(/\n$/, ""));
+    return true;
+  };
+  const hrtime = () => refuse("process.hrtime(), but it has process.hrtime.bigint()");
+  return {
+    pid,
+    env: {},
+    stderr: refuseOthers("process.stderr", { write }, refuse),
+    hrtime: Object.assign(hrtime, {
+      bigint: () => BigInt(Math.round(performance.now() * NANOSECONDS_PER_MS)),
+    }),
+    nextTick: (task: (...args: unknown[]) => void, ...args: unknown[]) => queueMicrotask(() => task(...args)),
+  };
+}
+
+/** The browser's `AbortSignal.timeout` counts real time, of which a whole run takes almost none. */
+function createAbortSignalClass({ setTimeout }: Globals): typeof AbortSignal {
+  function timeout(delayMs: number): AbortSignal {
+    const controller = new AbortController();
+    const abort = () =>
+      controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
+    setTimeout(abort, delayMs);
+    return controller.signal;
+  }
+  return new Proxy(AbortSignal, {
+    get: (target, key) => (key === "timeout" ? timeout : Reflect.get(target, key)),
+  });
+}

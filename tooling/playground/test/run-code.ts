@@ -1,0 +1,25 @@
+/**
+ * Runs a node's source through the playground's compiler and loader, in this process. It needs neither a browser nor
+ * the globals of the lessons, so the tests of another package can call it.
+ */
+import { compile } from "../src/editor/compile.ts";
+import { createStoppedRun, type RunResponse } from "../src/worker/messages.ts";
+import { simulate } from "../src/worker/simulate.ts";
+
+/**
+ * A finished run has its verdict in `data.valid`, its events and logs in `trace`, and its marked line in `error`, or
+ * else in `blame`. Code that the playground refuses gives a stopped run.
+ *
+ * @param options - arguments of `glomers test`, without `--module` and `--seed`
+ */
+export async function runCode(source: string, options: string, seed: number): Promise<RunResponse> {
+  const compiled = compile(source);
+  if (!compiled.ok) return createStoppedRun(compiled.error, "", compiled.line);
+  const lesson = { isStarterCode: false, challengeId: null, baselineCode: null, isGrading: false };
+  return new Promise((resolve, reject) => {
+    simulate({ kind: "simulate", code: compiled.code, options, seed, ...lesson }, resolve).then(
+      resolve,
+      reject,
+    );
+  });
+}
