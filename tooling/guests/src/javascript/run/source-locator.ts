@@ -25,6 +25,12 @@ const HANDLER_PATTERNS = [
   /\bcase\s*["'`]([\w-]+)["'`]\s*:(?!\s*.{0,200}\b\1\()/g,
 ];
 
+/** Matches a handler on our library: `node.on(gossip, …` and `node.on(broadcast.read, …`. */
+const DEFINITION_HANDLER = /\.on\(\s*(?:\w+\.)*(\w+)\s*,/g;
+
+/** Matches `gossip = message("gossip")`, also as it is compiled, and `gossip = { type: "gossip"`. */
+const DEFINITION = /\b(\w+)\s*=\s*(?:[\w.]+\((?:void 0,)?|\{\s*type:)\s*["']([\w-]+)["']/g;
+
 /** Match `function sum` and `const sum = () =>`. */
 const FUNCTION_PATTERNS = [/\bfunction\s+(\w+)/g, /\b(\w+)\s*=\s*(?:async\s*)?(?:\(|function\b|\w+\s*=>)/g];
 
@@ -113,6 +119,11 @@ export class SourceLocator {
    */
   locateSender(type: string | null, history: CallHistory): SourceLocation | undefined {
     const frames = this.#captureFrames();
+    const isRequest = type !== null && type !== "error" && !type.endsWith("_ok");
+    if (isRequest && frames.every(({ isDependency }) => isDependency)) {
+      const distantCaller = this.#findDistantCaller();
+      if (distantCaller !== undefined) return distantCaller;
+    }
     const shared = type === null ? undefined : history.selectShared(frames, type);
     const requestType = type?.endsWith("_ok") ? type.slice(0, -"_ok".length) : undefined;
     const speller = frames.find((frame) => this.#spells(frame, type));
@@ -156,6 +167,13 @@ export class SourceLocator {
     return this.#captureFrames()
       .filter(({ isDependency }) => !isDependency)
       .map(toLocation);
+  }
+
+  /** A call such as `await kv.update(…)` sends from deep within its library, and again after each reply. */
+  #findDistantCaller(): SourceLocation | undefined {
+    const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
+    const caller = frames.find(({ isDependency }) => !isDependency);
+    return caller && toLocation(caller);
   }
 
   /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */
@@ -256,7 +274,20 @@ function indexHandlers(modules: readonly CompiledModule[]): UniqueLocations {
     const handler = handlers.get(type);
     if (handler && (handler.file !== file || handler.line !== line)) handlers.set(type, null);
   }
+  const types = mapDefinitions(modules);
+  for (const [name, location] of findMatches(modules, [DEFINITION_HANDLER])) {
+    const type = types.get(name) ?? name;
+    // In a dispatcher's own `events.on(type, …`, the variable names no type.
+    if (!types.has(name) && handlers.has(type)) continue;
+    handlers.set(type, handlers.has(type) ? null : location);
+  }
   return handlers;
+}
+
+/** Maps the variable of each message that is defined for our library to its type. */
+function mapDefinitions(modules: readonly CompiledModule[]): ReadonlyMap<string, string> {
+  const matches = modules.flatMap(({ code }) => [...code.matchAll(DEFINITION)]);
+  return new Map(matches.map(([, name = "", type = ""]) => [name, type]));
 }
 
 /** The pattern matches `read: sum` and `on.read = sum` if `sum` is a function. Any other `read:` is data. */
