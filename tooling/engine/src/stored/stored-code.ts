@@ -23,6 +23,7 @@ const isLine = objectWith({
   thread: optional(isNumber),
   order: optional(isNumber),
   waited: optional(isNumber),
+  logged: optional(listOf(isText)),
   origins: optional(listOf(isNumber)),
   values: listOf(objectWith({ name: isText, text: isText, before: optional(isText) })),
   messages: listOf(isNumber),

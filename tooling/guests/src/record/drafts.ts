@@ -52,6 +52,7 @@ export interface DraftLine {
   arrivals?: Arrival[];
   /** The latest `order` when the statement had ended, and its values were read. */
   storedAtOrder?: number;
+  logged?: string[];
   waited?: Nanoseconds;
   isWaiting?: true;
   hasErasedValue?: true;

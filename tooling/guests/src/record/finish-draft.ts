@@ -61,6 +61,7 @@ export function finishDraft(draft: Draft, run: RunRecords): Execution {
       origins: origins.map(findMergedOrder),
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(draftLine.arrivals && { arrivals: draftLine.arrivals }),
+      ...(draftLine.logged && { logged: draftLine.logged }),
       ...(isFalse && { isFalse }),
       ...(draftLine.waited !== undefined && { waited: draftLine.waited }),
       ...(draftLine.isWaiting && { isWaiting: true }),
@@ -173,6 +174,7 @@ function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedLine {
   };
   if (takesSecondAction && second.action !== undefined) merged.action = second.action;
   if (second.arrivals !== undefined) merged.arrivals = [...(first.arrivals ?? []), ...second.arrivals];
+  if (second.logged !== undefined) merged.logged = [...(first.logged ?? []), ...second.logged];
   if (second.retry !== undefined) merged.retry = second.retry;
   if (second.waited !== undefined) merged.waited = (first.waited ?? 0) + second.waited;
   if (second.isWaiting) merged.isWaiting = true;

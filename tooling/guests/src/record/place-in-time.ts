@@ -78,6 +78,7 @@ function splitIfOvertaken(
       order: end + 0.5,
       isResumed: true,
       values: hasLateValues ? line.values : [],
+      logged: [],
       facts: [],
       visits: [],
     },

@@ -33,6 +33,8 @@ export interface ProcessObserver {
   /** The execution that ran last, which is the one that has crashed if the process has. */
   readonly latestDraft: Draft | undefined;
   noteSend(message: SendEvent): void;
+  /** Called while the process writes the line. */
+  noteLog?(line: string): void;
 }
 
 interface Wanted {
@@ -100,6 +102,7 @@ export class Recorder {
       if (draft !== undefined) draft.crashedAt = event.at;
       this.#logs.get(event.node)?.waits.noteExit();
     }
+    if (event.kind === "log") this.#processes.get(event.node)?.noteLog?.(event.line);
     if (event.kind !== "send") return;
     if (typeOf(event) === "init_ok") this.#logs.get(event.src)?.waits.noteInitialized();
     this.#records.messages.set(event.id, event);

@@ -17,7 +17,8 @@ export function listStatements({ lines }: Execution): readonly ExecutedLine[] {
       isNamed(line) ||
       hasFact(line) ||
       line.messages.length > 0 ||
-      line.waited !== undefined
+      line.waited !== undefined ||
+      (line.role === "minor" && line.logged !== undefined)
     );
   });
 }

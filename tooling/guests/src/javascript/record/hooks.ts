@@ -5,7 +5,7 @@
  * a message runs for that one. After an `await`, a function runs for the same message as before. And a callback that a
  * timer starts runs for the same message as the function around it.
  */
-import { getOrAdd, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
+import { getOrAdd, printExactJson, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
 import {
   covers,
   createSendStatement,
@@ -25,6 +25,10 @@ export const HOOKS_GLOBAL = "$glomers";
 
 /** Synchronous code has this thread. Go's main goroutine would count as the reader of stdin. */
 const FIRST_THREAD = MAIN_GOROUTINE + 1;
+
+/** A listing has no room for more of one statement's output. The node's log has all of it. */
+const MAX_LOGGED_LINES = 10;
+const MAX_LOGGED_CHARS = 300;
 
 export interface ScriptStatement extends Statement {
   /** The positions of the statement and of its function in the file. One line may have several of each. */
@@ -130,6 +134,8 @@ export class ScriptRecorder implements ProcessObserver {
   readonly #handlers = new WeakMap<object, Draft>();
   /** The executions that have sent more than a reply. The story may cite a message of any of their passes. */
   readonly #callers = new Set<Draft>();
+  /** The execution that has encoded each unsent message. Our library writes its lines only in a later turn. */
+  readonly #encoders = new Map<string, Draft>();
   readonly #sendingStatements = new Set<Statement>();
   readonly #unread = new Set<unknown>();
   readonly #reader: ReadingLoop;
@@ -191,6 +197,14 @@ export class ScriptRecorder implements ProcessObserver {
     this.#handlers.set(Object(value), this.#current).set(body, this.#current);
   }
 
+  /** Called with any value that may be a message for stdout. */
+  noteEncoded(value: unknown): void {
+    const body = peek(value, "body");
+    const isReply = (peek(body, "in_reply_to") ?? null) !== null;
+    if (typeof body !== "object" || body === null || isReply || this.#current === undefined) return;
+    this.#encoders.set(`${peek(value, "dest")} ${JSON.stringify(body)}`, this.#current);
+  }
+
   /**
    * Returns the thread of the call.
    * @param outerLine - the latest line of the function in which the callee is written
@@ -232,7 +246,10 @@ export class ScriptRecorder implements ProcessObserver {
   noteSend(message: SendEvent): void {
     const { source } = message;
     const request = this.#log.findHandlerOfRequest(message);
-    const drafts = [request, this.#current, this.#delegator].filter((draft) => draft !== undefined);
+    const key = `${message.dest} ${printExactJson(message.body)}`;
+    const encoder = this.#encoders.get(key);
+    this.#encoders.delete(key);
+    const drafts = [request, encoder, this.#current, this.#delegator].filter((draft) => draft !== undefined);
     // A timer or another handler may answer a request, as when a log's entry is committed.
     const exact = drafts.flatMap(
       ({ lines }) =>
@@ -248,6 +265,18 @@ export class ScriptRecorder implements ProcessObserver {
     this.#sendingStatements.add(line.statement);
     this.#log.noteSend(line, message);
     this.#noteHelpers(line);
+  }
+
+  /** A line that the library logs by itself has no statement of the author's on the stack. */
+  noteLog(text: string): void {
+    const lines = this.#current?.lines ?? [];
+    if (lines.length === 0) return;
+    const [line] = this.#locator
+      .listStack()
+      .flatMap((caller) => lines.findLast(({ statement }) => covers(statement, caller)) ?? []);
+    if (line === undefined) return;
+    line.logged ??= [];
+    if (line.logged.length < MAX_LOGGED_LINES) line.logged.push(text.slice(0, MAX_LOGGED_CHARS));
   }
 
   #isDispensable(draft: Draft, statement: ScriptStatement): boolean {
