@@ -89,7 +89,7 @@ export async function buildServerGuest(
   return buildServerProgram(path, args, options.directory);
 }
 
-/** Builds a server that has thrown `NeedsIsolation` as a whole program. */
+/** Builds a server as a whole program. */
 export async function buildIsolatedServerGuest(
   server: IsolatedServer,
   options: GuestBuildOptions,

@@ -1,7 +1,7 @@
-/** How the modules of a server are loaded: the author's once for each node, and packages once for all. */
+/** How the modules of a server are loaded, and what they see of the machine. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
@@ -205,6 +205,22 @@ test.each<[kind: string, files: Files]>([
   expect((await recordTrace()) === trace).toBe(true);
 });
 
+test("ids from a package's counter collide, and the listing has what the handler logged", async () => {
+  const files = {
+    "server.mjs": `${ESM_HEADER} import { next } from "counter";
+      export const server = (node) => node.on(uniqueIds.generate, () => {
+        console.log("about to", "count");
+        return { id: next() };
+      });`,
+    "node_modules/counter/package.json": "{}",
+    "node_modules/counter/index.js": CJS_COUNTER,
+  };
+  const args = "test -w unique-ids --module server.mjs --node-count 2 --time-limit 2 --seed 1".split(" ");
+  const { code, out } = await glomers(createProject(files).path, ...args);
+  expect(out).toMatch(/server\.mjs:3 .*about to count/);
+  expect(code).toBe(exitCode.invalid);
+});
+
 test("a package gets the seeded globals too", async () => {
   const files = {
     "server.mjs": `${ESM_HEADER} import draw from "ids";
@@ -236,15 +252,90 @@ test.each<[mistake: string, preamble: string, message: string]>([
   expect(code).toBe(exitCode.badArguments);
 });
 
-test("a module sees --env, and what it prints comes once for each start of a node", async () => {
-  const files = { "server.mjs": toEsModule(`console.log("hello,", process.env.WHO); ${ESM_COUNTER}`) };
-  const { path } = createProject(files);
-  const { out } = await glomersInChild({}, path, ...listArguments(files), "--env", "WHO=you");
-  expect(out.match(/^hello, you$/gm)).toHaveLength(4);
+test("a module sees --env and the shell's variables, and prints once for each start of a node", async () => {
+  const preamble = `console.log(process.env.GREETING, process.env.WHO); ${ESM_COUNTER}`;
+  const files = { "server.mjs": toEsModule(preamble) };
+  const { path, readCurrentRun } = createProject(files);
+  const args = [...listArguments(files), "--env", "WHO=you"];
+  const { out } = await glomersInChild({ GREETING: "hello" }, path, ...args);
+  expect(readCurrentRun("node-logs/n0.log")).toBe("hello you\n");
+  expect(readCurrentRun("node-logs/n2.log")).toBe("hello you\nhello you\n");
+  expect(out).not.toContain("hello");
+  expect(out).toMatch(/store\S+node-logs$/m);
 });
 
-test("servers that share their values through globalThis get no verdict", async () => {
+test("a handler reads and writes real files, and each node has a data directory of its own", async () => {
+  const files = {
+    "server.mjs": `${ESM_HEADER} import fs from "node:fs"; import { readFile } from "node:fs/promises";
+      fs.appendFileSync(process.env.GLOMERS_DATA_DIR + "/starts", ".");
+      const log = fs.createWriteStream("ids.log", { flags: "a" });
+      let count = 0;
+      export const server = (node) => node.serve(uniqueIds, {
+        async generate() {
+          const starts = fs.readFileSync(process.env.GLOMERS_DATA_DIR + "/starts", "utf8");
+          const id = (await readFile("prefix.txt", "utf8")) + node.id + starts + ++count;
+          await new Promise((resolve) => log.write(id, resolve));
+          return { id };
+        },
+      });`,
+    "prefix.txt": "id-",
+  };
+  const { path } = createProject(files);
+  expect(await glomers(path, ...listArguments(files))).toMatchObject({ code: exitCode.valid, err: "" });
+  expect(readFileSync(join(path, "ids.log"), "utf8")).toBe("id-n2..1");
+});
+
+test.each<[need: string, preamble: string, handler: string]>([
+  ["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")'],
+  ["as a package loads", 'import one from "sandbox";', "one"],
+])(
+  "a server that needs Node's real modules %s passes in one realm, with a note",
+  async (_, preamble, one) => {
+    const files = {
+      "server.mjs": toEsModule(`${preamble} let count = 0; const next = () => (count += ${one});`),
+      "node_modules/sandbox/package.json": "{}",
+      "node_modules/sandbox/index.js": 'module.exports = require("node:vm").runInNewContext("1");',
+    };
+    const { code, err } = await glomersInChild({}, createProject(files).path, ...listArguments(files));
+    expect(err).toMatch(/^note: server\.mjs/);
+    expect(code).toBe(exitCode.valid);
+  },
+);
+
+const RUN_SERVER = `import { runServer } from "@gossip-glomers/protocol/stdio";
+  import { server } from "./server.mjs";
+  runServer(server);`;
+
+/** Like the library before it redirected the console. */
+const SERVE_STREAMS = `import { serveStreams } from "@gossip-glomers/protocol/stdio";
+  import { server } from "./server.mjs";
+  serveStreams(server, { stdin: process.stdin, stdout: process.stdout, stderr: () => process.stderr });`;
+
+const PRINTS_AT_LOAD = `console.log("starting up"); ${ESM_COUNTER}`;
+const PRINTS_LATER =
+  'let count = 0; const next = () => { if (count > 3) console.log("busy"); return ++count; };';
+
+test.each<[when: string, preamble: string, bin: string, quote: string | null]>([
+  ["before runServer", PRINTS_AT_LOAD, RUN_SERVER, '"starting up"'],
+  ["without a redirect", PRINTS_LATER, SERVE_STREAMS, "server.mjs:2"],
+  ["under runServer", PRINTS_LATER, RUN_SERVER, null],
+  [
+    "after a redirect",
+    PRINTS_AT_LOAD,
+    `import "@gossip-glomers/protocol/console-to-stderr";\n${RUN_SERVER}`,
+    null,
+  ],
+  ["after the owner's own redirect", PRINTS_LATER, `console.log = console.error;\n${SERVE_STREAMS}`, null],
+])("a console.log %s gets a warning only if it reaches the bin's stdout", async (_, preamble, bin, quote) => {
+  const files = { "server.mjs": toEsModule(preamble), "bin.mjs": bin };
+  const { code, err } = await glomersInChild({}, createProject(files).path, ...listArguments(files));
+  expect(err).toEqual(quote === null ? "" : expect.stringContaining(quote));
+  expect(code).toBe(exitCode.valid);
+});
+
+test("servers that must run in one realm, and share their values there, get no verdict", async () => {
   const server = `import { broadcast } from "@gossip-glomers/protocol";
+    import "node:vm";
     const values = (globalThis.values ??= new Set());
     export const server = (node) => node.serve(broadcast, {
       topology() {},
@@ -273,7 +364,8 @@ test("an error that the host creates is an instance of the server's RpcError", a
 });
 
 test("a debugger that knows only the main thread stops at a breakpoint in a server", async () => {
-  const files = { "server.ts": toEsModule(ESM_COUNTER) };
+  // Without a debugger, `process` would make this a whole program.
+  const files = { "server.ts": toEsModule(`${ESM_COUNTER} process.env.HOME;`) };
   const { path } = createProject(files);
   const child = spawn(process.execPath, ["--inspect-brk=0", bin, ...listArguments(files)], { cwd: path });
   onTestFinished(() => void child.kill("SIGKILL"));
@@ -302,10 +394,11 @@ test("Ctrl-C ends a run that is simulated faster than it is stored", async () =>
     "server.mjs": toEsModule(`setTimeout(() => console.log("under way"), 8_000); ${ESM_COUNTER}`),
   };
   const args = "test -w unique-ids --module server.mjs --time-limit 100000 --rate 1000 --seed 1".split(" ");
-  const child = spawn(process.execPath, [bin, ...args], { cwd: createProject(files).path });
+  const child = spawn(process.execPath, [bin, ...args, "--log-stderr"], { cwd: createProject(files).path });
   onTestFinished(() => void child.kill("SIGKILL"));
   await new Promise<void>((resolve) => {
-    child.stdout.on("data", (chunk) => String(chunk).includes("under way") && resolve());
+    for (const stream of [child.stdout, child.stderr])
+      stream.on("data", (chunk) => String(chunk).includes("under way") && resolve());
   });
   child.kill("SIGINT");
   const [code] = await once(child, "exit");

@@ -90,19 +90,22 @@ test("a bundle without a source map gets no lines", async () => {
 });
 
 test("a server whose repeat differs keeps its first run", async () => {
-  const source = `globalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
+  // With this import, the nodes of all runs share a realm.
+  const source = `import "node:vm";\nglobalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
   const directory = createProject("server.js", source);
   await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"value":-2');
   expect(directory.readCurrentRun("trace.jsonl")).not.toContain('"source"');
 });
 
-test("the repeat does not print a node's console a second time", async () => {
+test("the repeat does not log a node's console a second time", async () => {
   const directory = createProject("server.js", COUNTER.replace("// add", 'console.log("adding", delta);'));
   const { out } = await glomersInChild({}, directory.path, "test", "--module", "server.js", ...OPTIONS);
   const adds = directory.readCurrentRun("history.edn").match(/:type :invoke, :process \d+, :f :add/g) ?? [];
+  const logs = ["n0", "n1"].map((node) => directory.readCurrentRun(`node-logs/${node}.log`)).join("");
   expect(out).toContain(`server.js:${findLine("read")}`);
-  expect(out.match(/^adding /gm)).toHaveLength(adds.length);
+  expect(out).not.toMatch(/^adding /m);
+  expect(logs.match(/^adding /gm)).toHaveLength(adds.length);
 });
 
 test("a run that passes is not repeated, and a failure of simulate names the line in this file", async () => {

@@ -65,10 +65,8 @@ describe("a program that uses what virtual time lacks", () => {
     });
   });
 
-  it.each([
-    'import("node:fs/promises").then((fs) => fs.stat("."))',
-    'crypto.subtle.digest("SHA-256", new Uint8Array())',
-  ])("moves if it is a server that waits for real I/O: %s", async (operation) => {
+  it("moves if it is a server that waits for real I/O", async () => {
+    const operation = 'crypto.subtle.digest("SHA-256", new Uint8Array())';
     const folder = createProject({
       "server.mjs": writeServer(`await ${operation}; return { echo: request.echo };`),
     });

@@ -110,7 +110,7 @@ describe.concurrent("a module exits with 255, not 0,", () => {
     [
       "if its server calls process.exit",
       "export const server = () => process.exit(0);",
-      /process\.exit\b.*\bn\d/,
+      /\bn\d exited with code 0.*process\.exit\b/s,
     ],
     [
       "if its import never settles",

@@ -124,6 +124,11 @@ export class MemoryDisk {
     return this.#reach;
   }
 
+  /** Notes that the node has used a real file, and not this disk. */
+  noteMachineUse(): void {
+    this.#reach = "machine";
+  }
+
   /** Runs `action`, which a real process could do too without changing the machine's files. */
   readOnly<T>(action: () => T): T {
     const reach = this.#reach;

@@ -82,6 +82,16 @@ export class ProcessFiles {
     return this.#workingDirectory;
   }
 
+  /** Makes a folder of the real machine the working directory. */
+  enter(absolutePath: string): void {
+    this.#workingDirectory = absolutePath;
+  }
+
+  /** See `MemoryDisk.noteMachineUse`. */
+  noteMachineUse(): void {
+    this.#disk.noteMachineUse();
+  }
+
   chdir(path: string): void {
     this.#findDirectory(path);
     this.#workingDirectory = this.resolve(path);

@@ -1,11 +1,14 @@
 /**
  * Builds a module that exports `server` as a whole program, of which each node has its own globals and packages. The
  * entry point is the launcher that also starts the server as a process.
+ *
+ * Unlike a plain program, a server sees the variables and the files of the command, as it does in the shared realm.
  */
 import { realpathSync } from "node:fs";
 import { posix, relative, sep } from "node:path";
 import { buildWholeProgram, ModuleGraph } from "../javascript/build/build.ts";
 import { type JavaScriptProgram, PROGRAM_DIRECTORY } from "../javascript/run/program.ts";
+import { assertExports } from "./build-server.ts";
 
 export interface IsolatedServer {
   readonly path: string;
@@ -18,11 +21,18 @@ export interface IsolatedServer {
 }
 
 /** @throws {InvalidValue} with the reason and a remedy, if the program cannot run in virtual time */
-export function buildIsolatedServer(server: IsolatedServer, directory: string): Promise<JavaScriptProgram> {
+export async function buildIsolatedServer(
+  server: IsolatedServer,
+  directory: string,
+): Promise<JavaScriptProgram> {
   const path = realpathSync(server.path);
   const graph = new ModuleGraph(path);
   graph.files.unshift(server.launcher);
   for (const file of server.computedFiles) graph.add(file);
   const seenPath = posix.join(PROGRAM_DIRECTORY, relative(graph.folder, path).replaceAll(sep, "/"));
-  return buildWholeProgram(graph, server.listArguments(seenPath), directory);
+  const program = await buildWholeProgram(graph, server.listArguments(seenPath), directory);
+  for (const [index, { isDependency, imports }] of program.modules.entries()) {
+    if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
+  }
+  return { ...program, machine: { directory, variables: { ...process.env } } };
 }

@@ -7,6 +7,8 @@
  */
 import { readFileSync, realpathSync } from "node:fs";
 import { join, relative, sep } from "node:path";
+import { fileURLToPath } from "node:url";
+import { adviseOnImport } from "@gossip-glomers/engine";
 import { parse } from "acorn";
 import { ImportType } from "es-module-lexer";
 import { CompileError } from "../compile-error.ts";
@@ -17,7 +19,8 @@ import { findProgramFolder } from "../javascript/build/program-folder.ts";
 import { resolveUrl } from "../javascript/build/resolve.ts";
 import type { SourceFile } from "../javascript/build/source-file.ts";
 import { isTypeScript } from "../javascript/compile/file-kinds.ts";
-import type { CompiledModule } from "../javascript/run/program.ts";
+import { type CompiledModule, findOrigin } from "../javascript/run/program.ts";
+import { inspectModule } from "./inspect-module.ts";
 import { describeMissingExport, type PackageImport, type ServerProgram } from "./program.ts";
 import { isAuthorsFile } from "./sender-locator.ts";
 
@@ -53,12 +56,41 @@ export async function buildServerProgram(
   });
   const packageImports: PackageImport[] = [];
   for (const module of modules) {
-    assertOwnExports(module, graph);
+    assertExports(module.path, module.imports, graph);
     packageImports.push(...(await listPackageImports(module, graph)));
   }
   const sources = graph.readTexts(graph.files.filter(hasSource), directory);
   const root = { folder, directory, otherFiles: [...sources.keys()] };
-  return { language: "server", modules, packageImports, args, sources, root };
+  const uses = findUses(modules, packageImports.filter(isLibraryImport), graph);
+  return { language: "server", modules, packageImports, args, sources, root, uses };
+}
+
+function findUses(
+  modules: readonly CompiledModule[],
+  libraryImports: readonly PackageImport[],
+  graph: ModuleGraph,
+): ServerProgram["uses"] {
+  let uses: ServerProgram["uses"] = {};
+  for (const module of modules) {
+    const source = graph.sources.get(module.path);
+    if (source === undefined) continue;
+    const found = inspectModule(source.code, (specifier) => {
+      if (module.imports.has(specifier)) return "own";
+      return libraryImports.some((each) => each.specifier === specifier) ? "library" : "other";
+    });
+    // CommonJS is sloppy, so a forgotten `let` creates a global.
+    if (module.format === "commonjs") found.revealing ??= { name: "CommonJS", line: 1 };
+    for (const [kind, { name, line }] of Object.entries(found)) {
+      const origin = findOrigin(module, line) ?? { file: module.userPath, line };
+      uses = { [kind]: { name, file: origin.file, line: origin.line }, ...uses };
+    }
+  }
+  return uses;
+}
+
+function isLibraryImport({ url }: PackageImport): boolean {
+  if (!url.startsWith("file:")) return false;
+  return LIBRARY_PACKAGES.has(readPackageName(findProgramFolder(fileURLToPath(url))));
 }
 
 /** @param programFolder - the folder of the entry point's package */
@@ -93,15 +125,16 @@ async function listPackageImports(module: CompiledModule, graph: ModuleGraph): P
 }
 
 /** Compiled code would take a misspelled import for `undefined`, and fail obscurely later. */
-function assertOwnExports(module: CompiledModule, graph: ModuleGraph): void {
-  const source = graph.sources.get(module.path);
-  for (const [specifier, index] of module.imports) {
+export function assertExports(file: string, imports: CompiledModule["imports"], graph: ModuleGraph): void {
+  const source = graph.sources.get(file);
+  for (const [specifier, index] of imports) {
     const target = graph.sources.get(graph.files[index] ?? "");
     if (source === undefined || target === undefined) continue;
     const missing = listImportedNames(source, specifier).find((name) => !mayExport(target, name));
     if (missing === undefined) continue;
     const message = describeMissingExport(specifier, missing);
-    throw new CompileError([{ ...locateImport(module.path, specifier, missing), message }]);
+    const place = locateImport(file, specifier, missing);
+    throw new CompileError([{ ...place, message: adviseOnImport(message) ?? message }]);
   }
 }
 

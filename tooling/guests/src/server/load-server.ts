@@ -3,7 +3,8 @@
  * times as fast as a whole program with its stdin and stdout.
  *
  * The author's modules are compiled once, and evaluated for each start of a node. All nodes share the globals and the
- * packages, so a module that cannot be evaluated twice with those is refused, with `NeedsIsolation`.
+ * packages. `inspect-module.ts` says which servers cannot tell, and one that cannot even be evaluated twice with those
+ * is refused, with `NeedsIsolation`.
  */
 import type { Script } from "node:vm";
 import { adviseOnImport, type CreateEnvironment, inVirtualTime, type Server } from "@gossip-glomers/engine";
@@ -13,7 +14,6 @@ import {
   type NodeGuard,
   type RunningNode,
   type ServerModule,
-  type SimulatedGlobals,
   simulatedGlobals,
 } from "@gossip-glomers/simulator";
 import { nodeGuard } from "@gossip-glomers/simulator/node";
@@ -26,7 +26,7 @@ import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { NeedsIsolation } from "./needs-isolation.ts";
-import { createNodeScope, SCOPED_GLOBALS } from "./node-scope.ts";
+import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
 import { importPackages } from "./packages.ts";
 import type { ServerProgram } from "./program.ts";
 import { createSenderLocator } from "./sender-locator.ts";
@@ -44,7 +44,7 @@ export interface LoadedServer {
 
 /** A promise would mistake exports with a `then` for another promise, so they come in a box. */
 type Evaluate = (
-  globals: SimulatedGlobals,
+  node: ScopedNode,
   recordingHooks?: object,
 ) => { readonly exports: unknown } | Promise<{ readonly exports: unknown }>;
 
@@ -78,7 +78,7 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
   return {
     createEnvironment: (onStep, omitsSourceLines) =>
       inVirtualTime(
-        { instantiate: ({ globals }) => instantiate(evaluate(globals)) },
+        { instantiate: (running) => instantiate(evaluate(running)) },
         { guard: observeSteps(({ name }) => onStep(name)), ...(!omitsSourceLines && { createLocator }) },
       ),
 
@@ -94,7 +94,7 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
             const process = recorder.addProcess(system, (log) => new ScriptRecorder(log, locator));
             processes.set(running, process);
             const hooks = createHooks(() => process);
-            const server = instantiate(evaluateInstrumented(running.globals, hooks));
+            const server = instantiate(evaluateInstrumented(running, hooks));
             if (server instanceof Promise) return server.then((loaded) => recordInput(loaded, process));
             return recordInput(server, process);
           },
@@ -154,8 +154,8 @@ function compileModules(modules: readonly CompiledModule[], packages: Packages):
   const scripts = modules.map((module) => compileModule(module, [...SCOPED_GLOBALS, HOOKS_GLOBAL]));
   // All instances come from the same functions, so V8 optimizes their code only once.
   const factories = new Map(scripts.map(({ script }) => [script, script.runInThisContext()]));
-  return (globals, recordingHooks) => {
-    const scope = createNodeScope(globals, (from) => loader.createRequire(from));
+  return (node, recordingHooks) => {
+    const scope = createNodeScope(node, (from) => loader.createRequire(from));
     const variables = { ...scope.globals, [HOOKS_GLOBAL]: recordingHooks };
     const realm = { global: globalThis, run: (script: Script) => factories.get(script)(variables) };
     const loader: ModuleLoader = new ModuleLoader(scripts, { realm, getBuiltin: scope.getBuiltin, packages });
@@ -163,7 +163,7 @@ function compileModules(modules: readonly CompiledModule[], packages: Packages):
   };
 }
 
-/** The module gets the real time, and its timers end when it has loaded. */
+/** The module gets the real time and the real stdout, and its timers end when it has loaded. */
 async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly exports: unknown }> {
   const timers: NodeJS.Timeout[] = [];
   const globals = simulatedGlobals({
@@ -178,7 +178,7 @@ async function evaluateOutsideRun(evaluate: Evaluate): Promise<{ readonly export
     log() {},
   });
   try {
-    return await evaluate(globals);
+    return await evaluate({ globals, print: (stream, text) => void process[stream].write(`${text}\n`) });
   } finally {
     for (const timer of timers) clearTimeout(timer);
   }

@@ -1,9 +1,11 @@
 /**
- * The globals and built-in modules that a server's own modules see on one node. Those that tell the time, set timers or
- * draw random numbers belong to the node. All others are real.
+ * The globals and built-in modules that a server's own modules see on one node. Those that tell the time, set timers,
+ * draw random numbers or print belong to the node. All others are real.
  */
+import { Writable } from "node:stream";
 import { promisify } from "node:util";
-import { type SimulatedGlobals, simulatedModules } from "@gossip-glomers/simulator";
+import { type RunningNode, simulatedModules } from "@gossip-glomers/simulator";
+import { createConsole } from "../javascript/run/process.ts";
 import { overrideReal, requireReal } from "../javascript/run/real-modules.ts";
 
 /**
@@ -15,6 +17,7 @@ export const SCOPED_GLOBALS = [
   "Date",
   "performance",
   "crypto",
+  "console",
   "setTimeout",
   "setInterval",
   "setImmediate",
@@ -23,16 +26,18 @@ export const SCOPED_GLOBALS = [
   "clearImmediate",
 ] as const;
 
+export type ScopedNode = Pick<RunningNode, "globals" | "print">;
+
 export interface NodeScope {
   readonly globals: Readonly<Record<(typeof SCOPED_GLOBALS)[number], unknown>>;
   getBuiltin(specifier: string): unknown;
 }
 
 /** @param createRequire - replaces the function of `node:module` */
-export function createNodeScope(
-  simulated: SimulatedGlobals,
-  createRequire: (from: string | URL) => unknown,
-): NodeScope {
+export function createNodeScope(node: ScopedNode, createRequire: (from: string | URL) => unknown): NodeScope {
+  const simulated = node.globals;
+  const streams = { stdout: createOutput(node, "stdout"), stderr: createOutput(node, "stderr") };
+  const console = createConsole(streams, simulated.performance.now);
   const webcrypto = overlay(() => crypto, simulated.crypto);
   const nodePerformance = overlay(() => performance, simulated.performance);
   const modules = simulatedModules(
@@ -46,13 +51,22 @@ export function createNodeScope(
   );
 
   return {
-    globals: { ...simulated, crypto: webcrypto, performance: nodePerformance },
+    globals: { ...simulated, console, crypto: webcrypto, performance: nodePerformance },
     getBuiltin(specifier) {
       const name = specifier.replace(/^node:/, "");
       const replacements = replacementsByModule.get(name);
       return replacements === undefined ? requireReal(name) : overrideReal(name, replacements);
     },
   };
+}
+
+/** A console writes whole lines. This skips the stream's buffer, which would schedule a tick for each. */
+function createOutput(node: ScopedNode, stream: "stdout" | "stderr"): Writable {
+  function write(text: string): boolean {
+    node.print(stream, text.slice(0, -1));
+    return true;
+  }
+  return Object.assign(new Writable(), { write });
 }
 
 /** Completes a simulated object with the members of the real one, whose methods accept no other `this`. */

@@ -1,6 +1,7 @@
 /** A module that exports `server`, as its builder hands it over. */
-import type { SourceFile } from "@gossip-glomers/history";
+import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 import type { CompiledModule } from "../javascript/run/program.ts";
+import type { ModuleUses } from "./inspect-module.ts";
 import type { SourceRoot } from "./sender-locator.ts";
 
 export interface ServerProgram {
@@ -14,6 +15,12 @@ export interface ServerProgram {
   /** The author's files, by their absolute paths. There are none if the entry point is a bundle without a source map. */
   readonly sources: ReadonlyMap<string, SourceFile>;
   readonly root: SourceRoot;
+  /** The first use of each kind in the author's modules. */
+  readonly uses: { readonly [kind in keyof ModuleUses]?: PlacedUse };
+}
+
+export interface PlacedUse extends SourceLocation {
+  readonly name: string;
 }
 
 export interface PackageImport {

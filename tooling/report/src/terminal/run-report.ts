@@ -36,6 +36,8 @@ export interface RunReportOptions {
   readonly commandColumns?: number;
   /** The URL of the run's HTML report. Many terminals open it on a click. */
   readonly page?: string | null;
+  /** The folder with the nodes' logs, if the report is to name it. */
+  readonly logs?: string | undefined;
   /** Replaces "Again" if the caller ends with a command of that name itself. */
   readonly againLabel?: string | undefined;
   /** The command that runs the faulty node under a debugger. */
@@ -92,6 +94,7 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
 
   const fields = [...renderDate(judged, style.columns)];
   if (page !== null) fields.push(renderField("Page", page));
+  if (options.logs !== undefined) fields.push(renderField("Logs", options.logs));
   fields.push(renderCommand("More", options.checkCommand, commandColumns));
   fields.push(renderCommand("Again", judged.again, commandColumns));
   if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
@@ -125,6 +128,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   fields.push(...renderAnomalyNames(results, palette));
   if (judged.status !== "valid") fields.push(...renderDate(judged, columns));
   if (page !== null) fields.push(renderField("Page", page));
+  if (options.logs !== undefined) fields.push(renderField("Logs", options.logs));
   fields.push(renderRunLocation(store, again, options.againLabel, commandColumns));
   if (valid !== true) fields.push(renderField("", REPLAY_NOTES[header.clock], columns));
   if (interrupted === null && debugCommand !== null) {

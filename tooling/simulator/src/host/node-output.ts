@@ -37,6 +37,13 @@ export function parseOutputLine(line: string): OutputLine {
   return { message: { src, dest, body }, trailing };
 }
 
+export function isMessageLine(line: string): boolean {
+  // Most logs are no JSON, and parsing is slow.
+  if (!line.trimStart().startsWith("{")) return false;
+  const output = parseOutputLine(line);
+  return "message" in output && output.message.body !== null && output.trailing === null;
+}
+
 /** A fault quotes at most this much of a line, or a 10 MB message would make the report unreadable. */
 const MAX_QUOTED_CHARS = 10_000;
 

@@ -36,6 +36,8 @@ export interface Report extends Result {
   readonly wallClockDay?: string | undefined;
   /** The URL of the run's HTML report. A run that crashed has none. */
   readonly pageUrl: string | null;
+  /** The folder with the nodes' logs, if the report names it. */
+  readonly logs?: string | undefined;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
 }

@@ -6,9 +6,8 @@
  *
  * As in virtual time, a server takes its options only from the variables that are named.
  *
- * Virtual time runs this file too, with `--virtual`, for a server whose nodes cannot share their globals and packages.
+ * Virtual time runs this file too, with `--virtual`, for a server whose nodes must not share a realm.
  */
-import { Console } from "node:console";
 import nodeModule from "node:module";
 import { resolve } from "node:path";
 import type * as TypeScriptSupport from "./register-typescript.ts";
@@ -42,8 +41,6 @@ function runProgram(): void {
 }
 
 async function startServer(): Promise<void> {
-  // In virtual time, any other server may print with `console.log`, too.
-  if (isVirtual) Object.assign(console, new Console(process.stderr));
   const { runServer } = await import("./run-server.ts");
   const names = flags.filter((flag) => flag.startsWith(ENV_FLAG)).map((flag) => flag.slice(ENV_FLAG.length));
   await runServer(path, args, names);

@@ -8,19 +8,13 @@
 import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { InvalidValue, type Subject } from "@gossip-glomers/engine";
-import {
-  GuestPool,
-  GuestWorker,
-  NeedsIsolation,
-  readGuestLimits,
-  type WorkerOptions,
-} from "@gossip-glomers/guests/node";
+import { GuestPool, GuestWorker, readGuestLimits, type WorkerOptions } from "@gossip-glomers/guests/node";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { WatchSession } from "../cli/watch-session.ts";
 import { listNamedFiles } from "./command-line.ts";
 import { createModuleError } from "./invalid-option.ts";
 import { resolveExecutable } from "./resolve-executable.ts";
-import type { ResolvedSubject } from "./resolved-subject.ts";
+import type { ResolvedGuest, ResolvedSubject } from "./resolved-subject.ts";
 import { restoreLibrary } from "./restore-library.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
@@ -55,20 +49,24 @@ export async function resolveSubject(
   const runSelfTest = createSelfTestRunner(workerOptions);
   const options = { directory, env, controls, notify: printNotice, runSelfTest };
 
-  async function load(runtime: Runtime): Promise<ResolvedSubject> {
+  async function load(runtime: Runtime): Promise<ResolvedGuest> {
     // A thread takes about as long to start as JavaScript takes to build, or `go` to tell that its cache is current.
     const idle = keepsWorker ? watch.getWorker(workerOptions) : runtime.takeIdleWorker?.(workerOptions, env);
     const worker = idle ?? new GuestWorker(workerOptions);
+    let isWorkerUsed = false;
     try {
-      const program = await runtime.build({ subject, path }, options);
-      const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, worker);
-      watch?.lendWorker(pool);
-      return { kind: "guest", pool, runtime };
-    } catch (error) {
-      if (!keepsWorker) worker.end();
-      if (!(error instanceof NeedsIsolation) || runtime.isolate === undefined) throw error;
-      printNotice(describeIsolation(file, error));
-      return load(runtime.isolate(error));
+      const guest = { subject, path };
+      const program = await runtime.build(guest, options);
+      const loadBuilt = async (): Promise<ResolvedGuest> => {
+        const pool = await GuestPool.create({ ...workerOptions, program: { ...program, env } }, worker);
+        isWorkerUsed = true;
+        watch?.lendWorker(pool);
+        return { kind: "guest", pool, runtime };
+      };
+      const loader = { guest, options, workerOptions, loadBuilt, loadAs: load, warn: printWarning };
+      return await (runtime.load?.(program, loader) ?? loadBuilt());
+    } finally {
+      if (!isWorkerUsed && !keepsWorker) worker.end();
     }
   }
 
@@ -84,9 +82,8 @@ export function getWorkerOptions(directory: string): WorkerOptions {
   return { url: WORKER_URL, directory, limits: readGuestLimits(process.env) };
 }
 
-function describeIsolation(file: string, { message }: NeedsIsolation): string {
-  const [cause] = message.split("\n");
-  return `${file} can be loaded only once in a process (${cause}), so each node runs it as a whole program.`;
+function printWarning(text: string): void {
+  process.stderr.write(`warning: ${escapeControls(text)}\n`);
 }
 
 function printNotice(text: string): void {

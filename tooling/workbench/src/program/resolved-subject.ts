@@ -1,4 +1,4 @@
-import type { Server } from "@gossip-glomers/engine";
+import type { RealTimeNeed, Server } from "@gossip-glomers/engine";
 import type { GuestPool, SourceRoot } from "@gossip-glomers/guests/node";
 import type { Executable } from "./executable.ts";
 import type { Runtime } from "./runtimes/runtime.ts";
@@ -10,6 +10,8 @@ export interface ResolvedGuest {
   readonly kind: "guest";
   readonly pool: GuestPool;
   readonly runtime: Runtime;
+  /** Present if virtual time only approximates the program. A command that can move to real time then does. */
+  readonly realTimeNeed?: RealTimeNeed;
 }
 
 /** A server that `simulate` or `demo` has as a function. That cannot be sent to a worker, so it runs in this thread. */

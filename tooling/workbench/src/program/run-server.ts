@@ -1,3 +1,4 @@
+import "@gossip-glomers/protocol/console-to-stderr";
 import { basename } from "node:path";
 import { pathToFileURL } from "node:url";
 import { configureServer } from "@gossip-glomers/guests/configure-server";

@@ -15,6 +15,7 @@ import { displayPath } from "../files.ts";
 import { debugCommandFor } from "../store/blame.ts";
 import { readCodeFile } from "../store/code-file.ts";
 import { writePage } from "../store/write-page.ts";
+import { findLogs } from "./find-logs.ts";
 import type { CompletedRun } from "./run-test.ts";
 
 interface PrintOptions {
@@ -25,11 +26,12 @@ interface PrintOptions {
 }
 
 export function printRun(
-  { outcome, again, machineLoad }: CompletedRun,
+  run: CompletedRun,
   folder: string,
   { output, directory }: Pick<Context, "output" | "directory">,
   { isBrief = false, timeNote = null, shrunk = null }: PrintOptions = {},
 ): void {
+  const { outcome, again, machineLoad } = run;
   const store = displayPath(folder, directory);
   const code = readCodeFile(folder);
   const { colours, columns, rows } = output;
@@ -42,7 +44,8 @@ export function printRun(
   const { judged } = outcome;
   const page = writePage(folder, judged);
   const debugCommand = debugCommandFor(store, judged);
-  const options = { store, colours, columns, rows, commandColumns, page, debugCommand, code, timeNote };
+  const logs = findLogs(run, store);
+  const options = { store, colours, columns, rows, commandColumns, page, logs, debugCommand, code, timeNote };
   const checkCommand = buildCheckCommand(store);
   output.print(
     isBrief

@@ -1,6 +1,7 @@
 /** Node's built-in modules as one process sees them: real, simulated, or unsupported. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { posix } from "node:path";
+import { NS_PER_MS } from "@gossip-glomers/history";
 import type { Timers } from "@gossip-glomers/simulator/host";
 import { createCryptoModule, createWebCrypto, type WebCrypto } from "./crypto.ts";
 import { createFileSystem, type FileSystemModules } from "./file-system.ts";
@@ -40,7 +41,7 @@ export class BuiltinModules {
     this.#timerPromises = promises;
     this.globals = {
       process: createProcess(parts, argv, (name) => this.get(name)),
-      console: createConsole(parts),
+      console: createConsole(parts.streams, () => parts.system.readClock() / NS_PER_MS),
       performance: createPerformance(parts),
       crypto: createWebCrypto(parts),
     };

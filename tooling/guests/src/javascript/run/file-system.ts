@@ -46,14 +46,16 @@ export interface FileSystemModules {
 }
 
 export function createFileSystem(parts: ProcessParts): FileSystemModules {
-  const { unsupported, streams } = parts;
+  const { unsupported, streams, machineFiles } = parts;
   const sync = new SyncFileSystem(parts);
   const packageFiles = new PackageFiles(parts.packageFolders, parts.system.files, sync);
   const functions: Record<string, unknown> = {};
   const asyncCalls: Record<string, AsyncCall> = {};
   for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
     if (name === "constructor") continue;
-    const call = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
+    const simulated = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
+    const call: Call = (...args) =>
+      machineFiles?.has(args[0]) ? machineFiles.call(name, args) : simulated(...args);
     const asyncCall = toAsync(name, call, parts);
     asyncCalls[name] = asyncCall;
     functions[`${name}Sync`] = call;

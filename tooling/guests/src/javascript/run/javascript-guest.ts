@@ -14,6 +14,7 @@ import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "../record/hooks.ts";
 import { AbsentApis } from "./absent-apis.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
+import { MachineFiles } from "./machine-files.ts";
 import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
 import { type InstallRuntime, prepareOtherRuntime } from "./other-runtimes/other-runtime.ts";
 import type { ProcessParts } from "./process.ts";
@@ -83,6 +84,7 @@ class JavaScriptGuest implements Guest {
   readonly #loop: EventLoop;
   readonly #loader: ModuleLoader;
   readonly #builtins: BuiltinModules;
+  readonly #machineFiles: MachineFiles | undefined;
   #recorder: ScriptRecorder | undefined;
 
   constructor(
@@ -97,14 +99,16 @@ class JavaScriptGuest implements Guest {
     const loop = new EventLoop(system, () => streams.isReading, lineLocator);
     streams.stdin.on("pause", () => loop.checkIdleSoon()).on("close", () => loop.checkIdleSoon());
     const unsupported = new Unsupported(system, () => locator.describeCaller());
-    const { packageFolders } = program;
-    const env = { ...program.otherRuntime?.variables, ...program.env };
+    const { packageFolders, machine } = program;
+    const env = { ...machine?.variables, ...program.otherRuntime?.variables, ...program.env };
+    this.#machineFiles = machine && new MachineFiles(system.files, packageFolders, machine.directory);
     const parts: ProcessParts = {
       system,
       loop,
       streams,
       unsupported,
       packageFolders,
+      machineFiles: this.#machineFiles,
       env,
       startedAt: system.now(),
     };
@@ -130,7 +134,12 @@ class JavaScriptGuest implements Guest {
     this.#loop.onTurn = () => recorder.beginTurn();
     const { global } = this.#realm;
     Object.defineProperty(global, HOOKS_GLOBAL, { value: createHooks(() => recorder) });
-    const { parse } = global.JSON;
+    const { parse, stringify } = global.JSON;
+    global.JSON.stringify = (value: unknown, ...rest: unknown[]): string => {
+      const text = Reflect.apply(stringify, undefined, [value, ...rest]);
+      recorder.noteEncoded(value);
+      return text;
+    };
     global.JSON.parse = (text, reviver) => {
       const value: unknown = parse(text, reviver);
       recorder.noteDecoded(value);
@@ -150,6 +159,7 @@ class JavaScriptGuest implements Guest {
   dispose(): void {
     this.#loop.dispose();
     this.#builtins.dispose();
+    this.#machineFiles?.dispose();
     this.#realm.dispose();
   }
 

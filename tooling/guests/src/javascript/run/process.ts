@@ -4,6 +4,7 @@ import { NS_PER_MS, NS_PER_SECOND } from "@gossip-glomers/history";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import type { EventLoop } from "./event-loop.ts";
+import type { MachineFiles } from "./machine-files.ts";
 import { PackageFiles } from "./package-files.ts";
 import type { ProcessSystem } from "./process-system.ts";
 import type { JavaScriptProgram } from "./program.ts";
@@ -18,7 +19,9 @@ export interface ProcessParts {
   readonly streams: StandardStreams;
   readonly unsupported: Unsupported;
   readonly packageFolders: JavaScriptProgram["packageFolders"];
-  readonly env: JavaScriptProgram["env"];
+  /** Only a server has these. */
+  readonly machineFiles: MachineFiles | undefined;
+  readonly env: Readonly<Record<string, string | undefined>>;
   /** The time at which the process started, on the run's clock. */
   readonly startedAt: number;
 }
@@ -60,6 +63,10 @@ export function createProcess(
     versions: { ...process.versions },
     cwd: () => system.files.getcwd(),
     chdir(path: string): void {
+      if (parts.machineFiles?.has(path)) {
+        parts.machineFiles.changeDirectory(path);
+        return;
+      }
       new PackageFiles(parts.packageFolders, system.files, new SyncFileSystem(parts)).copy(path);
       system.files.chdir(path);
     },
@@ -92,7 +99,11 @@ export function createPerformance({ system, startedAt, unsupported }: ProcessPar
   return performance;
 }
 
-export function createConsole({ system, streams }: ProcessParts): Console {
+/** @param readClockMs - is the clock of `console.time` */
+export function createConsole(
+  streams: { readonly stdout: NodeJS.WritableStream; readonly stderr: NodeJS.WritableStream },
+  readClockMs: () => number,
+): Console {
   // Ignoring errors would also swallow the exception that ends a flood.
   const console = new Console({
     stdout: streams.stdout,
@@ -104,11 +115,11 @@ export function createConsole({ system, streams }: ProcessParts): Console {
   const timeLog = (label = "default", ...data: unknown[]): void => {
     const start = startTimes.get(label);
     if (start === undefined) return;
-    console.log("%s: %sms", label, ((system.readClock() - start) / NS_PER_MS).toFixed(3), ...data);
+    console.log("%s: %sms", label, (readClockMs() - start).toFixed(3), ...data);
   };
   return Object.assign(console, {
     Console,
-    time: (label = "default") => void startTimes.set(label, system.readClock()),
+    time: (label = "default") => void startTimes.set(label, readClockMs()),
     timeLog,
     timeEnd(label = "default") {
       timeLog(label);

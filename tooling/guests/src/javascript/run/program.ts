@@ -19,6 +19,11 @@ export interface JavaScriptProgram {
   readonly mayBlock: boolean;
   /** Absent if the program is for Node. */
   readonly otherRuntime?: OtherRuntime;
+  /** Present if each process starts in this real folder, with these variables and the real disk. */
+  readonly machine?: {
+    readonly directory: string;
+    readonly variables: Readonly<Record<string, string | undefined>>;
+  };
 }
 
 export interface OtherRuntime {

@@ -18,16 +18,17 @@ import type { Random } from "../../random/random.ts";
 import { milliseconds } from "../../vocabulary.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
-import { sendIfFaultless, sendOutputLine } from "../node-output.ts";
+import { isMessageLine, sendIfFaultless, sendOutputLine } from "../node-output.ts";
 import { toUnixMs, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
-import { type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
+import { type Print, type SimulatedGlobals, simulatedGlobals } from "./simulated-globals.ts";
 
 /** One start of a node. */
 export interface RunningNode {
   readonly name: string;
   readonly globals: SimulatedGlobals;
+  readonly print: Print;
 }
 
 /** A module that is evaluated once for each start of a node, so that no two share a variable. */
@@ -290,6 +291,16 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   /** Formats like the log of a process, but without a timestamp, which the trace event has. */
   log(level: LogLevel, line: string): void {
     if (!this.#isHalted) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
+  }
+
+  /** As under `runNode`, the console prints to the log, except that a message on stdout is sent. */
+  print(stream: "stdout" | "stderr", text: string): void {
+    const { network, faults, events } = this.#context;
+    if (this.#isHalted) return;
+    for (const line of text.split("\n")) {
+      if (stream === "stderr" || !isMessageLine(line)) events.log(this.name, line);
+      else if (!faults.isMuted) sendOutputLine(line, network, faults);
+    }
   }
 
   /** Runs `task` as the node's code, after any pause, unless the node has been killed by then. */

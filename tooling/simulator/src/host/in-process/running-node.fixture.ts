@@ -13,5 +13,5 @@ export function createRunningNode(name: string, delaysMs = new Set<number>()): R
     },
     log() {},
   });
-  return { name, globals };
+  return { name, globals, print() {} };
 }

@@ -27,13 +27,22 @@ type SetTimer = (task: Task, ms?: number, ...args: readonly unknown[]) => Simula
 type ClearTimer = (timer?: unknown) => void;
 type Log = (...parts: readonly unknown[]) => void;
 
-export function simulatedGlobals(runtime: Omit<Runtime, "send">): SimulatedGlobals {
+/** Takes the text of one call of the console, without its last newline. */
+export type Print = (stream: "stdout" | "stderr", text: string) => void;
+
+/** @param runtime - that of a simulated node has `print`. With any other, the console writes to its `log`. */
+export function simulatedGlobals(
+  runtime: Omit<Runtime, "send"> & { readonly print?: Print },
+): SimulatedGlobals {
   const random = (): number => runtime.random();
   const { startTimer, clearTimer } = createTimers(runtime);
   const createLog =
     (level: "info" | "warn" | "error"): Log =>
-    (...parts) =>
-      runtime.log(level, parts.map(formatLogArgument).join(" "));
+    (...parts) => {
+      const text = parts.map(formatLogArgument).join(" ");
+      if (runtime.print === undefined) runtime.log(level, text);
+      else runtime.print(level === "info" ? "stdout" : "stderr", text);
+    };
   return {
     Math: Object.create(Math, { random: { value: random } }),
     Date: createDate(() => Math.floor(runtime.wallTime())),

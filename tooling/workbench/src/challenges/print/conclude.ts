@@ -172,6 +172,7 @@ export async function concludeFailure(
   if (isExplained && report?.wallClockDay)
     lines.push(labelCommand("Date", describeDate(report.wallClockDay), output));
   if (isExplained && report?.pageUrl) lines.push(labelCommand("Page", report.pageUrl, output));
+  if (isExplained && report?.logs) lines.push(labelCommand("Logs", report.logs, output));
   if (isExplained && report?.store) lines.push(labelCommand("More", buildCheckCommand(report.store), output));
   return ["", ...lines, renderAgain(seed, context)];
 }

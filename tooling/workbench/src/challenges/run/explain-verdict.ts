@@ -11,6 +11,7 @@ import {
 import { displayPath } from "../../files.ts";
 import { describeRun } from "../../result/describe-run.ts";
 import { withExperiments } from "../../run/experiments.ts";
+import { findLogs } from "../../run/find-logs.ts";
 import { renderEarlyHeadline, SEEKING_CAUSE, SHRINKING } from "../../run/progress.ts";
 import { type CompletedRun, repeatForSourceLines, withSourceLines } from "../../run/run-test.ts";
 import { saveCode } from "../../run/save-code.ts";
@@ -112,7 +113,7 @@ export async function explainVerdict(
     const described = describeRun(withOnlyFinding(run, objection), codeFolder, directory).findings;
     findings.splice(evidence.isOnlyRace ? 1 : 0, 0, ...described);
   }
-  return { ...result, ...rendered, findings, notes: [] };
+  return { ...result, ...rendered, findings, logs: findLogs(run, store), notes: [] };
 }
 
 /** A run that has only missed a limit has no findings, but its page shows which lines send so much. */
@@ -196,6 +197,7 @@ async function describeValidRuns(
     unconfirmed === undefined ? null : describeInterference(unconfirmed),
   );
   const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
-  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, notes };
+  const logs = folder === null ? undefined : findLogs(run, displayPath(folder, directory));
+  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, logs, notes };
   return addWarning(report, warnOfUnansweredRequests([official, ...others]));
 }

@@ -80,6 +80,8 @@ export async function makeRuns(
       const { subject, resolved } = isMove
         ? await program.loadProcess()
         : { ...task, resolved: await program.load() };
+      if (mayMove && resolved.kind === "guest" && resolved.realTimeNeed !== undefined)
+        return { conditions, signs: { hasFailed: true, realTimeNeed: resolved.realTimeNeed } };
       if (resolved.kind === "bin") runners.real = openProcess({ subject, resolved });
       else openGuest(resolved);
       return { conditions, signs: { hasFailed: false } };

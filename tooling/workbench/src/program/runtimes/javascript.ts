@@ -52,6 +52,7 @@ export const JAVASCRIPT_LANGUAGE: Language = {
   isPackage: false,
   failsPartsOfBrokenTemplate: false,
   offersSweep: false,
+  hasConsole: true,
   findEntry,
   findSource,
   suggestProcess,
@@ -130,12 +131,25 @@ async function planConfirmation(
       env,
       scratch: "empty",
     },
-    mayBeOurFault({ hasStarted, stderr }) {
-      if (VERSION_ERROR.test(stderr)) return true;
-      if (UNBUNDLED_ERROR.test(stderr) && mayBeTransformed(guest, program, directory)) return true;
-      return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr));
-    },
+    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, guest, program, directory),
   };
+}
+
+interface ProcessFailure {
+  readonly hasStarted: boolean;
+  readonly stderr: string;
+  readonly hasLauncher: boolean;
+}
+
+export function mayBeOurFault(
+  { hasStarted, stderr, hasLauncher }: ProcessFailure,
+  guest: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+): boolean {
+  if (VERSION_ERROR.test(stderr)) return true;
+  if (UNBUNDLED_ERROR.test(stderr) && mayBeTransformed(guest, program, directory)) return true;
+  return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr));
 }
 
 /** Unless a bundler or a loader transforms them, the source files are the very program that Node runs. */

@@ -7,12 +7,12 @@ import type {
   GuestBuildOptions,
   GuestProgram,
   GuestWorker,
-  NeedsIsolation,
   RunSelfTest,
   WorkerOptions,
 } from "@gossip-glomers/guests/node";
 import type { Executable } from "../executable.ts";
 import type { ProgramOptions } from "../find/discovery/candidate.ts";
+import type { ResolvedGuest } from "../resolved-subject.ts";
 import type { BuildControls } from "../run-build.ts";
 
 /** The part of a runtime that follows from a program's path. JavaScript's two runtimes share it. */
@@ -30,6 +30,8 @@ export interface Language {
   readonly failsPartsOfBrokenTemplate: boolean;
   /** Whether a pass is followed by the offer of a sweep, which looks for races and deadlocks. */
   readonly offersSweep: boolean;
+  /** Whether nodes print to a console, whose text their author expects in the terminal. Reports then say where it is. */
+  readonly hasConsole?: true;
 
   /**
    * Returns the file or package that a path stands for. Without this method, that is the path itself.
@@ -103,8 +105,8 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
   describeUntested?(program: Built): string | null;
   /** Returns an idle worker of another program that can run this one too. */
   takeIdleWorker?(options: WorkerOptions, env: Readonly<Record<string, string>>): GuestWorker | null;
-  /** Present if nodes share their globals and packages. Returns the runtime for a guest whose nodes cannot. */
-  isolate?(need: NeedsIsolation): Runtime;
+  /** Present if a program may have to run in another form than the one that was built. */
+  load?(program: Built, loader: Loader): Promise<ResolvedGuest>;
   /** Present if the guest can also run in this thread. Some debuggers stop at no breakpoint in a worker. */
   loadInThisThread?(program: Built, omitsSourceLines: boolean): Promise<CreateEnvironment>;
 }
@@ -137,4 +139,16 @@ export interface Confirmation {
 export interface BuildOptions extends GuestBuildOptions {
   readonly controls: BuildControls;
   readonly runSelfTest: RunSelfTest<GuestProgram>;
+}
+
+/** The ways to load a guest that has been built. */
+export interface Loader {
+  readonly guest: LocatedGuest;
+  readonly options: BuildOptions;
+  readonly workerOptions: WorkerOptions;
+  /** Loads the program as it was built. Call it at most once. */
+  loadBuilt(): Promise<ResolvedGuest>;
+  /** Builds the same guest for another runtime, and loads that. */
+  loadAs(runtime: Runtime): Promise<ResolvedGuest>;
+  warn(text: string): void;
 }

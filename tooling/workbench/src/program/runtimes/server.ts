@@ -1,21 +1,31 @@
-/** A module that exports a server. All its nodes run in one thread, with Node's real modules. */
+/**
+ * A module that exports a server. It must get the verdict of the program that it becomes, so each node runs it as a
+ * whole program. Only a server that cannot tell the difference takes the shortcut of one realm for all nodes.
+ */
 import { dirname } from "node:path";
-import type { CreateEnvironment, Subject } from "@gossip-glomers/engine";
+import { type CreateEnvironment, InvalidValue, type Subject } from "@gossip-glomers/engine";
 import {
   BUDGETS,
   buildIsolatedServerGuest,
   buildServerGuest,
+  isBeingDebugged,
   type JavaScriptProgram,
-  type NeedsIsolation,
+  NeedsIsolation,
   type ServerProgram,
   takeServerWorker,
 } from "@gossip-glomers/guests/node";
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
-import { JAVASCRIPT, JAVASCRIPT_LANGUAGE } from "./javascript.ts";
-import type { LocatedGuest, Runtime } from "./runtime.ts";
+import type { ResolvedGuest } from "../resolved-subject.ts";
+import { JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./javascript.ts";
+import type { Confirmation, Loader, LocatedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
+import { findStrayOutput } from "./stray-output.ts";
+import { startTrial } from "./trial-start.ts";
 
+const SHARING = "its nodes share their globals and packages";
+
+/** All nodes run in one realm, with Node's real modules. */
 export const SERVER: Runtime<ServerProgram> = {
   ...JAVASCRIPT_LANGUAGE,
   budget: BUDGETS.server,
@@ -30,12 +40,12 @@ export const SERVER: Runtime<ServerProgram> = {
   // A stack for each message is more than a sixth of a run.
   chooseSourceLines: () => "on repeat",
   takeIdleWorker: takeServerWorker,
-  isolate,
+  load,
   loadInThisThread,
 };
 
 /** The launcher makes a whole program of the server, in virtual time as in real time. */
-function isolate({ computedFiles }: NeedsIsolation): Runtime<JavaScriptProgram> {
+function isolate(computedFiles: readonly string[] = []): Runtime<JavaScriptProgram> {
   return {
     ...JAVASCRIPT,
     build({ subject, path }, options) {
@@ -43,10 +53,54 @@ function isolate({ computedFiles }: NeedsIsolation): Runtime<JavaScriptProgram> 
       return buildIsolatedServerGuest({ path, computedFiles, launcher: LAUNCHER, listArguments }, options);
     },
     buildProcess,
-    // The run would test only our launcher.
-    processRun: undefined,
+    planConfirmation,
     findCodeRoot: dirname,
   };
+}
+
+async function load(program: ServerProgram, loader: Loader): Promise<ResolvedGuest> {
+  const loaded = await chooseRealm(program, loader).catch((error: unknown) => {
+    if (error instanceof NeedsIsolation) return loader.loadAs(isolate(error.computedFiles));
+    throw error;
+  });
+  const strayOutput = await findStrayOutput(program, loader);
+  if (strayOutput !== null) loader.warn(strayOutput);
+  return loaded;
+}
+
+/**
+ * A whole program lacks some of Node in virtual time, such as native addons. A server that needs those moves to real
+ * time, as its program would. A command that cannot move has only the shared realm for it, and says so.
+ *
+ * @throws {NeedsIsolation} if the module cannot be evaluated twice in one realm
+ */
+async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<ResolvedGuest> {
+  if (uses.revealing === undefined) return loader.loadBuilt();
+  const { file } = loader.guest.subject;
+  if (isBeingDebugged()) {
+    const shared = await loader.loadBuilt();
+    loader.options.notify(`Under a debugger, ${file} runs in the main thread, where ${SHARING}.`);
+    return shared;
+  }
+
+  const isolated = uses.machine === undefined ? await loader.loadAs(isolate()).catch(ignoreInvalid) : null;
+  if (isolated !== null && (await startTrial(isolated.pool)).hasStarted) return isolated;
+  // If the module is at fault, Node's own loader gives the better error.
+  const shared = await loader.loadBuilt();
+  if (isolated !== null && !(await startTrial(shared.pool)).hasStarted) return isolated;
+
+  const { machine } = uses;
+  const reason =
+    machine === undefined
+      ? `${file} starts only with Node's real modules.`
+      : `${machine.file}:${machine.line} uses ${machine.name}, which needs Node's real modules.`;
+  loader.options.notify(`${reason} So in virtual time, ${SHARING}.`);
+  return { ...shared, realTimeNeed: { cause: "lack", reason } };
+}
+
+function ignoreInvalid(error: unknown): null {
+  if (error instanceof InvalidValue) return null;
+  throw error;
 }
 
 function listFlags({ env = {} }: Subject): string[] {
@@ -56,6 +110,25 @@ function listFlags({ env = {} }: Subject): string[] {
 async function buildProcess({ subject, path }: LocatedGuest, directory: string): Promise<Subject> {
   const file = toOperand(displayPath(path, directory));
   return startWithNode(subject, [LAUNCHER, ...listFlags(subject), file], directory);
+}
+
+async function planConfirmation(
+  guest: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+): Promise<Confirmation> {
+  const { subject, path } = guest;
+  const { args, env = {} } = subject;
+  return {
+    subject: await buildProcess(guest, directory),
+    executable: {
+      file: process.execPath,
+      args: [LAUNCHER, ...listFlags(subject), path, ...args],
+      env,
+      scratch: "empty",
+    },
+    mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher: true }, guest, program, directory),
+  };
 }
 
 async function loadInThisThread(

@@ -1,0 +1,59 @@
+import { expect, test } from "vitest";
+import { inspectModule, type ModuleUses } from "./inspect-module.ts";
+
+function inspect(code: string): ModuleUses {
+  return inspectModule(code, (specifier) => {
+    if (specifier.startsWith(".")) return "own";
+    return specifier === "library" ? "library" : "other";
+  });
+}
+
+test.each([
+  'import { echo } from "library"; import { next } from "./count.js"; next.calls = echo.type;',
+  'import { randomUUID } from "node:crypto"; import { setTimeout } from "node:timers/promises";',
+  "const seen = new Set([Math.random(), Date.now(), crypto.randomUUID()]); Object.keys(seen).map(Number);",
+  "class Refused extends Error {} typeof Map; ({}) instanceof Error; setInterval(console.error, 5);",
+  "function process(message) { return message; } process(1);",
+  "const handle = ({ global }, ...[navigator]) => [global, navigator]; for (const process of []) process.pid;",
+  "({ process: 1 }).process; 'process.pid'; // process.pid",
+  "mesage.value;",
+])("the nodes may share a realm: %s", (code) => {
+  expect(inspect(code).revealing).toBeUndefined();
+});
+
+test.each([
+  ['import _ from "lodash";', "lodash"],
+  ['export * from "lodash";', "lodash"],
+  ['const load = () => import("node:os");', "node:os"],
+  ['require("./count.js");', "require"],
+  ["process.pid;", "process.pid"],
+  ["({ process });", "process"],
+  ["{ const process = 1; } process.env;", "process.env"],
+  ["globalThis.values ??= [];", "globalThis.values"],
+  ["performance.now();", "performance.now"],
+  ['eval("process");', "eval"],
+  ["Math.count = 0;", "Math.count"],
+  ["Number.count++;", "Number.count"],
+  ["[Map.count] = [1];", "Map.count"],
+  ["Object.assign(Map, { count: 0 });", "Map"],
+  ['Object.defineProperty(Set.prototype, "last", {});', "Set.prototype"],
+  ['import { echo } from "library"; echo.count = 0;', "echo.count"],
+  ["with ({}) {}", "syntax"],
+])("a node could tell that it shares its realm: %s", (code, name) => {
+  expect(inspect(code).revealing?.name).toBe(name);
+});
+
+test.each([
+  ['import "node:net";', true],
+  ['const require = () => {}; require("./addon.node");', true],
+  ['import("./" + name);', true],
+  ['performance.mark("a");', true],
+  ['import "node:fs"; import "lodash"; process.env;', false],
+])("only Node itself can run %s: %s", (code, needsMachine) => {
+  expect(inspect(code).machine !== undefined).toBe(needsMachine);
+});
+
+test("the first call that prints to stdout is found, with its line", () => {
+  const uses = inspect("console.error(1);\nconsole.info(2);\nconsole.log(3);");
+  expect(uses.printing).toEqual({ name: "console.info", line: 2 });
+});

@@ -1,0 +1,74 @@
+/**
+ * Finds text that a server would print to stdout as a program. Under `--module`, its console is always its log. In the
+ * owner's own program, that depends on the order of the imports and on the version of the library, so this starts it.
+ */
+import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { dirname, extname, join } from "node:path";
+import { InvalidValue } from "@gossip-glomers/engine";
+import {
+  buildJavaScriptGuest,
+  GuestPool,
+  type JavaScriptProgram,
+  type ServerProgram,
+} from "@gossip-glomers/guests/node";
+import { displayPath } from "../../files.ts";
+import type { Loader } from "./runtime.ts";
+import { startTrial } from "./trial-start.ts";
+
+/** A program whose first import is this one needs no trial. */
+const EARLY_REDIRECT = /^import\s*["'][^"']*\/console-to-stderr["']/;
+
+/** Stands for whatever the handlers print. */
+const MARKER = "glomers: a line from a running node";
+
+const MAX_QUOTED_CHARS = 60;
+
+const CONSEQUENCE = "Maelstrom ignores a node after such a line. Print with console.error instead.";
+
+/** Returns the warning, or null if there is no program beside the server, or its stdout has only messages. */
+export async function findStrayOutput({ uses }: ServerProgram, loader: Loader): Promise<string | null> {
+  const { path } = loader.guest;
+  const bin = join(dirname(path), `bin${extname(path)}`);
+  if ((uses.printing ?? uses.package) === undefined || !existsSync(bin)) return null;
+  const [firstImport = ""] = /^import\b.*/m.exec(readFileSync(bin, "utf8")) ?? [];
+  if (EARLY_REDIRECT.test(firstImport)) return null;
+
+  const [line] = await listStrayLines(bin, loader);
+  const name = displayPath(bin, loader.options.directory);
+  if (line === undefined) return null;
+  if (line !== MARKER) {
+    const quote = line.length > MAX_QUOTED_CHARS ? `${line.slice(0, MAX_QUOTED_CHARS)}…` : line;
+    return `${name} prints "${quote}" to stdout as it starts. ${CONSEQUENCE}`;
+  }
+  if (uses.printing === undefined) return null;
+  const { file, line: number, name: method } = uses.printing;
+  return `In ${name}, the ${method} at ${file}:${number} prints to stdout. ${CONSEQUENCE}`;
+}
+
+async function listStrayLines(bin: string, { guest, options, workerOptions }: Loader): Promise<string[]> {
+  const { args, env = {} } = guest.subject;
+  const built = await buildJavaScriptGuest(bin, args, options, null).catch((error: unknown) => {
+    // The program is not under test.
+    if (error instanceof InvalidValue) return null;
+    throw error;
+  });
+  if (built === null || !built.sources.has(realpathSync(guest.path))) return [];
+  const pool = await GuestPool.create({ ...workerOptions, program: { ...addMarker(built), env } });
+  try {
+    const { faults } = await startTrial(pool);
+    return faults.flatMap((fault) => ("reason" in fault && isNoMessage(fault.fault) ? fault.line : []));
+  } finally {
+    pool.takeIdleWorker()?.end();
+  }
+}
+
+function isNoMessage(kind: string): boolean {
+  return kind === "not-json" || kind === "malformed-message";
+}
+
+function addMarker(program: JavaScriptProgram): JavaScriptProgram {
+  const [entry, ...others] = program.modules;
+  if (entry === undefined) return program;
+  const code = `${entry.code}\n;setTimeout(() => console.log("${MARKER}"), 100);`;
+  return { ...program, modules: [{ ...entry, code }, ...others] };
+}

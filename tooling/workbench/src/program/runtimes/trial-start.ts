@@ -1,0 +1,21 @@
+/** Starts one node of a guest, to see how it begins. Nothing is judged, so the node may be for any workload. */
+import { parseTestArguments } from "@gossip-glomers/engine";
+import type { GuestPool } from "@gossip-glomers/guests/node";
+import type { NodeFault, TraceEvent } from "@gossip-glomers/history";
+
+const ARGUMENTS = "-w echo --module trial --node-count 1 --time-limit 1 --rate 1".split(" ");
+
+export interface Trial {
+  readonly hasStarted: boolean;
+  readonly faults: readonly NodeFault[];
+}
+
+export async function startTrial(pool: GuestPool): Promise<Trial> {
+  const job = { kind: "run", options: parseTestArguments(ARGUMENTS, []), seed: 1, omitsSourceLines: true };
+  const faults: NodeFault[] = [];
+  function onEvent(event: TraceEvent): void {
+    if (event.kind === "fault") faults.push(event.fault);
+  }
+  const { run } = await pool.perform(job, { onEvent, onNote() {}, mutesOutput: true });
+  return { hasStarted: !run?.crash, faults };
+}

@@ -1,0 +1,15 @@
+import { join } from "node:path";
+import type { CompletedRun } from "./run-test.ts";
+
+/**
+ * Returns the folder with the nodes' logs, if a report is to name it.
+ *
+ * @param store - the run's folder, as the user would type it
+ */
+export function findLogs({ subject, options, outcome }: CompletedRun, store: string): string | undefined {
+  if (subject.kind !== "guest" || !subject.runtime.hasConsole) return undefined;
+  const hasPrinted = outcome.events.some(
+    (event) => event.kind === "log" && options.nodes.includes(event.node),
+  );
+  return hasPrinted ? join(store, "node-logs") : undefined;
+}
