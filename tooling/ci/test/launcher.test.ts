@@ -43,9 +43,10 @@ test("under pnpm, it passes on the arguments and the exit code, and starts no se
   });
 });
 
-test("under npm, it goes through the workspace's pnpm", async () => {
-  const { stdout } = await launch({ manager: "npm" });
-  expect(stdout).toBe("pnpm exec\nturbo 2 run a b\ncache none\n");
+test("under npm, the workspace's pnpm first checks the install", async () => {
+  const { output, stdout } = await launch({ manager: "npm" });
+  expect(output).toContain("pnpm exec\n");
+  expect(stdout).toBe("turbo 2 run a b\ncache none\n");
 });
 
 test.each(["npm", "pnpm"] as const)(
