@@ -16,7 +16,7 @@ import {
   type Verdict,
 } from "@gossip-glomers/engine";
 import { describeNarrowPass } from "@gossip-glomers/report";
-import type { RunResponse } from "../worker/messages.ts";
+import type { LimitExplanation, RunResponse } from "../worker/messages.ts";
 import { createWorkspace, type RunSettings } from "../workspace/workspace.ts";
 import { getPart, type Step } from "./steps.ts";
 
@@ -118,11 +118,6 @@ export function explainMissedGoal(response: RunResponse): LimitExplanation | nul
     if (violation !== null && isGoal === true) return { headline: violation, because: cause };
   }
   return null;
-}
-
-export interface LimitExplanation {
-  readonly headline: string;
-  readonly because: string;
 }
 
 /** Explains the first limit or rule that a valid run violates. Returns null if there is none, or the run is not valid. */

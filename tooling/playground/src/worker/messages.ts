@@ -84,6 +84,11 @@ export interface StoppedRun {
   readonly isCodeError: boolean;
 }
 
+export interface LimitExplanation {
+  readonly headline: string;
+  readonly because: string;
+}
+
 /** How a run did against an official limit, or against a rule of the lesson. */
 export interface LimitResult {
   /** Null for a rule of the lesson (see `lessons/rules.ts`). */

@@ -9,9 +9,8 @@ import {
   selectWorkload,
 } from "@gossip-glomers/engine";
 import { findPartitions, isClient, type Nanoseconds, type Run } from "@gossip-glomers/history";
-import type { LimitExplanation } from "../lessons/grading.ts";
 import { createUncheckedRule, listRules, type RuleId } from "../lessons/rules.ts";
-import type { LimitResult } from "./messages.ts";
+import type { LimitExplanation, LimitResult } from "./messages.ts";
 
 interface RuleContext {
   readonly stepId: string | null;
