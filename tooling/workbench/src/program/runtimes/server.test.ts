@@ -1,0 +1,20 @@
+import { join } from "node:path";
+import { buildServerGuest } from "@gossip-glomers/guests/node";
+import { expect, test } from "vitest";
+
+const directory = join(import.meta.dirname, "../../../templates/library");
+
+test.each([
+  "broadcast",
+  "counter",
+  "echo",
+  "g-set",
+  "kafka",
+  "lin-kv",
+  "txn-list-append",
+  "txn-rw-register",
+  "unique-ids",
+])("the nodes of the library's template %s share a realm, which is faster", async (name) => {
+  const { uses } = await buildServerGuest(join(directory, `${name}.ts`), [], { directory, notify() {} });
+  expect(uses.revealing).toBeUndefined();
+});
