@@ -1,5 +1,4 @@
 /** Runs the grading in the background, in a worker of its own, once the short run has passed. */
-
 import { useEffect, useRef, useState } from "preact/hooks";
 import { countGradingRuns, describeFailure, type GradingRun, gradeStep } from "../lessons/grading.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
