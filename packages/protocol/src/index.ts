@@ -25,6 +25,7 @@ export * from "./deprecated.ts";
 export { type InvalidArgumentError, isInvalidArgumentError } from "./error/invalid-argument.ts";
 export { type ErrorDefinition, type ErrorName, errorDefinition, errorRegistry } from "./error/registry.ts";
 export { type ErrorBody, type ErrorFields, isRpcError, type NoReply, RpcError } from "./error/rpc-error.ts";
+export { describeException, type NodeException } from "./exception.ts";
 export * from "./generated/contracts.ts";
 export type * from "./generated/payloads.ts";
 export type { Logger } from "./log/logger.ts";

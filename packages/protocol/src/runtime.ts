@@ -4,7 +4,8 @@
  * A node that uses only its `Runtime` runs unchanged under Maelstrom (`stdio`), in unit tests (`testing`)
  * and in the simulator's virtual time, where a seed replays a run exactly.
  */
-import type { Message } from "./message.ts";
+import type { NodeException } from "./exception.ts";
+import type { Body, Message } from "./message.ts";
 
 /** A pending timer. Cancelling it twice, or after it has fired, does nothing. */
 export interface Timer {
@@ -42,4 +43,11 @@ export interface Runtime {
   send(message: Message): void;
   /** Logs one line, given without a line terminator. The log is separate from the message stream. */
   log(level: LogLevel, line: string): void;
+  /**
+   * Takes an exception that the node's code has not caught. Without this method, the node logs the exception with
+   * its stack. With it, logging is up to the runtime.
+   */
+  reportException?(exception: NodeException): void;
+  /** Is called before `send` with the body of an error reply, the thrown value behind it, and its request's type. */
+  noteErrorReply?(body: Body, thrown: unknown, requestType: string): void;
 }

@@ -11,6 +11,11 @@ export function describeError(thrown: unknown): string {
   return formatSafely(thrown, () => listCauses(thrown).map(formatWithStack).join("\nCaused by: "));
 }
 
+/** Like `describeError`, but with only the name and the message of each error. */
+export function describeWithoutStack(thrown: unknown): string {
+  return formatSafely(thrown, () => listCauses(thrown).map(String).join("\nCaused by: "));
+}
+
 /** Returns an error's message, or any other value as text. */
 export function toText(value: unknown): string {
   return formatSafely(value, () => String(value instanceof Error ? value.message : value));

@@ -4,14 +4,17 @@
  * Invariant: a request with a `msg_id` gets exactly one reply when its handler finishes, unless the client
  * has timed out by then (see `client-timeout.ts`).
  */
-import { type Definition, findReplyViolation, formatViolation, parseRequest } from "../definition.ts";
+import { type Definition, formatViolation, parseRequest } from "../definition.ts";
 import { isRpcError, RpcError } from "../error/rpc-error.ts";
+import { reportException } from "../exception.ts";
 import { describeError, toText } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Body } from "../message.ts";
+import type { Runtime } from "../runtime.ts";
 import { hasClientTimedOut } from "./client-timeout.ts";
 import type { RequestContext } from "./handler.ts";
 import { findRequestViolation, getMsgId, type Incoming, isRequest } from "./incoming.ts";
+import { assertValidReply, InvalidReplyError } from "./invalid-reply.ts";
 import { assertDefinition, buildReplyBody, listDroppedFields } from "./outgoing.ts";
 import type { NumberCheck } from "./safe-integers.ts";
 import { isThenable } from "./thenable.ts";
@@ -45,6 +48,7 @@ export interface DispatcherCallbacks {
 }
 
 export class Dispatcher {
+  readonly #runtime: Runtime;
   readonly #log: Logger;
   readonly #callbacks: DispatcherCallbacks;
   // A Map, because a plain object would appear to have a route for the type `constructor`.
@@ -57,7 +61,8 @@ export class Dispatcher {
   readonly #numberChecks = new Map<string, NumberCheck>();
   readonly #loggedWarnings = new Set<string>();
 
-  constructor(log: Logger, callbacks: DispatcherCallbacks) {
+  constructor(runtime: Runtime, log: Logger, callbacks: DispatcherCallbacks) {
+    this.#runtime = runtime;
     this.#log = log;
     this.#callbacks = callbacks;
   }
@@ -118,21 +123,23 @@ export class Dispatcher {
     }
   }
 
-  /** Replies with an `RpcError` as it is. Any other value is logged and becomes error 13. Never throws. */
+  /** Replies with an `RpcError` as it is. Any other value is reported and becomes error 13. Never throws. */
   replyWithError(request: ReceivedRequest, error: unknown): void {
     const { src, body } = request.message;
     const msgId = getMsgId(body);
     // The type may be any JSON value here, even one that `String` throws on.
     const type = toText(body.type);
     if (!isRpcError(error)) {
-      this.#log.error(`The handler for ${type} from ${src} failed: ${describeError(error)}`);
+      this.#reportException(request.message, error);
     } else if (msgId === undefined) {
       this.#log.warn(`${type} from ${src} failed, and has no msg_id to reply to: ${toText(error)}`);
     }
     if (msgId === undefined) return;
     const rpcError = isRpcError(error) ? error : RpcError.crash(toText(error));
     try {
-      this.#sendUnlessLate(request, rpcError.toBody(msgId));
+      const reply = rpcError.toBody(msgId);
+      this.#runtime.noteErrorReply?.(reply, error, type);
+      this.#sendUnlessLate(request, reply);
     } catch (sendError) {
       const text = toText(rpcError);
       this.#log.error(`Could not serialize the error ${text}: ${describeError(sendError)}`);
@@ -172,6 +179,12 @@ export class Dispatcher {
       .finally(() => this.#markFinished(request));
   }
 
+  #reportException(request: Incoming, error: unknown): void {
+    const invalidReply = InvalidReplyError.findReply(error);
+    const exception = { origin: "handler", error, request, ...(invalidReply && { invalidReply }) } as const;
+    reportException(this.#runtime, this.#log, exception);
+  }
+
   #warnOnce(text: string): void {
     if (this.#loggedWarnings.has(text)) return;
     this.#loggedWarnings.add(text);
@@ -189,12 +202,7 @@ export class Dispatcher {
     if (msgId !== undefined) {
       const body = buildReplyBody(definition, payload, msgId);
       // Maelstrom would treat an invalid reply as an indeterminate operation, without saying why.
-      const violation = findReplyViolation(definition, body);
-      if (violation) {
-        throw new TypeError(
-          `the handler returned an invalid ${definition.replyType}: ${formatViolation(violation)}`,
-        );
-      }
+      assertValidReply(definition, body);
       for (const field of listDroppedFields(payload, msgId)) {
         this.#warnOnce(
           `${definition.replyType}: the reserved field ${field} is dropped from the payload. Rename it.`,

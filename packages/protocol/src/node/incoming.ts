@@ -15,6 +15,8 @@ export interface IncomingBody {
 
 /** A message with a valid envelope and an unvalidated body. */
 export interface Incoming {
+  /** Assigned by the network, if at all. */
+  readonly id?: unknown;
   readonly src: string;
   readonly dest: string;
   readonly body: IncomingBody;

@@ -73,7 +73,7 @@ export class Node {
     this.#pendingRpcs = new PendingRpcs(runtime, (rttMs) => this.#queueing.recordRoundTrip(rttMs));
     this.#timers = new Timers(runtime, this.log);
     this.#initialisation = new Initialisation(this.log);
-    this.#dispatcher = new Dispatcher(this.log, {
+    this.#dispatcher = new Dispatcher(runtime, this.log, {
       sendReply: (request, body) => {
         // Before init, the request's destination is the only name that the node has.
         const src = this.#initialisation.hasIdentity ? this.id : request.dest;

@@ -63,7 +63,7 @@ describe("a reply", () => {
     [
       "another type",
       { type: "add_ok" },
-      /^the handler returned an invalid gossip_ok: \/type must be "gossip_ok"$/,
+      /^the handler returned an invalid gossip_ok: \/type must be "gossip_ok", not "add_ok"$/,
     ],
   ])("with %s becomes error 13, even if the definition has no checks", async (_what, result, text) => {
     const node = await probe((node) => node.on(gossip, () => result as object));

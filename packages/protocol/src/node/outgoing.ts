@@ -2,6 +2,7 @@
 import type { Definition } from "../definition.ts";
 import { createInvalidArgumentError } from "../error/invalid-argument.ts";
 import type { Body } from "../message.ts";
+import { InvalidReplyError } from "./invalid-reply.ts";
 
 // A payload's `type` would turn it into another request, and its `msg_id` would provoke a reply.
 // `in_reply_to` is allowed in `send`, to reply by hand, but would make an RPC's request look like a reply.
@@ -49,10 +50,11 @@ export function buildReplyBody(
   if (isPayload(handlerResult)) return { type: replyType, ...handlerResult, in_reply_to: inReplyTo };
   const emptyReply = { type: replyType, in_reply_to: inReplyTo };
   if (handlerResult === undefined || checkReply?.(emptyReply) === null) return emptyReply;
-  throw new TypeError(
-    `a handler must return an object or nothing, not ${describeValue(handlerResult)}; ` +
-      `return the fields of ${replyType} as in \`() => ({ value })\`, ` +
+  const problem = `a handler must return an object or nothing, not ${describeValue(handlerResult)}`;
+  throw new InvalidReplyError(
+    `${problem}; return the fields of ${replyType} as in \`() => ({ value })\`, ` +
       "or if it has none, put the handler's body in braces",
+    { body: emptyReply, note: problem },
   );
 }
 

@@ -1,4 +1,6 @@
-/** Wraps the runtime's timers, to log their tasks' errors and to cancel them all when the node stops. */
+/** Wraps the runtime's timers, to report their tasks' errors and to cancel them all when the node stops. */
+import { isRpcError } from "../error/rpc-error.ts";
+import { reportException } from "../exception.ts";
 import { describeError } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Runtime, Timer } from "../runtime.ts";
@@ -28,7 +30,9 @@ export interface EveryOptions {
 export function assertDelay(name: string, ms: number): void {
   // The negated comparison also catches undefined and other values that convert to NaN.
   if (!(ms <= Number.POSITIVE_INFINITY)) {
-    throw new RangeError(`${name} must be a number of milliseconds, not ${ms}`);
+    // `setInterval` takes its arguments in the other order.
+    const given = typeof ms === "function" ? "a function; pass the delay first" : ms;
+    throw new RangeError(`${name} must be a number of milliseconds, not ${given}`);
   }
 }
 
@@ -111,14 +115,17 @@ export class Timers {
   #runTask(task: Task): Promise<void> | undefined {
     try {
       const result = task();
-      if (isThenable(result)) return Promise.resolve(result).catch((error) => this.#logFailure(error));
+      if (isThenable(result)) return Promise.resolve(result).catch((error) => this.#reportFailure(error));
     } catch (error) {
-      this.#logFailure(error);
+      this.#reportFailure(error);
     }
     return undefined;
   }
 
-  #logFailure(error: unknown): void {
-    this.#log.error(`A timer's task failed; the node keeps running: ${describeError(error)}`);
+  #reportFailure(error: unknown): void {
+    // A periodic task that calls a peer often ends in a timeout, and its next run is the retry.
+    if (isRpcError(error))
+      this.#log.error(`A timer's task failed; the node keeps running: ${describeError(error)}`);
+    else reportException(this.#runtime, this.#log, { origin: "timer", error });
   }
 }

@@ -1,4 +1,5 @@
 /** The entry points of a node's executable. */
+import { reportException } from "../exception.ts";
 import { describeError } from "../log/describe-error.ts";
 import { LOG_LEVELS } from "../log/logger.ts";
 import type { Node } from "../node/node.ts";
@@ -6,6 +7,7 @@ import type { ChoiceOption, Options, ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
 import { normalizeLogLevel, readInheritedOptions } from "./environment.ts";
 import { type ProgramInfo, renderHelp } from "./help.ts";
+import { connectToHost, type HostHooks } from "./host.ts";
 import { readArguments } from "./read-arguments.ts";
 import { UsageError } from "./read-options.ts";
 import { redirectConsole } from "./redirect-console.ts";
@@ -63,7 +65,8 @@ export function runNode<const O extends Options = Record<never, never>>(
   // A caller in JavaScript may leave `program` out. The type cannot allow that: an optional parameter or an
   // overload would break code that wraps `runNode` or stands in for it.
   const described: Program<O> = program ?? describeUnnamedProgram();
-  main(setup, described).catch((error: unknown) => {
+  const host = connectToHost();
+  main(setup, described, host).catch((error: unknown) => {
     const { name } = described;
     // If stderr is closed too, the exit code must still report the original error.
     process.stderr.on("error", () => {});
@@ -71,7 +74,8 @@ export function runNode<const O extends Options = Record<never, never>>(
       process.stderr.write(`${name}: ${error.message}; see ${name} --help\n`);
       process.exitCode = 2;
     } else {
-      process.stderr.write(`${name}: the node could not be started: ${describeError(error)}\n`);
+      if (host !== undefined) host.reportException({ origin: "setup", error });
+      else process.stderr.write(`${name}: the node could not be started: ${describeError(error)}\n`);
       process.exitCode = 1;
     }
   });
@@ -101,6 +105,7 @@ function describeUnnamedProgram(): ProgramInfo {
 async function main<O extends Options>(
   setup: (node: Node, options: ValuesOf<O>) => void,
   program: Program<O>,
+  host: HostHooks | undefined,
 ): Promise<void> {
   const { argv, env, stdin, stdout } = process;
   const allOptions: Options = { ...program.options, ...BUILT_IN_OPTIONS };
@@ -128,9 +133,10 @@ async function main<O extends Options>(
     },
     { stdin, stdout, stderr: () => process.stderr },
     { logLevel },
+    host,
   );
   process.on("uncaughtException", (error) => {
-    node.log.error(`Uncaught exception; the node keeps running: ${describeError(error)}`);
+    reportException(node.runtime, node.log, { origin: "callback", error });
   });
   // Exit explicitly, because timers created outside the node could keep the process alive.
   process.exit(await ended);

@@ -9,6 +9,7 @@ import { toText } from "../log/describe-error.ts";
 import { CLIENT_TIMEOUT_MS } from "../node/client-timeout.ts";
 import { Node, type NodeOptions } from "../node/node.ts";
 import { type NodeSetup, setUpNode } from "../node/setup.ts";
+import type { HostHooks } from "./host.ts";
 import { LineReader } from "./line-reader.ts";
 import { LineWriter } from "./line-writer.ts";
 import { LogStream } from "./log-stream.ts";
@@ -35,6 +36,7 @@ export function serveStreams(
   setup: NodeSetup,
   { stdin, stdout, stderr }: Streams,
   options: NodeOptions = {},
+  host?: HostHooks,
 ): RunningNode {
   const writer = new LineWriter(stdout, (isBlocked) => {
     if (isBlocked) stdin.pause();
@@ -45,7 +47,7 @@ export function serveStreams(
     message: (line) => writer.write(line),
     log: (line) => log.write(line),
   });
-  const node = new Node(runtime, options);
+  const node = new Node(Object.assign(runtime, host), options);
   setUpNode(node, setup);
 
   // All lines of a chunk share its arrival time: their clients are waiting while earlier lines are handled.

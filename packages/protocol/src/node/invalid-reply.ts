@@ -1,0 +1,70 @@
+/**
+ * Judges a reply as its receiver will parse it. JSON drops a field that is `undefined`, for example, so such a field
+ * is no mistake. A reply that is valid as it stands, as nearly all are, is not serialized for this.
+ */
+import { type Definition, findReplyViolation, formatViolation, type Violation } from "../definition.ts";
+import type { InvalidReply } from "../exception.ts";
+import { parsePointer } from "../json-pointer.ts";
+import type { Body, Json } from "../message.ts";
+import { serializeAndReportLosses } from "../serialize-message.ts";
+
+/** An error's text is sent and logged for every request, and the value may be a node's whole state. */
+const MAX_QUOTED_CHARS = 100;
+
+/** A handler has returned what cannot be sent as its reply. */
+export class InvalidReplyError extends TypeError {
+  readonly #reply: InvalidReply;
+
+  constructor(message: string, reply: InvalidReply) {
+    super(message);
+    this.#reply = reply;
+  }
+
+  /** Unlike `instanceof`, this never throws, even for a proxy. */
+  static findReply(thrown: unknown): InvalidReply | undefined {
+    return typeof thrown === "object" && thrown !== null && #reply in thrown ? thrown.#reply : undefined;
+  }
+}
+
+/** @throws {InvalidReplyError} if the receiver would reject the reply */
+export function assertValidReply(definition: Definition<object, object>, body: Body): void {
+  if (findReplyViolation(definition, body) === null) return;
+  const sent: Body & Json = JSON.parse(serialize(body));
+  const violation = findReplyViolation(definition, sent);
+  if (violation === null) return;
+  const note = findLoss(body);
+  const problem = `${formatViolation(violation)}${describeValue(sent, violation)}`;
+  const message = `the handler returned an invalid ${definition.replyType}: ${problem}`;
+  throw new InvalidReplyError(note === null ? message : `${message} (${note})`, { body: sent, note });
+}
+
+/** @throws {TypeError} for a cycle, and for a bigint, whose field it names */
+function serialize(body: Body): string {
+  try {
+    return JSON.stringify(body);
+  } catch (error) {
+    findLoss(body);
+    throw error;
+  }
+}
+
+/** Describes the first field that JSON cannot carry. */
+function findLoss(body: Body): string | null {
+  let loss: string | null = null;
+  serializeAndReportLosses({ src: "", dest: "", body }, (text, value) => {
+    if (typeof value === "bigint") throw new TypeError(text);
+    loss ??= text;
+  });
+  return loss;
+}
+
+/** Returns an empty text for a missing field, and for a violation of the body as a whole. */
+function describeValue(body: Json, { path, message }: Violation): string {
+  if (path === "") return "";
+  let value: unknown = body;
+  for (const key of parsePointer(path)) value = Reflect.get(Object(value), key);
+  const text: string | undefined = JSON.stringify(value);
+  if (text === undefined) return "";
+  const quoted = text.length > MAX_QUOTED_CHARS ? `${text.slice(0, MAX_QUOTED_CHARS)}…` : text;
+  return message.startsWith("must be ") ? `, not ${quoted}` : ` (its value is ${quoted})`;
+}
