@@ -5,6 +5,7 @@ import { expect, it } from "vitest";
 const SHARED = [
   "debugger.ts",
   "files.ts",
+  "read-stack.ts",
   "compile-error.ts",
   "unsupported.ts",
   "template-library.ts",

@@ -159,6 +159,7 @@ export type {
   PreemptionEvent,
   SendEvent,
   SourceLocation,
+  ThrownException,
   TimerOrigin,
   TraceEvent,
   TraceHeader,

@@ -1,5 +1,11 @@
 /** The parts from which another package builds a host of its own. */
 export type { Clock, Scheduled } from "./clock/clock.ts";
+export {
+  type ExceptionLog,
+  type LocateError,
+  toExceptionLog,
+  writeExceptionLog,
+} from "./host/exception-log.ts";
 export { FaultReporter } from "./host/fault-reporter.ts";
 export type { DiskCall, Host, HostEvents, HostedNode } from "./host/host.ts";
 export { PauseGate } from "./host/in-process/pause-gate.ts";

@@ -136,7 +136,7 @@ function findFailedCall(
   return findRefusedCall(run, node, error, errorAt);
 }
 
-function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
+export function describeCall(call: SendEvent, frame: SourceLocation | null): Phrase {
   // The sentence before has named the frame.
   const source = call.source?.line === frame?.line ? undefined : call.source;
   return phrase("call-error-uncaught", { type: typeOf(call), callee: call.dest, source: source ?? null });

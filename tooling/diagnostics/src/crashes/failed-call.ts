@@ -39,9 +39,7 @@ export function findRefusedCall(
     .flatMap(({ message }) => journal.requestOf(message) ?? [])
     // An error from another line, such as `panic(err)`, has been caught and raised again.
     .filter(({ source }) => error.frame === null || error.frame.line === source?.line);
-  const [first, ...others] = calls;
-  const isSameLine = ({ source }: SendEvent) => source !== undefined && source.line === first?.source?.line;
-  return others.every(isSameLine) ? first : undefined;
+  return pickFromOneLine(calls);
 }
 
 /** Returns the request that was sent by the call which set the timer, if it had no reply when the node exited. */
@@ -59,4 +57,24 @@ export function findTimedOutCall(
     .sentBy(node)
     .filter((call) => Math.abs(exitAt - age - call.at) <= ROUNDING_NS && isOnStack(call))
     .find((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, exitAt)));
+}
+
+/** Returns the first call of a type to a node that had no reply at a time, if one line has sent all such calls. */
+export function findUnreturnedCall(
+  run: Run,
+  node: string,
+  { type, dest }: { readonly type: string; readonly dest: string },
+  at: Nanoseconds,
+): SendEvent | undefined {
+  const journal = Journal.of(run);
+  const calls = journal
+    .sentBy(node)
+    .filter((call) => call.at < at && call.dest === dest && typeOf(call) === type && journal.isRequest(call))
+    .filter((call) => !hasReturned(findOutcome(run, call, at)));
+  return pickFromOneLine(calls);
+}
+
+function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
+  const isSameLine = ({ source }: SendEvent) => source !== undefined && source.line === first?.source?.line;
+  return others.every(isSameLine) ? first : undefined;
 }

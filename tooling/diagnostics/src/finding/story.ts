@@ -79,7 +79,7 @@ export type StepRole =
   | "cut"
   /** The end of such a fault: the partition heals, or the node resumes. */
   | "healed"
-  /** The absence of an expected event, such as a reply: "n0 gives no answer". */
+  /** The absence of an expected event, such as a reply, or its reason within a node: "n0 gives no answer". */
   | "silence";
 
 export type StoryStep = {

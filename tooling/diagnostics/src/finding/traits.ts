@@ -257,3 +257,14 @@ export function getTraits({
 export function isStormFinding(finding: Parameters<typeof getTraits>[0]): boolean {
   return getTraits(finding).question === "storm";
 }
+
+/** Whether a finding is a reason for its run's verdict. An exception may lead the report of a failure, but fails no run. */
+export function isReasonForVerdict({
+  kind,
+  severity,
+}: {
+  readonly kind: FindingKind;
+  readonly severity: string;
+}): boolean {
+  return severity === "error" && kind !== "uncaught-error";
+}

@@ -5,9 +5,12 @@
 import {
   type ClientRequest,
   getOrAdd,
+  isExactRecord,
   type LogEvent,
   perRun,
+  printExactJson,
   type Run,
+  type ThrownException,
   type TracePosition,
 } from "@gossip-glomers/history";
 import { removeColours } from "../wording/excerpts.ts";
@@ -38,13 +41,20 @@ export function saysSomething(entry: LogEntry): boolean {
 
 export const listEntriesByNode: (run: Run) => ReadonlyMap<string, readonly LogEntry[]> = perRun((run) => {
   const linesByNode = new Map<string, LogEntry[]>();
+  /** The further lines of the latest exception that came as data. A host logs them all at once. */
+  let skippedCount = 0;
   for (const [position, event] of run.events.entries()) {
     if (event.kind !== "log") continue;
+    if (event.thrown === undefined && skippedCount > 0) {
+      skippedCount -= 1;
+      continue;
+    }
+    skippedCount = (event.thrown?.lineCount ?? 1) - 1;
     const line = removeColours(event.line);
     if (line.trim() === "") continue;
     getOrAdd(linesByNode, event.node, (): LogEntry[] => []).push({ ...event, line, position });
   }
-  return new Map([...linesByNode].map(([node, lines]) => [node, joinTraces(lines)]));
+  return new Map([...linesByNode].map(([node, lines]) => [node, toEntries(lines)]));
 });
 
 export function listEntries(run: Run, node: string): readonly LogEntry[] {
@@ -58,6 +68,25 @@ export function listEntriesWhileOpen(run: Run, { node, at, until }: ClientReques
 /** Returns the exceptions that have a frame outside libraries. */
 export function listOwnExceptions(entries: readonly LogEntry[]): readonly LoggedError[] {
   return entries.flatMap(({ exception }) => (exception?.isInProject ? [exception] : []));
+}
+
+/** Returns the entries of a node. Only the lines that did not come as data are searched for stack traces. */
+function toEntries(lines: readonly LogEntry[]): readonly LogEntry[] {
+  const entries = [...joinTraces(lines.filter(({ thrown }) => thrown === undefined))];
+  for (const line of lines) {
+    if (line.thrown !== undefined)
+      entries.push({ ...line, exception: toLoggedError(line.thrown, line.line) });
+  }
+  return entries.sort((a, b) => a.position - b.position);
+}
+
+export function toLoggedError({ message, frames, invalidReply }: ThrownException, line: string): LoggedError {
+  const [frame = null] = frames;
+  const error = { message, frame, isInProject: frame !== null, excerpt: [line] };
+  if (invalidReply === undefined) return error;
+  // The invalid replies of one handler differ in their values.
+  const type = isExactRecord(invalidReply.body) ? invalidReply.body.type : undefined;
+  return { ...error, signature: `invalid ${printExactJson(type ?? null)}` };
 }
 
 function joinTraces(lines: readonly LogEntry[]): readonly LogEntry[] {

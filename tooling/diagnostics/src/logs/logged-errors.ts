@@ -162,7 +162,8 @@ function readError({ line, exception }: LogEntry): LoggedError | null {
 }
 
 /** Errors are the same bug if they were raised on one line or, without a frame, differ only in numbers. */
-export function identifyError({ frame, message }: LoggedError): string {
+export function identifyError({ frame, message, signature }: LoggedError): string {
+  if (signature !== undefined) return signature;
   return frame === null ? withoutNumbers(message) : `${frame.file}:${frame.line}`;
 }
 

@@ -17,6 +17,8 @@ export interface LoggedError {
   readonly excerpt: readonly string[];
   /** The code at the frame, if the runtime prints it. */
   readonly source?: string | undefined;
+  /** Equal for all occurrences of one mistake. It is set only if neither the frame nor the message tells that. */
+  readonly signature?: string;
 }
 
 interface ParsedError {

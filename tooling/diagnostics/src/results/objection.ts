@@ -4,6 +4,7 @@ import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { explainSkip } from "../triage/no-reply.ts";
+import { explainFirstException } from "../triage/uncaught-error.ts";
 import { phrase } from "../wording/phrase.ts";
 
 /** The challenge words its own demands, and names the messages that show one case. */
@@ -21,12 +22,24 @@ export function explainObjection(
   kind: "disqualified" | "missed-limit",
   objection: Objection,
 ): readonly Finding[] {
-  const shown = showCase(run, objection);
   const headline = phrase("challenge-unmet", { text: objection.headline });
-  const because = [...(shown.because ?? []), phrase("challenge-demand", { text: objection.because })];
+  const demand = phrase("challenge-demand", { text: objection.because });
+  // As in any failed run, the story is that of an exception, if the nodes have thrown one.
+  const exception = explainFirstException(run);
+  if (exception !== undefined) {
+    const because = [demand, exception.headline, ...(exception.because ?? [])];
+    return buildFindings(run, kind, "error", [{ ...exception, headline, because }]);
+  }
+  const shown = showCase(run, objection);
+  const because = [...(shown.because ?? []), demand];
   return buildFindings(run, kind, "error", [
     { ...shown, headline, because, signature: shown.signature ?? kind },
   ]);
+}
+
+/** Whether an objection's story is about one execution, whose lines are worth recording. A missed limit's is not. */
+export function hasExecution({ kind, story }: Finding): boolean {
+  return kind === "disqualified" || (kind === "missed-limit" && story.failedAt !== undefined);
 }
 
 function showCase(run: Run, objection: Objection): Omit<FindingCase, "headline"> {

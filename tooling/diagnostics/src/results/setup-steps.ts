@@ -1,21 +1,54 @@
 /** A run whose nodes could not be set up has no verdict and no findings, but its failure still has steps. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import { isClient, Journal, listCrashes, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
-import type { StoryStep } from "../finding/story.ts";
+import { renderStep, type StoryStep } from "../finding/story.ts";
+import { type LogEntry, listEntriesByNode } from "../logs/entries.ts";
 import { drawStart } from "../steps/fault-steps.ts";
 import { messageStep } from "../steps/steps.ts";
+import { throwStep } from "../triage/uncaught-error.ts";
+import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 import { explainVerdict } from "./explain.ts";
 
+const SETUP_TYPES: readonly string[] = ["init", "topology"];
+
 /** Returns the steps of a node's fault, such as a deadlock, and then the request of the setup that failed. */
 export function listFailedSetupSteps(run: Run): readonly StoryStep[] {
+  const exception = findSetupException(run);
+  const thrownStep = exception && renderStep(run, { ...throwStep(exception), isGuilty: true });
+  if (thrownStep?.visit !== undefined) return [thrownStep];
   const [fault] = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
   const faultSteps = fault?.story.steps ?? [];
   const request = findFailedRequest(run);
   if (request === undefined) return faultSteps;
   const step = messageStep(run, request);
   return [...faultSteps, { ...step, sentence: render(step.phrase) }];
+}
+
+/** Says which exception has ended the setup, and where it was thrown. Empty unless a node on our library has thrown one. */
+export function describeSetupException(run: Run): readonly Phrase[] {
+  const exception = findSetupException(run);
+  if (exception?.thrown === undefined) return [];
+  const { node, thrown } = exception;
+  const request = run.messages.get(thrown.request ?? -1);
+  const type = request === undefined ? null : typeOf(request);
+  const [frame] = thrown.frames;
+  return [
+    phrase("threw-in-setup", { node, type, text: truncateLine(thrown.message) }),
+    ...(frame === undefined ? [] : [phrase("raised-at", { node, file: frame.file, line: frame.line })]),
+    ...describeRestart(run, node),
+  ];
+}
+
+/** Finds the first exception that has kept a node from starting, or from answering a request of the setup. */
+function findSetupException(run: Run): LogEntry | undefined {
+  const entries = [...listEntriesByNode(run).values()].flat().sort((a, b) => a.position - b.position);
+  return entries.find(({ thrown }) => {
+    if (thrown?.origin === "setup") return true;
+    const request = run.messages.get(thrown?.request ?? -1);
+    return request !== undefined && isClient(request.src) && SETUP_TYPES.includes(typeOf(request));
+  });
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   bodyField,
   type ExactJson,
   findLastExchange,
+  isClient,
   type Operation,
   printExactJson,
   type Run,
@@ -55,7 +56,6 @@ function explainFromTrace(
   reply: SendEvent,
   invalid: InvalidReply,
 ): FindingCase {
-  const expected = sketchReply(`${typeOf(request)}_ok`, invalid.shape);
   // An operation can have another name than its request: Kafka's `assign` sends `list_committed_offsets`.
   const viewMessage = (message: SendEvent): MessageView =>
     message === request && typeOf(request) !== op.f ? { focus: { on: "type" } } : {};
@@ -68,12 +68,42 @@ function explainFromTrace(
       run.replies === undefined ? UNUSABLE : phrase("advice-reply-counts-as-none"),
     ],
     steps: listWitnessSteps(run, { messages: [request], symptom: reply, viewMessage }),
-    details: [quoteReply(reply), phrase("detail-expected-reply", { text: expected })],
+    details: [quoteReply(reply), quoteExpectedReply(request, invalid)],
     at: op.time,
     signature: identifyViolation(request, invalid),
     node: reply.src,
     operations: [op.index],
   });
+}
+
+/** The sentences about a reply that breaks its schema. */
+interface InvalidReplyDescription {
+  readonly headline: HeadlinePhrase;
+  readonly facts: readonly Phrase[];
+  readonly advice: readonly Phrase[];
+  readonly returned: Phrase;
+  readonly expected: Phrase;
+}
+
+/** Describes a reply that was never sent. Returns null unless it is for a client, whose schemas are known. */
+export function describeInvalidReply(
+  run: Run,
+  request: SendEvent,
+  reply: SendEvent,
+): InvalidReplyDescription | null {
+  const invalid = isClient(request.src) ? findSchemaViolation(run, request, reply) : null;
+  if (invalid === null) return null;
+  return {
+    headline: describeViolation(request, reply, invalid),
+    facts: describeExtraField(invalid),
+    advice: adviseOnViolation(invalid),
+    returned: phrase("detail-returned-reply", { text: truncateLine(printExactJson(reply.body)) }),
+    expected: quoteExpectedReply(request, invalid),
+  };
+}
+
+function quoteExpectedReply(request: SendEvent, { shape }: InvalidReply): Phrase {
+  return phrase("detail-expected-reply", { text: sketchReply(`${typeOf(request)}_ok`, shape) });
 }
 
 function identifyViolation(request: SendEvent, { violation }: InvalidReply): string {

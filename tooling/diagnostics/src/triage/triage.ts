@@ -18,6 +18,7 @@ import type { FindingKind } from "../finding/kinds.ts";
 import { getTraits, isStormFinding, QUESTIONS } from "../finding/traits.ts";
 import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-failures.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
+import { showsException } from "./uncaught-error.ts";
 
 /** These come between the first questions and the anomalies. Each says more about a failure than the next. */
 const FAILURE_KINDS: readonly FindingKind[] = [
@@ -33,7 +34,9 @@ export function triage(
   findings: readonly Finding[],
   { isCutShort = false }: { readonly isCutShort?: boolean } = {},
 ): readonly Finding[] {
-  const ordered = findings.filter((finding) => !isRedundant(finding, findings)).sort(compareByQuestion);
+  const exceptions = findings.filter(showsException);
+  const others = findings.filter((finding) => !exceptions.includes(finding));
+  const ordered = others.filter((finding) => !isRedundant(finding, others)).sort(compareByQuestion);
   const causes = dropSymptoms(ordered);
   const anomalies = causes.filter(
     (finding) => finding.severity === "error" && rank(finding) === ANOMALY_RANK,
@@ -45,7 +48,34 @@ export function triage(
   const errors = merged.filter(({ severity }) => severity === "error");
   const warnings = merged.filter(({ severity }) => severity === "warning");
   const ranked = [...moveToEnd(errors, shouldComeLast), ...moveToEnd(warnings, shouldComeLast)];
-  return isCutShort ? leadWithStorm(ranked) : ranked;
+  return addExceptions(isCutShort ? leadWithStorm(ranked) : ranked, exceptions, isCutShort);
+}
+
+/**
+ * An exception is a certain mistake with a known line, so the first one leads the report of a failure, as a crash would.
+ * But the node went on, and nothing proves that the failure follows from it. So every error stays as it is.
+ */
+function addExceptions(
+  findings: readonly Finding[],
+  exceptions: readonly Finding[],
+  isCutShort: boolean,
+): readonly Finding[] {
+  const [first, ...later] = exceptions;
+  if (first === undefined) return findings;
+  const isRestated = (finding: Finding) => exceptions.some((exception) => restates(finding, exception));
+  const kept = findings.filter((finding) => finding.severity === "error" || !isRestated(finding));
+  const hasFailed = findings.some(
+    (finding) => finding.severity === "error" || (isCutShort && isStormFinding(finding)),
+  );
+  if (!hasFailed) return [...exceptions, ...kept];
+  return [{ ...first, severity: "error" }, ...kept, ...later];
+}
+
+/** Whether a finding is only about the log of an exception, or about the error reply that stands for it. */
+function restates(finding: Finding, exception: Finding): boolean {
+  if (finding.kind !== "repeated-error" && finding.kind !== "unexpected-exception") return false;
+  if (finding.signature === exception.signature) return true;
+  return exception.messages.some((id) => finding.messages.includes(id));
 }
 
 /** Lists the errors beside the lead that neither follow from an error before them, nor restate one. */
@@ -90,6 +120,7 @@ export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Fin
 }
 
 function accountsFor(first: Finding, second: Finding): boolean {
+  if (first.kind === "uncaught-error") return restates(second, first);
   if (classifyFailure(first) === classifyFailure(second)) return true;
   if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);
   if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;

@@ -1,20 +1,28 @@
 /**
- * Warns of the errors that a node on our library has not caught, such as a failed assertion in the callback of an RPC,
- * or the timeout of an RPC that nobody awaited. The library logs each one, and lets the node go on:
+ * Shows the exceptions that a node on our library has not caught. The library lets such a node go on, so its run may be
+ * valid, or fail much later and elsewhere:
  *
- *     ERROR Uncaught exception; the node keeps running: RpcError: timeout (0)
+ *     n0 and n1 did not catch 84 errors like "TypeError: …", from gossiper.ts:14.
  *
- * Such a run may well be valid, and then nothing else would make the author read the log.
+ * The story is the execution that threw. Nothing here claims that the exception has caused a failure.
+ *
+ * In virtual time, the library hands each exception to its host. Of a process, and of a program with an earlier release
+ * of the library, there is only the log, in which this finds the errors of callbacks.
  */
-import { groupBy, type Nanoseconds, type Run } from "@gossip-glomers/history";
-import { buildCase } from "../cases/build-case.ts";
-import { buildFindings } from "../cases/build-findings.ts";
+import { groupBy, Journal, type Run, type SendEvent, type ThrownException } from "@gossip-glomers/history";
+import { buildCase, type CaseDraft } from "../cases/build-case.ts";
+import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
+import { describeCall } from "../crashes/crash.ts";
+import { findRefusedCall, findUnreturnedCall } from "../crashes/failed-call.ts";
 import type { Finding } from "../finding/finding.ts";
-import { listEntries } from "../logs/entries.ts";
+import type { EventStep } from "../finding/story.ts";
+import { type LogEntry, listEntriesByNode } from "../logs/entries.ts";
 import { identifyError, quoteRestOfError } from "../logs/logged-errors.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { firstWords } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
+import { describeInvalidReply } from "./malformed-reply.ts";
 
 const UNCAUGHT = /^(?:\S+ )?ERROR Uncaught exception; the node keeps running: (.*)/;
 
@@ -24,49 +32,136 @@ const MAX_FINDINGS = 3;
 /** The error is quoted in a headline. */
 const MAX_ERROR_WORDS = 14;
 
-interface UncaughtError {
-  readonly node: string;
-  readonly at: Nanoseconds;
+interface UncaughtError extends LogEntry {
   readonly error: LoggedError;
 }
 
+/** Returns a warning for each of the first mistakes, in the order of time. */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
-  const errors = [...run.logs.keys()].flatMap((node) => listUncaughtErrors(run, node));
-  const groups = groupBy(
-    errors.toSorted((a, b) => a.at - b.at),
-    ({ error }) => identifyError(error),
-  );
-  return [...groups.values()].slice(0, MAX_FINDINGS).flatMap((group) => explainGroup(run, group));
+  const cases = groupMistakes(run)
+    .slice(0, MAX_FINDINGS)
+    .flatMap((group) => explainGroup(run, group) ?? []);
+  return cases.flatMap((explanation) => buildFindings(run, "uncaught-error", "warning", [explanation]));
 }
 
-function explainGroup(run: Run, occurrences: readonly UncaughtError[]): readonly Finding[] {
+/** Explains the first exception that came as data. */
+export function explainFirstException(run: Run): FindingCase | undefined {
+  const group = groupMistakes(run).find(([first]) => first?.thrown !== undefined);
+  return group && explainGroup(run, group);
+}
+
+function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
+  const errors = [...listEntriesByNode(run).values()].flat().flatMap(readUncaughtError);
+  errors.sort((a, b) => a.position - b.position);
+  return [...groupBy(errors, ({ error }) => identifyError(error)).values()];
+}
+
+/** Whether a finding is about an exception that came as data, so that it has the execution that threw. */
+export function showsException({ kind, story }: Finding): boolean {
+  return kind === "uncaught-error" && story.steps.length > 0;
+}
+
+function readUncaughtError(entry: LogEntry): readonly UncaughtError[] {
+  const { line, exception, thrown } = entry;
+  if (thrown !== undefined && exception !== undefined) return [{ ...entry, error: exception }];
+  const message = UNCAUGHT.exec(line)?.[1];
+  if (message === undefined) return [];
+  const frame = exception?.frame ?? null;
+  return [{ ...entry, error: { message, frame, isInProject: frame !== null, excerpt: [line] } }];
+}
+
+function findRequest(run: Run, { request }: ThrownException): SendEvent | undefined {
+  return request === undefined ? undefined : run.messages.get(request);
+}
+
+function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingCase | undefined {
   const [first] = occurrences;
-  if (first === undefined) return [];
-  const { node, at, error } = first;
+  if (first === undefined) return undefined;
+  const { node, at, error, thrown } = first;
   const text = firstWords(error.message, MAX_ERROR_WORDS);
-  const explanation = buildCase({
-    headline: phrase("error-uncaught", {
-      nodes: [...new Set(occurrences.map((occurrence) => occurrence.node))].sort(),
-      text,
-      count: occurrences.length,
-      frame: error.frame,
-    }),
-    facts: [],
-    steps: [],
+  const nodes = [...new Set(occurrences.map((occurrence) => occurrence.node))].sort();
+  return buildCase({
+    headline: phrase("error-uncaught", { nodes, text, count: occurrences.length, frame: error.frame }),
     lines: error.frame === null ? [] : [error.frame],
     details: quoteRestOfError(error, text),
     signature: identifyError(error),
     at,
     node,
+    steps: [],
+    ...(thrown && explainThrow(run, first, thrown, occurrences.length)),
   });
-  return buildFindings(run, "uncaught-error", "warning", [explanation]);
 }
 
-function listUncaughtErrors(run: Run, node: string): readonly UncaughtError[] {
-  return listEntries(run, node).flatMap(({ at, line, exception }) => {
-    const message = UNCAUGHT.exec(line)?.[1];
-    if (message === undefined) return [];
-    const frame = exception?.frame ?? null;
-    return { node, at, error: { message, frame, isInProject: frame !== null, excerpt: [line] } };
-  });
+function explainThrow(
+  run: Run,
+  uncaught: UncaughtError,
+  thrown: ThrownException,
+  count: number,
+): Partial<CaseDraft> {
+  const request = findRequest(run, thrown);
+  const reply = request && Journal.of(run).replyTo(request);
+  const { at } = uncaught;
+  const step = throwStep(uncaught);
+  const exchange = [request, reply].filter((message) => message !== undefined);
+  const markedThrow = { events: [{ ...step, isGuilty: true }], messages: exchange };
+  if (step.visit !== undefined) return { steps: listWitnessSteps(run, markedThrow) };
+
+  // Without a line of the author's on the stack, a message leads to the execution.
+  if (request !== undefined && reply !== undefined) {
+    const steps = listWitnessSteps(run, { messages: [request], symptom: reply });
+    const lines = reply.source === undefined ? [] : [reply.source];
+    return { steps, lines, ...explainInvalidReply(run, request, reply, thrown, count) };
+  }
+  const call = request === undefined ? findFailedCall(run, uncaught, thrown) : undefined;
+  if (call === undefined) return { steps: listWitnessSteps(run, markedThrow) };
+  const refusal = Journal.of(run).replyTo(call);
+  const messages = refusal === undefined || refusal.at > at ? [call] : [call, refusal];
+  return {
+    facts: [describeCall(call, null)],
+    lines: call.source === undefined ? [] : [call.source],
+    steps: listWitnessSteps(run, { events: [{ ...step, isWrong: true }], messages, rootCause: call }),
+  };
+}
+
+/** The step has the line that threw, if the stack has one of the author's. */
+export function throwStep({ node, at, position, thrown }: LogEntry): EventStep {
+  const step: EventStep = { role: "silence", phrase: phrase("step-throws", { node }), at, position, node };
+  const [frame] = thrown?.frames ?? [];
+  if (frame === undefined) return step;
+  const visit = { file: frame.file, line: frame.line, node, by: at };
+  return { ...step, visit: thrown?.request === undefined ? visit : { ...visit, message: thrown.request } };
+}
+
+/** Words the reply that the library has refused as if it had been sent. */
+function explainInvalidReply(
+  run: Run,
+  request: SendEvent,
+  errorReply: SendEvent,
+  { invalidReply }: ThrownException,
+  count: number,
+): Partial<CaseDraft> {
+  const source = errorReply.source ?? null;
+  const description =
+    invalidReply && describeInvalidReply(run, request, { ...errorReply, body: invalidReply.body });
+  if (!description) return { facts: source === null ? [] : [phrase("raised-in-handler", { source })] };
+  const { note } = invalidReply;
+  const notes = note === null ? [] : [phrase("detail-library-note", { text: note })];
+  return {
+    headline: description.headline,
+    facts: [
+      ...description.facts,
+      ...description.advice,
+      phrase("reply-refused-by-library", { count, source }),
+    ],
+    details: [description.returned, description.expected, ...notes],
+  };
+}
+
+function findFailedCall(
+  run: Run,
+  { node, at, error }: UncaughtError,
+  { timedOutCall }: ThrownException,
+): SendEvent | undefined {
+  if (timedOutCall === undefined) return findRefusedCall(run, node, error, at);
+  return findUnreturnedCall(run, node, timedOutCall, at);
 }

@@ -1,5 +1,5 @@
 /** Reduces one run of a challenge to the facts that its verdict rests on. */
-import { type Finding, getTraits, isStormFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, isReasonForVerdict, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { MachineLoad } from "@gossip-glomers/history";
 import type { FatalMistake } from "@gossip-glomers/simulator";
 import type { TestOptions } from "../options/read-options.ts";
@@ -167,7 +167,7 @@ function isNodesFault(outcome: RunOutcome): boolean {
 }
 
 export function provesBug(finding: Finding): boolean {
-  return finding.severity === "error" && !getTraits(finding).mayBeDueToLoad;
+  return isReasonForVerdict(finding) && !getTraits(finding).mayBeDueToLoad;
 }
 
 /** Returns the data race for which a run has failed, unless it also has a wrong result, which then comes first. */

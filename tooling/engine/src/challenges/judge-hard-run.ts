@@ -3,7 +3,7 @@
  * an invalid one from a run that is too short, or whose messages are slower than the official run's.
  */
 import { isAskedAgain } from "@gossip-glomers/checkers";
-import { type Finding, getTraits } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
 import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
 import type { TestOptions } from "../options/read-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
@@ -58,7 +58,7 @@ function mayFailFromTimeouts({ status, interrupted, run, findings }: RunResult):
     ({ op, request }) => request !== undefined && (op.type === "fail" || op.type === "info"),
   );
   if (!hasFailed(status) || interrupted !== null || !hasFailedRequest) return false;
-  return findings.filter(({ severity }) => severity === "error").every(mayFollowTimeout);
+  return findings.filter(isReasonForVerdict).every(mayFollowTimeout);
 }
 
 /** A node that has exited or hangs answers nothing, and may keep messages to itself. But no poll may step over one. */

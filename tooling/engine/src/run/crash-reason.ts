@@ -5,6 +5,7 @@ import {
   describeExitCause,
   describeLoggedErrors,
   describeRestart,
+  describeSetupException,
   explainDuplicateReplies,
   explainServiceRequests,
   explainUnmatchedReplies,
@@ -54,6 +55,9 @@ export function explainCrash(
   const [firstLine = "", ...hints] = message.split("\n");
   const importAdvice = adviseOnImport(firstLine);
   if (importAdvice !== null) hints.push(importAdvice);
+  const exception = describeSetupException(run).map((sentence) => render(sentence));
+  if (exception.length > 0)
+    return [...exception, ...(importAdvice === null ? [] : [importAdvice])].join("\n");
   const unmatchedReplies = explainUnmatchedReplies(run).map(({ summary }) => summary);
   if (!(thrown instanceof SetupError)) {
     return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
@@ -98,7 +102,7 @@ export function explainCrash(
 /** Inserts the errors that the nodes logged after the first line of a reason, unless that line is such an error. */
 export function addLoggedErrors(reason: string, run: Run): string {
   const [firstLine = "", ...otherLines] = reason.split("\n");
-  if (locateThrownError(run, firstLine).length > 0) return reason;
+  if (describeSetupException(run).length > 0 || locateThrownError(run, firstLine).length > 0) return reason;
   return [
     firstLine,
     ...describeLoggedErrors(run).map(({ sentence }) => render(sentence)),
@@ -138,7 +142,11 @@ function findMutingReply(run: Run, node: string): Finding | undefined {
     : undefined;
 }
 
-function wasSilentAtInit({ node, isInitTimeout, hasUnfinishedLine }: SetupError, run: Run): boolean {
+function wasSilentAtInit(
+  { node, isInitTimeout, hasUnfinishedLine, usesLibrary }: SetupError,
+  run: Run,
+): boolean {
+  if (usesLibrary) return false;
   return (
     isInitTimeout && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0 && !hasPrinted(run, node)
   );

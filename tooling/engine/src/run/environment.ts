@@ -32,7 +32,7 @@ export interface EnvironmentOptions {
 
 export type CreateEnvironment = (options: EnvironmentOptions) => Environment;
 
-type HostHooks = Pick<InProcessHostOptions, "guard" | "createLocator" | "onUncaughtError">;
+type HostHooks = Pick<InProcessHostOptions, "guard" | "createLocator" | "locateError" | "onUncaughtError">;
 
 /** Runs nodes in this thread, in virtual time. */
 export function inVirtualTime(server: Server | ServerModule, hooks: HostHooks = {}): CreateEnvironment {

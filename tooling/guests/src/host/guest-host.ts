@@ -17,6 +17,7 @@ import {
   type Clock,
   classifyOverlongLine,
   type Envelope,
+  type ExceptionLog,
   FaultReporter,
   type Host,
   type HostEvents,
@@ -29,6 +30,7 @@ import {
   sendOutputLine,
   toUnixMs,
   WallClocks,
+  writeExceptionLog,
 } from "@gossip-glomers/simulator/host";
 import { type CreateGuest, type Guest, type GuestSystem, RunAborted } from "./guest.ts";
 import { GuestLog } from "./guest-log.ts";
@@ -173,6 +175,7 @@ class GuestNode implements HostedNode, GuestSystem {
   readonly sharedRandom: Random;
   readonly toWallTime: GuestSystem["toWallTime"];
   readonly files: ProcessFiles;
+  usesLibrary = false;
   readonly #context: NodeContext;
   /** Holds back input and timers during a pause. */
   readonly #gate: PauseGate;
@@ -336,6 +339,13 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportFault(fault: NodeFault): void {
     if (this.#state !== "ended") this.#context.faults.report(fault);
+  }
+
+  connectLibrary(): (log: ExceptionLog) => void {
+    this.usesLibrary = true;
+    return (log) => {
+      if (this.#state !== "ended") writeExceptionLog(this.#context.events, this.name, log);
+    };
   }
 
   reportUnsupported(action: string, advice: string): void {

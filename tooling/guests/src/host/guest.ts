@@ -11,7 +11,7 @@ import type {
   SourceLocation,
   TimerOrigin,
 } from "@gossip-glomers/history";
-import type { Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
+import type { ExceptionLog, Random, Scheduled, WallTime } from "@gossip-glomers/simulator/host";
 import type { ProcessFiles } from "./process-files.ts";
 
 /** The runtimes. A `server` is a JavaScript module that exports one, and has no stdin or stdout. */
@@ -61,6 +61,8 @@ export interface GuestSystem {
    */
   exit(status: number | string, timer?: TimerOrigin): void;
   reportFault(fault: NodeFault): void;
+  /** Notes that the program runs on our library, and returns the function that logs its exceptions. */
+  connectLibrary?(): (log: ExceptionLog) => void;
   /** Notes that the program listens on a socket, at which nothing will arrive. */
   reportListening(): void;
   reportPreemption(preemption: Preemption): void;

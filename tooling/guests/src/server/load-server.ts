@@ -24,6 +24,7 @@ import { SourceLocator } from "../javascript/run/source-locator.ts";
 import type { Recorder } from "../record/recorder.ts";
 import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
+import { createErrorLocator } from "./error-locator.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { NeedsIsolation } from "./needs-isolation.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
@@ -74,12 +75,17 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
     return getServer(instance.exports);
   }
   const createLocator = (node: Node) => createSenderLocator(node, program.root);
+  const locateError = createErrorLocator(program.root);
 
   return {
     createEnvironment: (onStep, omitsSourceLines) =>
       inVirtualTime(
         { instantiate: (running) => instantiate(evaluate(running)) },
-        { guard: observeSteps(({ name }) => onStep(name)), ...(!omitsSourceLines && { createLocator }) },
+        {
+          guard: observeSteps(({ name }) => onStep(name)),
+          locateError,
+          ...(!omitsSourceLines && { createLocator }),
+        },
       ),
 
     async prepareRecording(recorder) {
@@ -103,7 +109,7 @@ export async function loadServer(built: ServerProgram): Promise<LoadedServer> {
           onStep(running.name);
           processes.get(running)?.beginTurn();
         });
-        const environment = inVirtualTime(module, { guard, createLocator })(environmentOptions);
+        const environment = inVirtualTime(module, { guard, createLocator, locateError })(environmentOptions);
         return environment;
       };
     },

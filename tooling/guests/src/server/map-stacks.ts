@@ -1,31 +1,42 @@
-/** Gives the stacks of a server's thread the files and lines of the sources, where a compiler has moved those. */
+/**
+ * Formats the stacks of a server's thread. One that passes through the author's code keeps only those frames, since an
+ * author who logs an error wants none of the simulator's. They get the files and lines of the sources, where a compiler
+ * has moved those.
+ */
 import { resolve } from "node:path";
+import { fileURLToPath } from "node:url";
 import { findOrigin } from "../javascript/run/program.ts";
 import type { ServerProgram } from "./program.ts";
+import { isSourceFile } from "./sender-locator.ts";
 
 const FORMAT_OF_NODE = Error.prepareStackTrace;
 
-let hasReplacedFormat = false;
-
 /** A worker loads one server after another, so this also undoes what an earlier call has done. */
 export function mapStacks({ modules, root }: ServerProgram): void {
-  const mapped = new Map(modules.filter(({ origins }) => origins).map((module) => [module.path, module]));
-  if (mapped.size === 0) {
-    if (hasReplacedFormat) Error.prepareStackTrace = FORMAT_OF_NODE;
-    return;
+  const modulesByPath = new Map(modules.map((module) => [module.path, module]));
+
+  /** Node.js loads a file itself if the server imports it late, and by a computed path. */
+  function isOwn(site: NodeJS.CallSite): boolean {
+    const name = site.getFileName() ?? "";
+    if (modulesByPath.has(name)) return true;
+    return name.startsWith("file:") && isSourceFile(fileURLToPath(name), root);
   }
 
   /** Returns nothing for a frame in a compiler's helper. */
   function formatFrame(site: NodeJS.CallSite): string[] {
-    const module = mapped.get(site.getFileName() ?? "");
-    if (module === undefined) return [String(site)];
+    const module = modulesByPath.get(site.getFileName() ?? "");
+    if (module?.origins === undefined) return [String(site)];
     const line = site.getLineNumber() ?? 1;
     const origin = findOrigin(module, line);
     if (origin === undefined) return [];
     const place = `${resolve(root.directory, origin.file)}:${origin.line}`;
     return [String(site).replace(`${module.path}:${line}`, () => place)];
   }
-  hasReplacedFormat = true;
-  Error.prepareStackTrace = (error, sites) =>
-    [Error.prototype.toString.call(error), ...sites.flatMap(formatFrame)].join("\n    at ");
+
+  Error.prepareStackTrace = (error, sites) => {
+    const hasModule = sites.some((site) => modulesByPath.has(site.getFileName() ?? ""));
+    if (!hasModule && FORMAT_OF_NODE !== undefined) return FORMAT_OF_NODE(error, sites);
+    const shown = hasModule ? sites.filter(isOwn) : sites;
+    return [Error.prototype.toString.call(error), ...shown.flatMap(formatFrame)].join("\n    at ");
+  };
 }

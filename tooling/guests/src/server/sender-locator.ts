@@ -42,6 +42,10 @@ export function isAuthorsFile(path: string, folder: string): boolean {
   return isAbsolute(path) && !segments.some((segment) => FOREIGN_FOLDERS.has(segment));
 }
 
+export function isSourceFile(path: string, { folder, otherFiles }: SourceRoot): boolean {
+  return isAuthorsFile(path, folder) || otherFiles?.includes(path) === true;
+}
+
 /** Call this before the server registers its handlers. */
 export function createSenderLocator(node: Node, root: SourceRoot): SenderLocator {
   const handlersByType = new Map<unknown, SourceLocation>();
@@ -102,10 +106,9 @@ function captureStack(callee: CallableFunction): string {
   return holder.stack ?? "";
 }
 
-function findAuthorsFrame(stack: string, { folder, directory, otherFiles }: SourceRoot): Frame | undefined {
+function findAuthorsFrame(stack: string, root: SourceRoot): Frame | undefined {
   for (const { file: path, line } of parseStack(stack)) {
-    const isOwn = isAuthorsFile(path, folder) || otherFiles?.includes(path) === true;
-    if (isOwn) return { path, location: { file: toUserPath(path, directory), line } };
+    if (isSourceFile(path, root)) return { path, location: { file: toUserPath(path, root.directory), line } };
   }
   return undefined;
 }

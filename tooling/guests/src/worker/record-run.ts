@@ -2,7 +2,9 @@
 import { createHash } from "node:crypto";
 import {
   type Execution,
+  isExactRecord,
   type Nanoseconds,
+  type SendEvent,
   type TraceEvent,
   traceLine,
   type Visit,
@@ -62,8 +64,14 @@ export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): st
   const hash = createHash("sha256");
   for (const event of events) {
     if (event.at > until) break;
-    if (event.kind === "send") hash.update(traceLine(event));
+    if (event.kind === "send") hash.update(traceLine(withoutErrorText(event)));
     if (event.kind === "fault") hash.update(`${event.at} ${event.node} ${event.fault.fault}`);
   }
   return hash.digest("hex");
+}
+
+/** The text of an error may quote code, as in "x.y is not a function", and the recorded run has other code. */
+function withoutErrorText(event: SendEvent): SendEvent {
+  const { body } = event;
+  return isExactRecord(body) && body.type === "error" ? { ...event, body: { ...body, text: null } } : event;
 }

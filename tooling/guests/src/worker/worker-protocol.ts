@@ -155,7 +155,7 @@ function encodeEvent(event: TraceEvent): EncodedEvent {
     case "recv":
       return ["recv", event.at, event.id];
     case "log":
-      return ["log", event.at, event.node, event.line];
+      return event.thrown === undefined ? ["log", event.at, event.node, event.line] : traceLine(event);
     case "send": {
       if (isJson(event.body))
         return ["send", event.at, event.id, event.src, event.dest, event.body, event.source ?? null];

@@ -94,7 +94,27 @@ export interface LogEvent {
   readonly at: Nanoseconds;
   readonly node: string;
   readonly line: string;
+  /** Set on the first line of an exception that our library has handed to its host in virtual time. */
+  readonly thrown?: ThrownException;
 }
+
+/** An exception that a node's code has not caught. */
+export type ThrownException = {
+  /** The `setup` is the function that registers the handlers. Its exception keeps the node from starting. */
+  readonly origin: "handler" | "timer" | "setup" | "callback";
+  /** The error's name and the first line of its message. */
+  readonly message: string;
+  /** The author's lines on its stack, innermost first. */
+  readonly frames: readonly Pick<SourceLocation, "file" | "line">[];
+  /** The number of lines that it takes in the node's log, including this one. */
+  readonly lineCount: number;
+  /** The id of the message whose handler it has ended. */
+  readonly request?: number;
+  /** Set if the handler has returned this body, which the library has refused to send. */
+  readonly invalidReply?: { readonly body: Json; readonly note: string | null };
+  /** Set if it is the timeout of an RPC, which has no stack. */
+  readonly timedOutCall?: { readonly type: string; readonly dest: string };
+};
 
 /**
  * A node violated the protocol (MAELSTROM.md 4.2).

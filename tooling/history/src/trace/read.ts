@@ -239,6 +239,16 @@ const LOAD_SAMPLE = objectWith({
   nodes: listOf(objectWith({ node: STRING, waitedMs: NUMBER, awakeMs: NUMBER }), 0),
 });
 
+const THROWN_EXCEPTION = objectWith({
+  origin: oneOf("handler", "timer", "setup", "callback"),
+  message: STRING,
+  frames: listOf(SOURCE_LOCATION, 0),
+  lineCount: NUMBER,
+  request: optional(NUMBER),
+  invalidReply: optional(objectWith({ body: PRESENT, note: nullable(STRING) })),
+  timedOutCall: optional(objectWith({ type: STRING, dest: STRING })),
+});
+
 const HEADER_SCHEMA: Schema = {
   version: oneOf(1),
   workload: STRING,
@@ -270,7 +280,7 @@ const EVENT_SCHEMAS: SchemasByKind = {
   },
   recv: { at: NUMBER, id: NUMBER },
   drop: { at: NUMBER, id: NUMBER, reason: oneOf(...DROP_REASONS) },
-  log: { at: NUMBER, node: STRING, line: STRING },
+  log: { at: NUMBER, node: STRING, line: STRING, thrown: optional(THROWN_EXCEPTION) },
   fault: { at: NUMBER, node: STRING, fault: OBJECT },
   preempt: { at: NUMBER, node: STRING, preemption: objectWith(PREEMPTION_SCHEMA) },
   load: {

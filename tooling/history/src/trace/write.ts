@@ -37,8 +37,11 @@ export function traceLine(event: TraceEvent): string {
       return JSON.stringify({ kind, at, id: event.id });
     case "drop":
       return JSON.stringify({ kind, at, id: event.id, reason: event.reason });
-    case "log":
-      return JSON.stringify({ kind, at, node: event.node, line: event.line });
+    case "log": {
+      const { node, line, thrown } = event;
+      if (thrown === undefined) return JSON.stringify({ kind, at, node, line });
+      return printExactJson({ kind, at, node, line, thrown: sortKeys(thrown) });
+    }
     case "fault":
       return printExactJson({ kind, at, node: event.node, fault: sortKeys({ ...event.fault }) });
     case "preempt":

@@ -105,12 +105,20 @@ function isExpression({ name, type }: SyntaxNode): boolean {
 
 function isLastArgument(node: SyntaxNode): boolean {
   const { parent } = node;
-  const isInCall = parent?.name === "ArgList" && parent.parent?.name === "CallExpression";
+  const isInCall = parent?.name === "ArgList" && isCallOrThrow(parent.parent);
   if (!isInCall || !isExpression(node) || node.name === "Spread") return false;
   for (let next = node.nextSibling; next !== null; next = next.nextSibling) {
     if (isExpression(next)) return false;
   }
   return true;
+}
+
+/** An error reply belongs to the line of `throw new RpcError(…)`. */
+function isCallOrThrow(node: SyntaxNode | null): boolean {
+  return (
+    node?.name === "CallExpression" ||
+    (node?.name === "NewExpression" && node.parent?.name === "ThrowStatement")
+  );
 }
 
 function isCatchCallback(node: SyntaxNode, source: string): boolean {

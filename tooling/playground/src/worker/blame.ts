@@ -22,7 +22,8 @@ export function mapStepsToLines(findings: readonly Finding[], run: Run, lines: L
   return stepLines;
 }
 
-function findStepLine({ message, operation }: StoryStep, run: Run, lines: LineTracker): number | null {
+function findStepLine({ message, operation, visit }: StoryStep, run: Run, lines: LineTracker): number | null {
+  if (visit !== undefined) return visit.line;
   const replyId = operation === undefined ? undefined : run.operationEvents.get(operation)?.reply;
   const messageId = message ?? replyId;
   return messageId === undefined ? null : lines.getSendingLine(messageId);

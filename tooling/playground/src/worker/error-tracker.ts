@@ -34,6 +34,11 @@ export class ErrorTracker {
     this.#lastCallLine = null;
   }
 
+  /** Returns the code's lines on the stack of an error, innermost first. */
+  listLines(error: unknown): readonly number[] {
+    return findSourceLines(error, this.#lastCallLine);
+  }
+
   recordLogged(error: unknown): void {
     this.#logged ??= this.#locate(error);
     replaceUselessStack(error);

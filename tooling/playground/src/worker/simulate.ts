@@ -1,5 +1,11 @@
 /** Runs a learner's node in the engine, and explains the result in terms of the node's source lines. */
-import { type Finding, renderFinding, type Story } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  isReasonForVerdict,
+  renderFinding,
+  type Story,
+  showsException,
+} from "@gossip-glomers/diagnostics";
 import {
   buildRepeatCommand,
   examineRun,
@@ -15,7 +21,7 @@ import {
   withDefaultLatency,
   withoutTargets,
 } from "@gossip-glomers/engine";
-import { type TraceEvent, traceHeaderLine, traceLine } from "@gossip-glomers/history";
+import { type SourceLocation, type TraceEvent, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { Node } from "@gossip-glomers/protocol";
 import { buildPageData } from "@gossip-glomers/report";
 import { blameBusiestLine, blameRootCause, mapStepsToLines } from "./blame.ts";
@@ -71,6 +77,8 @@ export async function simulate(
       throw error;
     }
   };
+  const locateError = (error: unknown): readonly SourceLocation[] =>
+    trackers.errors.listLines(error).map((line) => ({ file: SOURCE_FILE, line }));
   let reportedSeconds = 0;
   const onEvent = (event: TraceEvent): void => {
     const seconds = Math.floor(event.at / 1e9);
@@ -93,7 +101,7 @@ export async function simulate(
     outcome = await runAndJudge({
       options,
       seed: request.seed,
-      environment: inVirtualTime(server),
+      environment: inVirtualTime(server, { locateError }),
       // Each node has its own globals, but built-in objects and imported packages are common to all.
       mayShareState: true,
       omitsCostlyWarnings: request.isGrading,
@@ -175,11 +183,12 @@ async function explainRun(
   const [lead] = findings;
 
   let blame: LineNote | null = null;
-  if (!isValid && lead !== undefined) blame = blameRootCause(lead.story, stepLines, result.run, lines);
+  if (lead !== undefined && (!isValid || showsException(lead)))
+    blame = blameRootCause(lead.story, stepLines, result.run, lines);
   else if (violations.some(({ metric }) => metric === "msgs/op")) blame = blameBusiestLine(result.run, lines);
 
   if (lead !== undefined && error !== null)
-    findings[0] = { ...lead, story: leadWithError(lead.story, error) };
+    findings[0] = { ...lead, story: leadWithError(lead.story, error, findings) };
 
   const needsTrace = !request.isGrading || !isValid;
   const trace = needsTrace ? [traceHeaderLine(result.header), ...events.map(traceLine)].join("\n") : "";
@@ -191,10 +200,17 @@ function limitCases(finding: Finding): Finding {
   return { ...finding, story: { ...story, others: story.others.slice(0, MAX_OTHER_CASES) } };
 }
 
-/** Makes the code's error the headline, because whatever the checker found is a consequence of it. */
-function leadWithError(story: Story, error: LineNote): Story {
-  if (quotesText(story.phrases.headline.params, error.text)) return story;
-  return { ...story, headline: error.text, because: `It happened on line ${error.line}. ${story.headline}` };
+/** Makes the code's error the headline, in the playground's words. What the checker has found follows it. */
+function leadWithError(story: Story, error: LineNote, findings: readonly Finding[]): Story {
+  const { id, params } = story.phrases.headline;
+  const isException = id === "error-uncaught";
+  if (!isException && quotesText(params, error.text)) return story;
+  const symptom = isException ? findings.find(isReasonForVerdict)?.story.headline : story.headline;
+  return {
+    ...story,
+    headline: error.text,
+    because: `It happened on line ${error.line}. ${symptom ?? ""}`.trim(),
+  };
 }
 
 /** Searches a phrase's params, which may hold other phrases, for a text that the node wrote. */

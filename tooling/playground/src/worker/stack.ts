@@ -65,9 +65,12 @@ export function setStackTraceLimit(): void {
 }
 
 /**
- * The node logs an error by its stack. JavaScriptCore's stack has neither the message nor a line, so this replaces
- * it with the message. An error whose stack is read-only stays as it is.
+ * The node logs an error by its stack, so this leaves only the message and the learner's lines there. JavaScriptCore's
+ * stack has neither. An error whose stack is read-only stays as it is.
  */
 export function replaceUselessStack(error: unknown): void {
-  if (isPositioned(error)) Reflect.set(error, "stack", String(error));
+  if (!(error instanceof Error)) return;
+  const lines = isPositioned(error) ? [] : findSourceLines(error);
+  const frames = lines.map((line) => `\n    at ${SOURCE_FILE}:${line}:1`);
+  Reflect.set(error, "stack", String(error) + frames.join(""));
 }

@@ -6,6 +6,7 @@ import {
   type LoggedError,
   type Story,
   type StoryStep,
+  toLoggedError,
 } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import type { RunCode, SourceLocation, TraceEvent } from "@gossip-glomers/history";
@@ -137,8 +138,10 @@ function listCandidateLines({ failedAt = [], steps }: Story): readonly Candidate
 function listLastErrors(events: readonly TraceEvent[]): readonly LoggedError[] {
   const logs = events.filter((event) => event.kind === "log");
   return [...new Set(logs.map(({ node }) => node))].flatMap((node) => {
-    const lines = logs.filter((log) => log.node === node).map(({ line }) => line);
-    return findLoggedError(lines) ?? [];
+    const own = logs.filter((log) => log.node === node);
+    const last = own.findLast(({ thrown }) => thrown !== undefined);
+    if (last?.thrown !== undefined) return toLoggedError(last.thrown, last.line);
+    return findLoggedError(own.map(({ line }) => line)) ?? [];
   });
 }
 

@@ -75,8 +75,14 @@ function addEnding(
 
 /** Whether a run has failed, and a finding says why. Any other report is short as it is. */
 export function hasBriefReport({ status, findings, interrupted }: RunResult): boolean {
-  const isCutShortByUser = interrupted !== null && findings[0]?.kind !== "flood";
+  const isCutShortByUser = interrupted !== null && findLeadingFlood(findings) === undefined;
   return status !== "valid" && findings.length > 0 && !isCutShortByUser;
+}
+
+/** Only an exception comes before the storm that has cut a run short. */
+function findLeadingFlood(findings: RunResult["findings"]): RunResult["findings"][number] | undefined {
+  const first = findings.find(({ kind }) => kind !== "uncaught-error");
+  return first?.kind === "flood" ? first : undefined;
 }
 
 interface BriefReportOptions extends RunReportOptions {
@@ -169,9 +175,10 @@ export function renderRunVerdict(
   if (interrupted !== null) {
     const summary = `${describeCluster(header)} was ${interrupted} after ${formatSeconds(duration)}`;
     // Other findings may only reflect that the run is incomplete, but a storm is certain, and may be why it is.
-    const [first] = findings;
+    const flood = findLeadingFlood(findings);
+    const warnings = flood === undefined ? [] : findings.slice(0, findings.indexOf(flood) + 1);
     const verdict = renderVerdict("unknown", `${summary}, so there is no verdict`, [], style);
-    return first?.kind === "flood" ? `${verdict}\n${renderWarning(first, style)}` : verdict;
+    return [verdict, ...warnings.map((warning) => renderWarning(warning, style))].join("\n");
   }
   return [...renderBusyNote(judged, style), renderVerdict(valid, summarizeRun(judged), findings, style)].join(
     "\n",

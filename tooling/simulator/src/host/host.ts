@@ -1,12 +1,19 @@
 /** A host runs the nodes of a test, as child processes, as modules in this process, or as guests. */
-import type { ClockSkew, CrashPoint, LostWrite, NodeFault, Preemption } from "@gossip-glomers/history";
+import type {
+  ClockSkew,
+  CrashPoint,
+  LostWrite,
+  NodeFault,
+  Preemption,
+  ThrownException,
+} from "@gossip-glomers/history";
 import type { Envelope } from "../network/message.ts";
 import type { SimulatedNetwork } from "../network/simulated-network.ts";
 
 /** The callbacks through which a host reports on its nodes. */
 export interface HostEvents {
   /** The node wrote a line to stderr. */
-  log(node: string, line: string): void;
+  log(node: string, line: string, thrown?: ThrownException): void;
   /** The node violated Maelstrom's protocol, or exited. */
   fault(node: string, fault: NodeFault): void;
   /** One of the node's goroutines was preempted. */
@@ -20,6 +27,8 @@ export type DiskCall = Exclude<CrashPoint["event"], "send">;
 /** A running node. It stays attached to the network under its name until it is killed. */
 export interface HostedNode {
   readonly name: string;
+  /** Whether the node is known to run on our library, which writes its messages for it. */
+  readonly usesLibrary?: boolean;
   /** A suspicious property of the node's program, shown as a hint if the node fails to initialise. */
   readonly programWarning?: string;
   /** Output on stdout since the last newline, which has not been processed. Absent if there is none. */

@@ -23,6 +23,10 @@ const INIT_ADVICE =
   'Reply to init with exactly {"type":"init_ok","in_reply_to":1} in the body, ' +
   "on one line of stdout, and flush it.";
 
+const LIBRARY_INIT_ADVICE = "The library replies to init once every onInit hook has finished.";
+
+const LIBRARY_SETUP_ADVICE = "The library replies to a request once its handler has finished.";
+
 const SCHEMA_ADVICE = "A reply has exactly the fields of its schema.";
 
 const EXIT_ADVICE =
@@ -41,6 +45,8 @@ export class SetupError extends Error {
   readonly isTimeout: boolean;
   /** Whether the node's last output lacks its newline, so that it was never read. */
   readonly hasUnfinishedLine: boolean;
+  /** Whether the node is known to run on our library, so that its author writes no output. */
+  readonly usesLibrary: boolean;
   /** The last line of the message, if it is advice that is needless once the cause is known. */
   readonly fallbackAdvice: string | null;
 
@@ -53,14 +59,16 @@ export class SetupError extends Error {
       isInitTimeout = false,
       isTimeout = isInitTimeout,
       hasUnfinishedLine = false,
+      usesLibrary = false,
       fallbackAdvice = null,
-    }: Partial<Pick<SetupError, "isInitTimeout" | "isTimeout" | "hasUnfinishedLine" | "fallbackAdvice">> = {},
+    }: Partial<Omit<SetupError, keyof Error | "node">> = {},
   ) {
     super([`${node} ${problem}`, ...hints, ...(fallbackAdvice === null ? [] : [fallbackAdvice])].join("\n"));
     this.node = node;
     this.isInitTimeout = isInitTimeout;
     this.isTimeout = isTimeout;
     this.hasUnfinishedLine = hasUnfinishedLine;
+    this.usesLibrary = usesLibrary;
     this.fallbackAdvice = fallbackAdvice;
   }
 }
@@ -311,12 +319,15 @@ export class Cluster {
         ? `did not reply to init within ${INIT_TIMEOUT_NS / 1e9} s`
         : `replied to init with ${printExactJson(reply)}`;
     const hints = await this.#collectHints(node);
-    const hasUnfinishedLine = (await this.#getInstance(node)).unfinishedLine !== undefined;
+    const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
+    const hasUnfinishedLine = unfinishedLine !== undefined;
     // A missing newline explains the failure, and advice on the reply's format would distract from it.
-    if (!hasUnfinishedLine) hints.push(INIT_ADVICE);
+    if (!hasUnfinishedLine && !usesLibrary) hints.push(INIT_ADVICE);
+    if (usesLibrary && reply === null) hints.push(LIBRARY_INIT_ADVICE);
     throw new SetupError(node, problem, hints, {
       isInitTimeout: reply === null,
       hasUnfinishedLine,
+      usesLibrary,
     });
   }
 
@@ -327,14 +338,14 @@ export class Cluster {
       const problem = `could not be set up for ${this.#context.workload.name}: ${reason}`;
       const advice = `Reply to ${type} with "type":"${type}_ok" and "in_reply_to":${msg_id} in the body.`;
       const hints = await this.#collectHints(node);
-      const hasUnfinishedLine = (await this.#getInstance(node)).unfinishedLine !== undefined;
+      const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
+      const hasUnfinishedLine = unfinishedLine !== undefined;
+      const isTimeout = error instanceof RpcTimeout;
       if (error instanceof MalformedReply)
         hints.push(`Its reply was ${printExactJson(error.reply)}`, SCHEMA_ADVICE);
-      else if (!hasUnfinishedLine) hints.push(advice);
-      throw new SetupError(node, problem, hints, {
-        isTimeout: error instanceof RpcTimeout,
-        hasUnfinishedLine,
-      });
+      else if (!hasUnfinishedLine && !usesLibrary) hints.push(advice);
+      if (usesLibrary && isTimeout) hints.push(LIBRARY_SETUP_ADVICE);
+      throw new SetupError(node, problem, hints, { isTimeout, hasUnfinishedLine, usesLibrary });
     });
     await this.#failOnExit(node, "while its client was set up", setup);
   }

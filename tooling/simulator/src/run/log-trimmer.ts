@@ -2,7 +2,7 @@
  * Bounds the nodes' logs in a trace, which is held in memory. Once the run's allowance is used up, only the latest
  * lines of a talkative node are kept. They join the trace when the node exits or the run ends.
  */
-import { getOrAdd } from "@gossip-glomers/history";
+import { getOrAdd, type ThrownException } from "@gossip-glomers/history";
 
 const MEGABYTE = 2 ** 20;
 
@@ -23,15 +23,17 @@ class NodeLog {
   omittedBytes = 0;
 }
 
+type WriteLine = (node: string, line: string, thrown?: ThrownException) => void;
+
 export class LogTrimmer {
-  readonly #write: (node: string, line: string) => void;
+  readonly #write: WriteLine;
   readonly #maxBytes: number;
   readonly #measure: (line: string) => number;
   readonly #logs = new Map<string, NodeLog>();
   #printedBytes = 0;
 
   constructor(
-    write: (node: string, line: string) => void,
+    write: WriteLine,
     maxBytes: number = DEFAULT_MAX_BYTES,
     measure: (line: string) => number = measureEvent,
   ) {
@@ -40,13 +42,16 @@ export class LogTrimmer {
     this.#maxBytes = maxBytes;
   }
 
-  /** Returns whether a line of the node has been left out since it started. */
-  add(node: string, line: string): boolean {
+  /**
+   * Returns whether a line of the node has been left out since it started.
+   * @param thrown - is dropped if the line is held back, because the line then loses its time
+   */
+  add(node: string, line: string, thrown?: ThrownException): boolean {
     const log = getOrAdd(this.#logs, node, () => new NodeLog());
     log.printedBytes += this.#measure(line);
     this.#printedBytes += this.#measure(line);
     if (this.#printedBytes <= this.#maxBytes || log.printedBytes <= KEPT_BYTES_PER_END) {
-      this.#write(node, line);
+      this.#write(node, line, thrown);
       return false;
     }
     log.tail.push(line);

@@ -1,6 +1,13 @@
 /** Records the logs and faults that a host reports. Judging them is left to the checkers. */
 
-import type { CrashPoint, NodeFault, NodeFaultEvent, Preemption, TraceSink } from "@gossip-glomers/history";
+import type {
+  CrashPoint,
+  NodeFault,
+  NodeFaultEvent,
+  Preemption,
+  ThrownException,
+  TraceSink,
+} from "@gossip-glomers/history";
 import type { Clock } from "../clock/clock.ts";
 import type { DiskCall, HostEvents } from "../host/host.ts";
 import { LogFiles, type WriteLogFile } from "./log-files.ts";
@@ -26,16 +33,19 @@ export class NodeRecorder implements HostEvents {
     this.#files = writeLogFile === undefined ? null : new LogFiles(writeLogFile);
     this.#clock = clock;
     this.#trace = trace;
-    this.#logs = new LogTrimmer((node, line) => trace.write({ kind: "log", at: clock.now(), node, line }));
+    this.#logs = new LogTrimmer((node, line, thrown) => {
+      const at = clock.now();
+      trace.write(thrown ? { kind: "log", at, node, line, thrown } : { kind: "log", at, node, line });
+    });
   }
 
   get faults(): readonly NodeFaultEvent[] {
     return this.#faults;
   }
 
-  log(node: string, line: string): void {
+  log(node: string, line: string, thrown?: ThrownException): void {
     if (this.#isClosed) return;
-    const isTrimmed = this.#logs.add(node, line);
+    const isTrimmed = this.#logs.add(node, line, thrown);
     this.#files?.add(node, line, isTrimmed);
   }
 

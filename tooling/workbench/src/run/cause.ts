@@ -3,7 +3,7 @@
  * with the same cause as the same bug.
  */
 
-import { type Finding, getTraits, isStormFinding } from "@gossip-glomers/diagnostics";
+import { type Finding, getTraits, isReasonForVerdict, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { RunOutcome } from "@gossip-glomers/engine";
 import { hasFaults } from "@gossip-glomers/history";
 
@@ -76,7 +76,7 @@ export function notableWarnings(outcome: RunOutcome): ReadonlyMap<string, string
 
 function errorFindings(outcome: RunOutcome): readonly Finding[] {
   if (outcome.kind === "crashed") return [];
-  return outcome.judged.findings.filter(({ severity }) => severity === "error");
+  return outcome.judged.findings.filter(isReasonForVerdict);
 }
 
 function countSucceeded(outcome: RunOutcome): number {

@@ -13,7 +13,12 @@ import {
   type RunOutcome,
   runAndJudge,
 } from "@gossip-glomers/engine";
-import { createSenderLocator, type IoReach, isBeingDebugged } from "@gossip-glomers/guests/node";
+import {
+  createErrorLocator,
+  createSenderLocator,
+  type IoReach,
+  isBeingDebugged,
+} from "@gossip-glomers/guests/node";
 import { createSendEvent, type SavedFile, type TraceEvent, traceLine } from "@gossip-glomers/history";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import type { Node } from "@gossip-glomers/protocol";
@@ -222,7 +227,13 @@ async function runFunction(
 ): Promise<Execution> {
   const takesStacks = sourceRoot !== undefined && config.omitsSourceLines !== true;
   const createLocator = takesStacks ? (node: Node) => createSenderLocator(node, sourceRoot) : undefined;
-  const environment = inVirtualTime(server, { guard: nodeGuard, createLocator, onUncaughtError });
+  const locateError = sourceRoot && createErrorLocator(sourceRoot);
+  const environment = inVirtualTime(server, {
+    guard: nodeGuard,
+    createLocator,
+    locateError,
+    onUncaughtError,
+  });
   return runInThisThread(environment, config).finally(watchRun(config.seed));
 }
 

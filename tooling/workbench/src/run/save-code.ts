@@ -6,10 +6,12 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   findSubject,
+  hasExecution,
   isStormFinding,
   listFailedSetupSteps,
   type StoryStep,
   type Subject,
+  showsException,
 } from "@gossip-glomers/diagnostics";
 import { hasFailed, type RunOutcome } from "@gossip-glomers/engine";
 import { digestRun, type GuestPool, type RecordingRequest, readSource } from "@gossip-glomers/guests/node";
@@ -27,6 +29,7 @@ import {
   type Run,
   runOfEvents,
   type SendEvent,
+  type TraceEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import { listStepMessages } from "@gossip-glomers/report";
@@ -75,17 +78,19 @@ export function saveSendingFiles({ outcome }: CompletedRun, folder: string, dire
 function findFailure(outcome: RunOutcome): Failure | null {
   if (outcome.kind === "crashed") {
     // Any other crash is a guest that exceeded a limit, and would do so again.
-    if (outcome.hasSetupFailed !== true) return null;
+    if (outcome.hasSetupFailed !== true && !outcome.events.some(isFailedStart)) return null;
     const run = runOfEvents(outcome.events);
     return { run, steps: listFailedSetupSteps(run), subject: {}, isWorthRepeating: true };
   }
   const { judged } = outcome;
   const [first] = judged.findings;
   if (first === undefined) return null;
-  const isFailure = judged.status !== "valid" || first.kind === "disqualified";
-  const isStorm = isStormFinding(first);
+  const isFailure = judged.status !== "valid" || hasExecution(first);
+  const storm = judged.findings.find(isStormFinding);
+  const precedesStorm = showsException(first) && (first.at ?? 0) <= (storm?.at ?? -1);
+  const isStorm = first === storm || precedesStorm;
   // The story of a storm is over before the storm is. Any other story may come after all of it.
-  const isSlow = !isStorm && (judged.interrupted !== null || judged.findings.some(isStormFinding));
+  const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   const { phrases, steps } = first.story;
   return {
     run: judged.run,
@@ -94,6 +99,11 @@ function findFailure(outcome: RunOutcome): Failure | null {
     isWorthRepeating: isFailure && !isSlow,
     isStorm,
   };
+}
+
+/** A server that throws as it registers its handlers ends the run before any request of the setup. */
+function isFailedStart(event: TraceEvent): boolean {
+  return event.kind === "log" && event.thrown?.origin === "setup";
 }
 
 async function recordStory(

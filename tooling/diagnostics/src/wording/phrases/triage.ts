@@ -61,6 +61,19 @@ export function shortenPath(file: string): string {
 export const TRIAGE_WORDING = {
   "raised-at": (p: { node: string; file: string; line: number }): string =>
     `The error arose at ${shortenPath(p.file)}:${p.line}.`,
+  /** `type` is that of the request, and null for the function that registers the handlers. */
+  "threw-in-setup": (p: { node: string; type: string | null; text: string }): string =>
+    endSentence(
+      `${p.node} ${p.type === null ? "could not start" : `failed to handle ${p.type}`}: ${quote(p.text)}`,
+    ),
+  "raised-in-handler": (p: { source: SourceLocation }): string =>
+    `The handler is at ${shortenPath(p.source.file)}:${p.source.line}.`,
+  "reply-refused-by-library": (p: { count: number; source: SourceLocation | null }): string => {
+    const replies = p.count === 1 ? "this reply" : `${p.count} invalid replies`;
+    const handler =
+      p.source === null ? "" : ` of the handler at ${shortenPath(p.source.file)}:${p.source.line}`;
+    return `The library sent error 13 in place of ${replies}${handler}.`;
+  },
   "exited-silently": (p: { node: string; status: number }): string =>
     `${p.node} exited with status ${p.status}, and logged nothing.`,
   "exited-before-any-message": (p: { node: string }): string => `${p.node} had not received any message yet.`,
@@ -200,6 +213,8 @@ export const TRIAGE_WORDING = {
   "advice-reply-counts-as-none": "The client treats this reply as no reply.",
   "advice-maelstrom-cannot-use-reply": "Maelstrom cannot use this reply.",
   "detail-reply": (p: { number: number; text: string }): string => `reply ${p.number}: ${p.text}`,
+  "detail-returned-reply": (p: { text: string }): string => `reply:    ${p.text}`,
+  "detail-library-note": (p: { text: string }): string => `note:     ${p.text}`,
   "detail-expected-reply": (p: { text: string }): string => `expected: ${p.text}`,
 
   "advice-service-types": (p: { service: string; types: readonly string[] }): string =>
@@ -210,6 +225,7 @@ export const TRIAGE_WORDING = {
     `"glomers workloads ${p.service}" prints its JSON.`,
   "detail-sent-request": (p: { text: string }): string => `sent:     ${p.text}`,
 
+  "step-throws": (p: { node: string }): string => `${p.node} throws, and nothing catches it`,
   "step-prints-too-much": (p: { node: string }): string => `${p.node} prints more than can be read`,
   "step-replies-again": (p: { node: string }): string => `${p.node} answers again`,
   "advice-client-keeps-first-reply": "The client keeps the first answer and drops the second.",

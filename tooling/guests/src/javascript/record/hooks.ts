@@ -5,7 +5,13 @@
  * a message runs for that one. After an `await`, a function runs for the same message as before. And a callback that a
  * timer starts runs for the same message as the function around it.
  */
-import { getOrAdd, printExactJson, type SendEvent, type SourceLocation } from "@gossip-glomers/history";
+import {
+  getOrAdd,
+  printExactJson,
+  type SendEvent,
+  type SourceLocation,
+  typeOf,
+} from "@gossip-glomers/history";
 import {
   covers,
   createSendStatement,
@@ -256,7 +262,7 @@ export class ScriptRecorder implements ProcessObserver {
         lines.findLast(({ statement }) => source !== undefined && covers(statement, source)) ?? [],
     );
     const [draft] = drafts;
-    const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, source));
+    const line = exact[0] ?? (draft && this.#findEndOfHandler(draft, message));
     if (line === undefined) return;
     // The function has only sent the message for its caller, whose work goes on.
     if (line.draft === this.#delegator) this.#current = line.draft;
@@ -286,16 +292,19 @@ export class ScriptRecorder implements ProcessObserver {
     return statement.isReturn && statement.writes.length === 0 && !this.#sendingStatements.has(statement);
   }
 
-  #findEndOfHandler(draft: Draft, source: SourceLocation | undefined): DraftLine | undefined {
+  #findEndOfHandler(draft: Draft, message: SendEvent): DraftLine | undefined {
+    const { source } = message;
     const { lines } = draft;
     const lastOwn = lines.findLast(({ statement }) => !this.#log.run.plumbing.has(statement));
+    // An error without a stack, such as a thrown string or a timeout, has left from the last line that ran.
+    const throwing = typeOf(message) === "error" ? lastOwn : undefined;
     if (source === undefined)
-      return lastOwn !== undefined && isReturn(lastOwn.statement) ? lastOwn : undefined;
+      return lastOwn !== undefined && isReturn(lastOwn.statement) ? lastOwn : throwing;
     // A reply that a handler returns has the line on which the handler begins.
     const last = lines.findLast(({ statement }) => isInFunctionAt(statement, source));
     if (last === undefined) return lastOwn;
     if (isReturn(last.statement)) return last;
-    return this.#log.addLine(draft, createSendStatement(source), last.thread);
+    return throwing ?? this.#log.addLine(draft, createSendStatement(source), last.thread);
   }
 
   /** Called within the write, when the functions between it and the sender are on the stack. */

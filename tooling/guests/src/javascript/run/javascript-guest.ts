@@ -14,6 +14,7 @@ import { createHooks, HOOKS_GLOBAL, ScriptRecorder } from "../record/hooks.ts";
 import { AbsentApis } from "./absent-apis.ts";
 import { BuiltinModules } from "./builtin-modules.ts";
 import { EventLoop } from "./event-loop.ts";
+import { installLibraryHooks } from "./library-hooks.ts";
 import { MachineFiles } from "./machine-files.ts";
 import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./module-loader.ts";
 import { type InstallRuntime, prepareOtherRuntime } from "./other-runtimes/other-runtime.ts";
@@ -47,6 +48,7 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
   acceptRealmValues();
   // Node uses this for every context that does not have its own.
   Error.prepareStackTrace = (error, sites) => {
+    locator.noteStack(error, sites);
     const ownFrames = locator.formatFrames(sites);
     // An error of the simulator or of a workload keeps its frames.
     const isForProgram = error instanceof DiskError || error instanceof UnsupportedError;
@@ -114,6 +116,7 @@ class JavaScriptGuest implements Guest {
     };
     const builtins = new BuiltinModules(parts, argv, (from) => this.#loader.createRequire(from));
     this.#realm.install(parts, builtins.timers, builtins.globals);
+    installLibraryHooks(this.#realm.global, parts, locator);
     const otherRuntime = installRuntime?.(this.#realm.global, parts, builtins);
     absentApis.watch(this.#realm.global, globalThis, "", unsupported);
     for (const [name, simulated] of Object.entries(builtins.globals)) {

@@ -7,6 +7,7 @@
  * A helper may have any name. It gives itself away by serving several types of message, beginning with `init_ok`.
  */
 import type { SourceLocation } from "@gossip-glomers/history";
+import { readStack } from "../../read-stack.ts";
 import { type CompiledModule, findOrigin, type Origin } from "./program.ts";
 
 /** Enough to get from a write through Node's console and streams, and a library, to the author's code. */
@@ -99,6 +100,7 @@ export class SourceLocator {
   /** The lines of the author's modules, without the types that they dispatch on. */
   readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
   readonly #handlers: UniqueLocations;
+  readonly #linesByError = new WeakMap<object, readonly SourceLocation[]>();
 
   constructor(programModules: readonly CompiledModule[]) {
     const modules = markTemplateLibrary(programModules);
@@ -174,6 +176,23 @@ export class SourceLocator {
     const frames = this.#selectFrames(captureCallSites(Number.POSITIVE_INFINITY));
     const caller = frames.find(({ isDependency }) => !isDependency);
     return caller && toLocation(caller);
+  }
+
+  /** Returns the line on which the handler of a type begins, if only one function can be that. */
+  locateHandler(type: string): SourceLocation | undefined {
+    return this.#handlers.get(type) ?? undefined;
+  }
+
+  /** Must be called whenever V8 formats the stack of an error. */
+  noteStack(error: object, sites: readonly NodeJS.CallSite[]): void {
+    const ownFrames = this.#selectFrames(sites).filter(({ isDependency }) => !isDependency);
+    this.#linesByError.set(error, ownFrames.map(toLocation));
+  }
+
+  /** Lists the author's lines on the stack of a thrown value, innermost first. */
+  locateError(thrown: unknown): readonly SourceLocation[] {
+    // V8 formats a stack only when it is first read.
+    return readStack(thrown) === "" ? [] : (this.#linesByError.get(Object(thrown)) ?? []);
   }
 
   /** A helper, whatever its name, gets the type from its caller. Only `replyError` has its own. */

@@ -18,6 +18,8 @@ export class StandardStreams {
   readonly #decoders = { 1: new StringDecoder(), 2: new StringDecoder() };
   /** The senders of the messages that were serialized and not yet written, by their text. */
   readonly #senders = new Map<string, SourceLocation | undefined>();
+  /** The senders that are known before their messages are serialized, by the messages' bodies. */
+  readonly #sendersByBody = new WeakMap<object, SourceLocation | undefined>();
   /** Calls of `fs.read` that wait for input. */
   readonly #waitingReads: (() => void)[] = [];
 
@@ -85,7 +87,16 @@ export class StandardStreams {
     // An incoming message is serialized only to be logged.
     if (value.dest === this.#system.node && "src" in value && value.src !== value.dest) return;
     const type: unknown = Object(value.body).type;
-    this.#senders.set(text, this.#locator.locateSender(typeof type === "string" ? type : null, this.#calls));
+    const known = this.#sendersByBody.get(Object(value.body));
+    this.#senders.set(
+      text,
+      known ?? this.#locator.locateSender(typeof type === "string" ? type : null, this.#calls),
+    );
+  }
+
+  /** Records the line behind a message whose sender will have left the stack, such as the `throw` of an error reply. */
+  noteSender(body: object, locate: () => SourceLocation | undefined): void {
+    if (this.#locator !== null) this.#sendersByBody.set(body, locate());
   }
 
   #takeSender(line: string): SourceLocation | undefined {

@@ -3,10 +3,12 @@
  */
 import { type ClockSkew, printExactJson, roundedJson, type SourceLocation } from "@gossip-glomers/history";
 import {
+  type Body,
   createMessageSerializer,
   type LogLevel,
   type Message,
   Node,
+  type NodeException,
   type NodeSetup,
   type Runtime,
   type Timer,
@@ -16,6 +18,7 @@ import type { Envelope } from "../../network/message.ts";
 import type { SimulatedNetwork } from "../../network/simulated-network.ts";
 import type { Random } from "../../random/random.ts";
 import { milliseconds } from "../../vocabulary.ts";
+import { type LocateError, toExceptionLog, writeExceptionLog } from "../exception-log.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
 import { isMessageLine, sendIfFaultless, sendOutputLine } from "../node-output.ts";
@@ -80,6 +83,8 @@ export interface InProcessHostOptions {
   readonly onUncaughtError?: ((node: string, error: unknown) => void) | undefined;
   /** Called for each new node, before `setup`. Without it, messages have no source. */
   readonly createLocator?: ((node: Node) => SenderLocator) | undefined;
+  /** Without it, an exception is only text in its node's log, with all its frames. */
+  readonly locateError?: LocateError | undefined;
 }
 
 export class InProcessHost implements Host {
@@ -95,7 +100,7 @@ export class InProcessHost implements Host {
   }
 
   async start(name: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode> {
-    const { clock, setup, muteOnFault = false, guard = unguarded } = this.#options;
+    const { clock, setup, locateError, muteOnFault = false, guard = unguarded } = this.#options;
     const context: NodeContext = {
       name,
       clock,
@@ -115,9 +120,11 @@ export class InProcessHost implements Host {
       return node;
     } catch (error) {
       context.releaseGuard();
-      // A process would print the stack trace as it exits, and reports take the author's line from that.
-      const stack = error instanceof Error ? error.stack : undefined;
-      for (const line of stack?.split("\n") ?? []) events.log(name, line);
+      if (locateError !== undefined) {
+        writeExceptionLog(events, name, toExceptionLog({ origin: "setup", error }, locateError));
+      } else if (error instanceof Error) {
+        for (const line of error.stack?.split("\n") ?? []) events.log(name, line);
+      }
       throw error;
     }
   }
@@ -163,6 +170,8 @@ interface NodeContext {
  */
 class InProcessNode implements HostedNode, Runtime, RunningNode {
   readonly name: string;
+  readonly usesLibrary = true;
+  readonly reportException?: (exception: NodeException) => void;
   readonly #context: NodeContext;
   /** Holds back messages and timers during a pause. */
   readonly #gate: PauseGate;
@@ -171,19 +180,28 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   /** The report of a failure quotes the logged lines that name an error. */
   readonly #serialize = createMessageSerializer((text) => this.log("warn", `payload error: ${text}`));
   readonly #onUncaughtError: InProcessHostOptions["onUncaughtError"];
+  readonly #locateError: LocateError | undefined;
+  /** The lines that have thrown the errors of replies, by the replies' bodies. */
+  readonly #throwingLines = new WeakMap<Body, SourceLocation>();
   #globals: SimulatedGlobals | undefined;
   /** The timers that have neither fired nor been cancelled. */
   #timerCount = 0;
   #isHalted = false;
   #isKilled = false;
 
-  constructor(context: NodeContext, { createLocator, onUncaughtError }: InProcessHostOptions) {
+  constructor(context: NodeContext, { createLocator, locateError, onUncaughtError }: InProcessHostOptions) {
     this.name = context.name;
     this.#context = context;
     this.#gate = new PauseGate(context.clock);
     this.#node = new Node(this);
     this.#locator = createLocator?.(this.#node);
     this.#onUncaughtError = onUncaughtError;
+    this.#locateError = locateError;
+    if (locateError === undefined) return;
+    this.reportException = (exception) => {
+      if (!this.#isHalted)
+        writeExceptionLog(context.events, this.name, toExceptionLog(exception, locateError));
+    };
   }
 
   get globals(): SimulatedGlobals {
@@ -281,11 +299,18 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   send(message: Message): void {
     const { network, faults } = this.#context;
     if (this.#isHalted || faults.isMuted) return;
-    const source = this.#locator?.locateSender(message);
+    const source =
+      this.#locator && (this.#throwingLines.get(message.body) ?? this.#locator.locateSender(message));
     // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
     const copy = copyPlainJson(message);
     const isSent = copy !== undefined && sendIfFaultless(copy, network, source);
     if (!isSent) sendOutputLine(this.#serialize(message), network, faults, source);
+  }
+
+  noteErrorReply(body: Body, thrown: unknown): void {
+    if (this.#locator === undefined) return;
+    const [line] = this.#locateError?.(thrown) ?? [];
+    if (line !== undefined) this.#throwingLines.set(body, line);
   }
 
   /** Formats like the log of a process, but without a timestamp, which the trace event has. */
@@ -333,8 +358,12 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
 
   /** The node logs the error and goes on, as its program does in `runNode`. */
   #reportUncaught(error: unknown): void {
-    const text = error instanceof Error ? error.stack : String(error);
-    this.#node.log.error(`Uncaught exception; the node keeps running: ${text}`);
+    if (this.reportException === undefined) {
+      const text = error instanceof Error ? error.stack : String(error);
+      this.#node.log.error(`Uncaught exception; the node keeps running: ${text}`);
+    } else {
+      this.reportException({ origin: "callback", error });
+    }
     this.#onUncaughtError?.(this.name, error);
   }
 }

@@ -1,5 +1,5 @@
 /** Stores the run that a verdict names, and reports on it. Experiments and shrinking happen here, after the verdict. */
-import { explainObjection, type Finding } from "@gossip-glomers/diagnostics";
+import { explainObjection, type Finding, hasExecution } from "@gossip-glomers/diagnostics";
 import { describeInterference, listLimitWitness, type Verdict } from "@gossip-glomers/engine";
 import {
   describeMissedLimits,
@@ -78,7 +78,7 @@ export async function explainVerdict(
   const { shortfalls, screenShortfalls } = verdict;
   const part = { challenge: task.part.id, run: planned.name, outcome, shortfalls, screenShortfalls } as const;
   writePartFile(folder, { ...part, finding: outcome === "failed" ? lead : null });
-  await saveCode(lead?.kind === "disqualified" ? withOnlyFinding(run, lead) : run, folder, signal);
+  await saveCode(lead !== null && hasExecution(lead) ? withOnlyFinding(run, lead) : run, folder, signal);
   const onStart = () => onProgress({ known, text: SHRINKING });
   const onBudgetUsed = (fraction: number) =>
     onProgress({ known, stage: SHRINKING, fraction, text: "", isOnlyForTerminal: true });
@@ -109,7 +109,7 @@ export async function explainVerdict(
   if (racingRun !== null && !findings.some(isRace))
     findings.push(...describeRun(racingRun, null, directory).findings.filter(isRace));
   if (objection !== null) {
-    const codeFolder = objection.kind === "disqualified" ? folder : null;
+    const codeFolder = hasExecution(objection) ? folder : null;
     const described = describeRun(withOnlyFinding(run, objection), codeFolder, directory).findings;
     findings.splice(evidence.isOnlyRace ? 1 : 0, 0, ...described);
   }

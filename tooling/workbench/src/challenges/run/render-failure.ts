@@ -1,5 +1,5 @@
 /** Words the failure of a challenge. */
-import { abridgeFindings, type Finding } from "@gossip-glomers/diagnostics";
+import { abridgeFindings, type Finding, hasExecution } from "@gossip-glomers/diagnostics";
 import {
   type Evidence,
   findLeadingRace,
@@ -163,7 +163,7 @@ function renderBriefly(
   const lead = [...busyNote, headline, ...listFiguresBesideRace(failure, presentation)].join("\n");
   // Only a breach or the first finding has its code recorded.
   const isFirst = finding === judged.findings[0];
-  const code = isFirst || finding?.kind === "disqualified" ? readCodeFile(folder) : null;
+  const code = isFirst || (finding !== null && hasExecution(finding)) ? readCodeFile(folder) : null;
   const shrunk = isFirst ? failure.shrunk : null;
   const screen = finding === null ? lead : renderScreen(judged, { lead, finding, code, shrunk }, style);
   if (presentation.isOwnProgram) return screen;
@@ -186,7 +186,7 @@ function renderInFull(
   const isOwnFinding = finding !== null && judged.findings.includes(finding);
   const code = readCodeFile(folder);
   // The code of a breach belongs to its story, and not to the run's first warning.
-  const breachCode = finding?.kind === "disqualified" ? code : null;
+  const breachCode = finding !== null && hasExecution(finding) ? code : null;
   const details = renderRunDetails(judged, {
     store,
     page,

@@ -1,0 +1,28 @@
+/**
+ * Takes the exceptions of a whole program that runs on our library. The library asks for these hooks as it starts: see
+ * `stdio/host.ts` in `protocol`. Its earlier releases do not, and their exceptions are only text on stderr.
+ */
+import type { Runtime } from "@gossip-glomers/protocol";
+import { toExceptionLog } from "@gossip-glomers/simulator/host";
+import type { ProcessParts } from "./process.ts";
+import type { SourceLocator } from "./source-locator.ts";
+
+const CONNECT_KEY: symbol = Symbol.for("@gossip-glomers/protocol/connectToHost");
+
+export function installLibraryHooks(
+  global: object,
+  { system, streams }: ProcessParts,
+  locator: SourceLocator,
+): void {
+  const locateError = (thrown: unknown) => locator.locateError(thrown);
+  function connect(): Pick<Runtime, "reportException" | "noteErrorReply"> | undefined {
+    const logException = system.connectLibrary?.();
+    if (logException === undefined) return undefined;
+    return {
+      reportException: (exception) => logException(toExceptionLog(exception, locateError)),
+      noteErrorReply: (body, thrown, requestType) =>
+        streams.noteSender(body, () => locateError(thrown)[0] ?? locator.locateHandler(requestType)),
+    };
+  }
+  Object.defineProperty(global, CONNECT_KEY, { value: connect });
+}

@@ -1,0 +1,21 @@
+/** Finds the author's lines on the stack of an error that a server has thrown. */
+import { relative, sep } from "node:path";
+import { parseStack } from "@gossip-glomers/history";
+import type { LocateError } from "@gossip-glomers/simulator/host";
+import { toUserPath } from "../files.ts";
+import { readStack } from "../read-stack.ts";
+import { isSourceFile, type SourceRoot } from "./sender-locator.ts";
+
+export function createErrorLocator(root: SourceRoot): LocateError {
+  return (thrown) => {
+    const frames = parseStack(readStack(thrown));
+    const inSources = frames.filter(({ file }) => isSourceFile(file, root));
+    // A build without a source map has no better lines than its own.
+    const own = inSources.length > 0 ? inSources : frames.filter(({ file }) => isOwnBuild(file, root));
+    return own.map(({ file, line }) => ({ file: toUserPath(file, root.directory), line }));
+  };
+}
+
+function isOwnBuild(path: string, { folder }: SourceRoot): boolean {
+  return relative(folder, path).startsWith(`dist${sep}`);
+}

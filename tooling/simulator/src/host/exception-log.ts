@@ -1,0 +1,51 @@
+/**
+ * Turns an exception that our library hands to its host into lines of the node's log, and into data for the trace.
+ * The lines have only the author's frames, so they are the same on every machine and in every host.
+ */
+import type { SourceLocation, ThrownException } from "@gossip-glomers/history";
+import { describeException, isRpcError, type NodeException } from "@gossip-glomers/protocol";
+import type { HostEvents } from "./host.ts";
+
+/** Returns the author's lines on the stack of a thrown value, innermost first. */
+export type LocateError = (thrown: unknown) => readonly SourceLocation[];
+
+/** As many as Node.js prints. Endless recursion has thousands. */
+const MAX_FRAMES = 10;
+
+export interface ExceptionLog {
+  readonly lines: readonly string[];
+  readonly thrown: ThrownException;
+}
+
+export function toExceptionLog(exception: NodeException, locateError: LocateError): ExceptionLog {
+  const { error } = exception;
+  const { request, invalidReply } = exception.origin === "handler" ? exception : {};
+  const frames = locateError(error).slice(0, MAX_FRAMES);
+  const texts = describeException(exception).split("\n");
+  for (const { file, line } of frames) texts.push(`    at ${file}:${line}`);
+  const noReply = isRpcError(error) ? error.noReply : undefined;
+  const thrown: ThrownException = {
+    origin: exception.origin,
+    message: readFirstLine(error),
+    frames,
+    lineCount: texts.length,
+    ...(typeof request?.id === "number" && { request: request.id }),
+    ...(invalidReply && { invalidReply: { body: invalidReply.body, note: invalidReply.note } }),
+    ...(noReply && { timedOutCall: { type: noReply.requestType, dest: noReply.dest } }),
+  };
+  return { lines: texts.map((text) => `ERROR ${text}`), thrown };
+}
+
+export function writeExceptionLog(events: HostEvents, node: string, { lines, thrown }: ExceptionLog): void {
+  const [first = "", ...others] = lines;
+  events.log(node, first, thrown);
+  for (const line of others) events.log(node, line);
+}
+
+function readFirstLine(error: unknown): string {
+  try {
+    return String(error).split("\n", 1).join("");
+  } catch {
+    return "a value that cannot be converted to a string";
+  }
+}
