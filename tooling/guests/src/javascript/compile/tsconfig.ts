@@ -31,6 +31,8 @@ export interface CompilerSettings {
   readonly experimentalDecorators: boolean;
   readonly emitDecoratorMetadata: boolean;
   readonly useDefineForClassFields: boolean;
+  /** Whether an import stays even if no value of it is used, so that its module still runs. */
+  readonly verbatimModuleSyntax: boolean;
 }
 
 /** A path that `paths` or `baseUrl` offers for a specifier. It may lack its extension, or not exist. */
@@ -65,7 +67,17 @@ export function findCompilerSettings(file: string, entry: string): CompilerSetti
     useDefineForClassFields: Boolean(
       options.useDefineForClassFields ?? !TARGET_WITHOUT_FIELDS.test(String(options.target)),
     ),
+    verbatimModuleSyntax: options.verbatimModuleSyntax === true,
   };
+}
+
+/** Where `tsc` would write a file's JavaScript. Without a configuration, nothing says that it would. */
+export type CompilerOutput = "none" | "beside the source" | "in a folder";
+
+export function findCompilerOutput(file: string): CompilerOutput {
+  const options = findOwner(file, new Map())?.options;
+  if (options === undefined || options.noEmit || options.emitDeclarationOnly) return "none";
+  return options.outDir === undefined ? "beside the source" : "in a folder";
 }
 
 export function listAliases(

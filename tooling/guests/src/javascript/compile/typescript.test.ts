@@ -91,3 +91,12 @@ it("a syntax error has its line and column", () => {
     expect.objectContaining({ name: "SyntaxError", loc: { line: 2, column: 19 } }),
   );
 });
+
+it.each(["", "namespace A { export const a = 1; }"])(
+  "verbatimModuleSyntax keeps an unused import, but none of types, beside %j",
+  (other) => {
+    const text = `import * as handlers from "./handlers.ts"; import type { T } from "./types.ts"; ${other}`;
+    const listImports = (options: object) => compile(text, options).code.match(/\w+\.ts/g);
+    expect([listImports({ verbatimModuleSyntax: true }), listImports({})]).toEqual([["handlers.ts"], null]);
+  },
+);

@@ -7,9 +7,9 @@
  */
 import { type Program, parse } from "acorn";
 import { simple } from "acorn-walk";
-import { transform } from "sucrase";
+import { type Options, transform } from "sucrase";
 import { type Compiled, transpile } from "./tsc.ts";
-import { findCompilerSettings } from "./tsconfig.ts";
+import { type CompilerSettings, findCompilerSettings } from "./tsconfig.ts";
 
 /** Matches a constructor that declares a field, as in `constructor(private node: Node)`. */
 const PARAMETER_PROPERTY = /\bconstructor\s*\([^{]*?\b(private|protected|public|readonly)\s/;
@@ -32,21 +32,21 @@ export function compileTypeScript(text: string, path: string, entry: string): Co
   // A field's initializer may use a parameter property only if it is moved into the constructor. Both compilers must
   // do so, or a namespace elsewhere in the file would change what the class means.
   const movesFields = PARAMETER_PROPERTY.test(text);
-  const code = removeTypes(text, path, entry, movesFields);
-  if (code !== null) return { code };
   const settings = findCompilerSettings(path, entry);
+  const code = removeTypes(text, settings, movesFields);
+  if (code !== null) return { code };
   return transpile(text, path, movesFields ? { ...settings, useDefineForClassFields: false } : settings);
 }
 
 /** Returns null if removing types is not enough. */
-function removeTypes(text: string, path: string, entry: string, movesFields: boolean): string | null {
+function removeTypes(text: string, settings: CompilerSettings, movesFields: boolean): string | null {
   if (NAMESPACE.test(text) || (movesFields && STATIC_BLOCK.test(text))) return null;
+  const options: Options = { transforms: ["typescript"], keepUnusedImports: settings.verbatimModuleSyntax };
   try {
-    const { code } = transform(text, { transforms: ["typescript"], disableESTransforms: true });
+    const { code } = transform(text, { ...options, disableESTransforms: true });
     if (NEWER_SYNTAX.test(code)) parseScript(code);
-    if (movesFields) return transform(text, { transforms: ["typescript"] }).code;
-    const assignsFields =
-      /\bclass\b/.test(code) && !findCompilerSettings(path, entry).useDefineForClassFields;
+    if (movesFields) return transform(text, options).code;
+    const assignsFields = /\bclass\b/.test(code) && !settings.useDefineForClassFields;
     return assignsFields ? removeBareFields(code) : code;
   } catch {
     return null;
