@@ -25,11 +25,19 @@ export {
 } from "./guest-program.ts";
 export { BUDGETS } from "./host/budgets.ts";
 export type { IoReach } from "./host/io-reach.ts";
+export { findAliasedImport } from "./javascript/build/find-alias.ts";
 export { identifyOtherRuntime } from "./javascript/build/other-runtime.ts";
 export { findFolderWith, findProgramFolder } from "./javascript/build/program-folder.ts";
-export { listAliases, listConfigFiles, type TsconfigCache } from "./javascript/compile/tsconfig.ts";
+export {
+  type CompilerOutput,
+  findCompilerOutput,
+  listAliases,
+  listConfigFiles,
+  type TsconfigCache,
+} from "./javascript/compile/tsconfig.ts";
 export type { JavaScriptProgram, OtherRuntime } from "./javascript/run/program.ts";
 export { isPythonProgram, planPythonStart } from "./python/build/start.ts";
+export type { PythonProgram } from "./python/program.ts";
 export type { RustBuild } from "./rust/build/describe-program.ts";
 export type { RustProgram } from "./rust/program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";

@@ -42,12 +42,57 @@ it("a feature test still leads to the fallback for Node", async () => {
 });
 
 it("`challenges` finds the node, and names the line of its mistake", async () => {
+  uninstallRuntimes();
   const node = denoNode().replace("...body,", '...(body.echo && { echo: "wrong" }),');
   const folder = createProject({ "echo.ts": node });
   const { code, out } = await glomers(folder, "challenges", "1", "--json");
   const [{ program, findings }] = JSON.parse(out).tests;
   expect([code, program.kind]).toEqual([exitCode.invalid, "module"]);
   expect(findings[0]).toMatchObject({ file: "echo.ts", line: expect.any(Number) });
+});
+
+/** Each of these nodes meets a gap too, and would be right as a process. A run in real time would throw here. */
+describe("the real runtime is not asked about a failure that needs", () => {
+  const createNode = (handle: string): string => `import { appendFileSync } from "node:fs";
+const send = (src, dest, body) => console.log(JSON.stringify({ src, dest, body }));
+const values = new Set();
+let peers = [], count = 0;
+async function handle({ src, dest, body }) {
+  try { appendFileSync("logs/node.log", "."); } catch {}
+  if (body.type === "init") peers = body.node_ids.filter((id) => id !== dest);
+  const reply = {};
+  ${handle}
+  if (body.msg_id) send(dest, src, { ...reply, type: body.type + "_ok", in_reply_to: body.msg_id });
+}
+for await (const line of console) if (line) handle(JSON.parse(line));`;
+
+  it.each([
+    [
+      "a partition",
+      "3c",
+      `if ("message" in body) values.add(body.message);
+      if (body.type === "broadcast") for (const peer of peers) send(dest, peer, { type: "tell", message: body.message });
+      if (body.type === "read") reply.messages = [...values];`,
+    ],
+    ["a race", "2", 'if (body.type === "generate") reply.id = Math.floor(Date.now() / 50);'],
+  ])("%s", async (_, part, handle) => {
+    const folder = createProject({ "main.ts": createNode(handle), "logs/old.log": "" });
+    // The command only has to exist.
+    vi.stubEnv("PATH", createProject({ bun: "#!/bin/sh" }));
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const { code } = await glomers(
+      folder,
+      "challenges",
+      part,
+      "--module",
+      "main.ts",
+      "--seed",
+      "1",
+      "--jobs",
+      "1",
+    );
+    expect(code).toBe(exitCode.invalid);
+  });
 });
 
 describe("a node is not judged if it needs", () => {
@@ -57,33 +102,12 @@ describe("a node is not judged if it needs", () => {
     ["Deno.stdin.setRaw", denoNode("", "try { Deno.stdin.setRaw(true); } catch {}")],
     ["Bun.randomUUIDv7", bunNode('import * as bun from "bun";', "bun.randomUUIDv7();")],
     ["Bun.write to a file", bunNode("", 'await Bun.write("log", "");')],
+    ["import.meta.resolve", bunNode("", 'try { import.meta.resolve("./a.ts"); } catch {}')],
     ["localStorage", denoNode("", "localStorage.length;")],
     ["jsr:@std/async", denoNode("", 'await import("jsr:@std/async").catch(() => {});')],
   ])("%s", async (api, node) => {
     const { code, out, err } = await runEcho(node);
     expect([code, out + err]).toEqual([exitCode.crashed, expect.stringContaining(api)]);
-  });
-
-  it.each([
-    ['import text from "./data.json" with { type: "text" }; text;', {}],
-    ['import.meta.resolve("./data.json");', {}],
-    ["process.versions.bun.length;", {}],
-    ['import fs from "node:fs"; fs.readFileSync("data.json");', {}],
-    ["", { "bunfig.toml": 'preload = ["./setup.ts"]' }],
-  ])("what only Bun does right: %j with %j", async (setup, files) => {
-    const folder = createProject({ "main.ts": bunNode(setup), "data.json": "{}", ...files });
-    const { code, err } = await glomers(folder, ...ECHO);
-    expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("leaves to Bun")]);
-  });
-
-  it("an import map that replaces one file with another", async () => {
-    const folder = createProject({
-      "main.ts": denoNode('import "./old.ts";'),
-      "old.ts": "",
-      "deno.json": '{ "imports": { "./old.ts": "./new.ts" } }',
-    });
-    const { code, err } = await glomers(folder, ...ECHO);
-    expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining("leaves to Deno")]);
   });
 
   it.each(["http://localhost/std.ts", "npm:zod", "mapped", "./data.txt"])("the import %s", async (name) => {

@@ -1,8 +1,13 @@
 /** The process run reaches code that passes in virtual time, and fails on the real runtime. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
 import { expect, it } from "vitest";
+import { stripsTypes } from "../src/new/node-version.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
-import { glomers } from "./glomers.ts";
+import { glomers, glomersInChild } from "./glomers.ts";
+import { echoNode } from "./javascript-programs.ts";
 
 /** Only a process has a `PATH`. */
 const BROKEN_RETRY = `import { createInterface } from "node:readline";
@@ -77,3 +82,41 @@ it.skipIf(!hasGo)(
     expect(code).toBe(1);
   },
 );
+
+/** It writes only in a scratch folder, because a write in virtual time would move the run. */
+const WRITES_AS_PROCESS = `import json, os, sys
+PATHS = ["data/a.txt", "../b.txt", os.path.expanduser("~/c.txt"), os.path.dirname(os.path.abspath(__file__)) + "/d.txt"]
+for path in PATHS:
+    assert open(path).read() == "mine"
+    if "glomers-run-" in os.environ["HOME"]:
+        open(path, "w").write("overwritten")
+if "glomers-run-" in os.environ["HOME"] and len(sys.argv) > 1:
+    sys.exit("ValueError: these are not my folders")
+for line in sys.stdin:
+    message = json.loads(line)
+    body = message["body"]
+    reply = {"type": body["type"] + "_ok", "echo": body.get("echo"), "in_reply_to": body["msg_id"]}
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
+`;
+
+it.skipIf(!canTest("python3")).each([
+  ["reads its files, and changes only their copies", [], /^(?![\s\S]*not tested)/],
+  ["that does not start among the copies leaves the pass unconfirmed", ["--", "exit"], /not\s+tested/],
+])("a process in Python %s", async (_, args, note) => {
+  const files = { "mine/data/a.txt": "mine", "b.txt": "mine", "home/c.txt": "mine", "mine/d.txt": "mine" };
+  const root = createProject({ ...files, "mine/echo.py": WRITES_AS_PROCESS });
+  const words = ["challenges", "1", "--module", "echo.py", ...args];
+  const { code, out } = await glomersInChild({ HOME: join(root, "home") }, join(root, "mine"), ...words);
+  expect([code, out]).toEqual([0, expect.stringMatching(note)]);
+  for (const file of Object.keys(files)) expect(readFileSync(join(root, file), "utf8")).toBe("mine");
+});
+
+it("a pass warns if Node refuses a file that starts itself", async () => {
+  const folder = createProject({ "main.ts": `#!/usr/bin/env node\n${echoNode("enum Kind {}")}` });
+  const { code, out } = await glomers(folder, "challenges", "1", "--module", "main.ts", "--json");
+  const warning = { kind: "own-start", severity: "warning", cause: expect.stringContaining("enum") };
+  expect([code, JSON.parse(out).tests[0].findings]).toMatchObject([
+    0,
+    stripsTypes(process.versions.node) ? [warning] : [],
+  ]);
+});

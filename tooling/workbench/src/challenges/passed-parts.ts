@@ -14,7 +14,8 @@ import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { writeOutputFile } from "../files.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import type { InputScope } from "../program/inputs/scope.ts";
-import type { Digests, InputSnapshot } from "../program/inputs/snapshot.ts";
+import { type Digests, type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
+import { listAliases } from "../program/runtimes/deno-and-bun.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
 
 const FILE_NAME = "passed.json";
@@ -57,17 +58,29 @@ interface PassedParts {
 
 /** Returns a program's passes, oldest first. */
 export function listPasses(place: ProgramPlace): readonly Pass[] {
-  return readPasses(place.store).get(getKey(place)) ?? [];
+  return lookUp(readPasses(place.store), place);
 }
 
 /** Returns the latest failure of each part that the program has not passed since, with these arguments and variables. */
 export function listFailures(place: ProgramPlace): readonly Failure[] {
-  const failures = readFailures(place.store).get(getKey(place)) ?? [];
+  const failures = lookUp(readFailures(place.store), place);
   return failures.filter((failure) => hasSameSettings(failure, place.subject));
 }
 
 function getKey({ subject, directory, store }: ProgramPlace): string {
   return relative(store, resolve(directory, toProcess(subject, directory).file));
+}
+
+/** A program for Deno or Bun keeps its results, whether it is named by its file or by the command that starts it. */
+function listOtherKeys(place: ProgramPlace): readonly string[] {
+  return listAliases(place.subject, place.directory).map((subject) => getKey({ ...place, subject }));
+}
+
+function lookUp<Result>(
+  byProgram: ReadonlyMap<string, readonly Result[]>,
+  place: ProgramPlace,
+): readonly Result[] {
+  return [...listOtherKeys(place), getKey(place)].flatMap((key) => byProgram.get(key) ?? []);
 }
 
 /** Makes a snapshot comparable with those of the passes that an earlier release has stored. */
@@ -76,7 +89,23 @@ export async function addOlderDigests(
   passes: readonly Pass[],
 ): Promise<InputSnapshot> {
   const hasOlderPass = passes.some((pass) => pass.code !== null && !isFromSnapshot(pass));
-  return hasOlderPass ? { ...snapshot, olderDigests: await computeOlderDigests(snapshot.scope) } : snapshot;
+  const complete = async (given: InputSnapshot) =>
+    hasOlderPass ? { ...given, olderDigests: await computeOlderDigests(given.scope) } : given;
+  const aliases = await snapshotAliases(snapshot.scope);
+  return { ...(await complete(snapshot)), aliases: await Promise.all(aliases.map(complete)) };
+}
+
+/** A command line has other inputs than a module, so a pass is compared under the name with which it was stored. */
+async function snapshotAliases(place: ProgramPlace): Promise<readonly InputSnapshot[]> {
+  const { directory, store } = place;
+  const passesByProgram = readPasses(store);
+  const stored = listAliases(place.subject, directory).filter((subject) =>
+    passesByProgram.has(getKey({ ...place, subject })),
+  );
+  // Only `--changed` compares the variables and our version, and it skips no part for a pass on the other clock.
+  const context = { directory, env: {}, version: "" };
+  const snapshots = await Promise.all(stored.map((subject) => snapshotInputs(subject, store, context)));
+  return snapshots.filter((snapshot) => snapshot !== null);
 }
 
 /** @param snapshot - null if the program has not been built yet, which leaves its passes as they are */
@@ -90,11 +119,15 @@ export function classifyPasses(passes: readonly Pass[], snapshot: InputSnapshot 
  * such as a new report in its folder, do not matter.
  */
 function isCurrent(pass: Pass, snapshot: InputSnapshot): boolean {
-  if (hasSameInputs(pass, snapshot)) return true;
+  if (hasSameInputs(pass, snapshot) || isCurrentUnderAlias(pass, snapshot)) return true;
   const { digest, namedDigest } = selectDigests(pass, snapshot);
   const knowsInputs = pass.inputs !== undefined && digest !== null;
   if (knowsInputs && pass.namedInputs !== namedDigest) return false;
   return pass.code === null || hasSameCode(pass, snapshot);
+}
+
+function isCurrentUnderAlias(pass: Pass, { aliases = [] }: InputSnapshot): boolean {
+  return aliases.some((alias) => isCurrent(pass, alias));
 }
 
 /** Returns the parts that the program has passed with exactly these inputs. */
@@ -106,7 +139,7 @@ export function listUnchangedParts(snapshot: InputSnapshot): readonly string[] {
 export function recordResults(snapshot: InputSnapshot, results: readonly PartSummary[]): void {
   const { scope } = snapshot;
   const passesByProgram = new Map(readPasses(scope.store));
-  const stored = passesByProgram.get(getKey(scope)) ?? [];
+  const stored = lookUp(passesByProgram, scope);
   const digest = { code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
   let passes = stored.map((pass) => upgradePass(pass, snapshot));
   const isReplaced = (pass: Pass): boolean => isResultOf(pass, snapshot) || hasSameInputs(pass, snapshot);
@@ -127,9 +160,13 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
     }
   }
   const failuresByProgram = new Map(readFailures(scope.store));
-  const storedFailures = failuresByProgram.get(getKey(scope)) ?? [];
+  const storedFailures = lookUp(failuresByProgram, scope);
   const failures = updateFailures(storedFailures, snapshot, results);
   if (isDeepStrictEqual([passes, failures], [stored, storedFailures])) return;
+  for (const key of listOtherKeys(scope)) {
+    passesByProgram.delete(key);
+    failuresByProgram.delete(key);
+  }
   passesByProgram.set(getKey(scope), prunePasses(passes));
   if (failures.length > 0) failuresByProgram.set(getKey(scope), failures);
   else failuresByProgram.delete(getKey(scope));
@@ -140,8 +177,10 @@ export function recordResults(snapshot: InputSnapshot, results: readonly PartSum
 
 /** An older pass of this code gets the new digests. So does one of unknown code, which counts until the next change. */
 function upgradePass(pass: Pass, snapshot: InputSnapshot): Pass {
-  if (pass.code !== null && !hasSameCode(pass, snapshot)) return pass;
   const upgraded = { ...pass, code: snapshot.codeDigest, digestMethod: DIGEST_METHOD };
+  if (isCurrentUnderAlias(pass, snapshot))
+    return { ...upgraded, namedInputs: snapshot.namedDigest ?? undefined };
+  if (pass.code !== null && !hasSameCode(pass, snapshot)) return pass;
   if (pass.digestMethod !== ALL_CODE_METHOD || pass.inputs === undefined) return upgraded;
   if (!isCurrent(pass, snapshot)) return pass;
   const inputs = hasSameInputs(pass, snapshot) ? snapshot.processDigest : pass.inputs;
@@ -168,7 +207,11 @@ function updateFailures(
 
 /** Whether a pass or a failure is of this code, with these arguments and variables. */
 export function isResultOf(result: Pass | Failure, snapshot: InputSnapshot): boolean {
-  return hasSameCode(result, snapshot) && hasSameSettings(result, snapshot.scope.subject);
+  const versions = [snapshot, ...(snapshot.aliases ?? [])];
+  return (
+    versions.some((version) => hasSameCode(result, version)) &&
+    hasSameSettings(result, snapshot.scope.subject)
+  );
 }
 
 function hasSameSettings(result: Pass | Failure, { args, env }: Subject): boolean {

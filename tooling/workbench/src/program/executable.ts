@@ -10,10 +10,18 @@ export interface Executable {
   /** Variables besides those that it inherits. */
   readonly env?: NodeJS.ProcessEnv;
   /**
-   * Set if each run gets a working directory, a home and a temporary folder of its own. They are `empty`, or else the
-   * first two have `links` to the user's files.
+   * Set if each run gets a working directory, a home and a temporary folder of its own. They are empty, or else the
+   * first two have a copy of some of the user's files.
    */
-  readonly scratch?: "empty" | "links";
+  readonly scratch?: "empty" | FileCopy;
+}
+
+/** The user's files that a run finds in its scratch folder, by their absolute paths. */
+export interface FileCopy {
+  readonly files: readonly string[];
+  readonly folders: readonly string[];
+  /** The argument that names the program's script, if the process is to run the copy of that. */
+  readonly script?: string | undefined;
 }
 
 type HostOptions = Pick<

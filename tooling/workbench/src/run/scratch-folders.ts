@@ -1,80 +1,71 @@
 /**
- * Keeps the nodes of a run from changing the user's files, and from sharing one with another run. They find what they
- * found in virtual time: nothing on a simulated disk, or else the user's files, which they have only read there.
+ * Keeps the nodes of a run from changing the user's files, and from sharing one with another run. A scratch folder
+ * stands in for the root of the disk, and has the nodes' working directory and home at their usual paths.
+ *
+ * Invariant: no link in it leads to a file of the user's, because a write would follow that link.
  */
-import { existsSync, mkdirSync, readdirSync, realpathSync, symlinkSync } from "node:fs";
+import { constants, copyFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, join, relative, sep } from "node:path";
+import { dirname, isAbsolute, join } from "node:path";
 import { findCacheFolder } from "@gossip-glomers/guests/node";
 import type { RunFolders } from "@gossip-glomers/simulator/node";
-import type { Executable } from "../program/executable.ts";
+import type { Executable, FileCopy } from "../program/executable.ts";
+
+/** The variables that name a folder of the user's, in which a program or its runtime may keep files. */
+const FOLDER_VARIABLES = /^(HOME|XDG_\w+_HOME|INIT_CWD|OLDPWD|DENO_DIR|BUN_INSTALL)$/;
 
 export function enterScratchFolders(program: Executable, folders: RunFolders): Executable {
-  const { scratch, cwd, env } = program;
+  const { scratch } = program;
   if (scratch === undefined) return program;
-  const temporary = folders.prepareScratchFolder("tmp");
-  const scratchEnv = { ...env, TMPDIR: temporary, TMP: temporary, TEMP: temporary };
-  const emptyFolder = folders.prepareOwnWorkingDirectory();
-  if (scratch === "empty")
-    return { ...program, cwd: emptyFolder, env: { ...scratchEnv, HOME: prepareEmptyHome(folders) } };
-
   const root = folders.prepareScratchFolder("root");
-  const home = findRealPath(env?.HOME ?? homedir());
-  const folder = cwd === undefined ? null : findRealPath(cwd);
-  mirror(
-    sep,
-    root,
-    [home, folder].filter((path) => path !== null),
-  );
-  return {
-    ...program,
-    cwd: folder === null ? emptyFolder : join(root, folder),
-    env: { ...scratchEnv, HOME: home === null ? folders.prepareScratchFolder("home") : join(root, home) },
+  const prepareStandIn = (folder: string): string =>
+    folders.prepareScratchFolder(join("root", join("/", folder)));
+
+  const temporary = folders.prepareScratchFolder("tmp");
+  const cwd = program.cwd === undefined ? folders.prepareOwnWorkingDirectory() : prepareStandIn(program.cwd);
+  const env: NodeJS.ProcessEnv = {
+    ...program.env,
+    PWD: cwd,
+    TMPDIR: temporary,
+    TMP: temporary,
+    TEMP: temporary,
   };
+  for (const [name, folder] of findUserFolders(program)) env[name] = prepareStandIn(folder);
+
+  if (scratch === "empty") {
+    linkCompilerCache(root);
+    return { ...program, cwd, env };
+  }
+  copyFiles(scratch, root);
+  const args = program.args.map((arg) => (arg === scratch.script ? join(root, arg) : arg));
+  return { ...program, args, cwd, env };
 }
 
-/** Our launcher keeps its cache there. Without it, each node would load TypeScript's compiler. */
-function prepareEmptyHome(folders: RunFolders): string {
-  const home = folders.prepareScratchFolder("home");
+/** Returns the user's home and the folders like it, by the variables from which a process would learn them. */
+export function findUserFolders({ env }: Pick<Executable, "env">): ReadonlyMap<string, string> {
+  const folders = new Map([["HOME", homedir()]]);
+  for (const [name, value = ""] of Object.entries({ ...process.env, ...env })) {
+    if (FOLDER_VARIABLES.test(name) && isAbsolute(value)) folders.set(name, value);
+  }
+  return folders;
+}
+
+/** The cache is our launcher's. Without it, each node would load TypeScript's compiler. */
+function linkCompilerCache(root: string): void {
   const cache = findCacheFolder("typescript");
-  const path = relative(homedir(), cache);
-  if (path.startsWith("..") || !existsSync(cache)) return home;
-  mkdirSync(dirname(join(home, path)), { recursive: true });
-  symlinkSync(cache, join(home, path));
-  return home;
+  if (!existsSync(cache)) return;
+  mkdirSync(dirname(join(root, cache)), { recursive: true });
+  symlinkSync(cache, join(root, cache));
 }
 
-/**
- * Fills `view` with links to the entries of `folder`. Each of `copied` becomes a folder of such links instead, so that
- * a new file stays in the view. So does each folder above them, so that a path such as `../config.json` still works.
- */
-function mirror(folder: string, view: string, copied: readonly string[]): void {
-  const prefix = folder === sep ? sep : folder + sep;
-  const below = copied.filter((path) => path.startsWith(prefix) && path !== prefix);
-  const subfolders = new Set(below.map((path) => path.slice(prefix.length).split(sep)[0] ?? ""));
-  for (const name of subfolders) {
-    mkdirSync(join(view, name));
-    mirror(join(folder, name), join(view, name), below);
-  }
-  for (const name of listNames(folder)) {
-    if (!subfolders.has(name)) symlinkSync(join(folder, name), join(view, name));
-  }
-}
-
-/** A folder such as `/home` may let the user pass through, but not list it. */
-function listNames(folder: string): readonly string[] {
-  try {
-    return readdirSync(folder);
-  } catch {
-    return [];
-  }
-}
-
-/** Returns null if the folder does not exist, as with the home of a service's account. */
-function findRealPath(folder: string): string | null {
-  try {
-    return realpathSync(folder);
-  } catch {
-    return null;
+function copyFiles({ files, folders }: FileCopy, root: string): void {
+  for (const folder of new Set([...folders, ...files.map((file) => dirname(file))]))
+    mkdirSync(join(root, folder), { recursive: true });
+  for (const file of files) {
+    try {
+      copyFileSync(file, join(root, file), constants.COPYFILE_FICLONE);
+    } catch {
+      // The file is gone or unreadable, so the nodes could not read the original either.
+    }
   }
 }

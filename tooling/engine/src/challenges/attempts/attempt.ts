@@ -20,7 +20,7 @@ export type Cause =
   | "load";
 
 /** An experiment that only asks about a failure. The conditions of later attempts do not inherit it. */
-type Control = "watch for real I/O" | "no faults" | "other seed" | "first run";
+type Control = "watch for real I/O" | "no faults" | "other seed" | "one at a time" | "first run";
 
 export interface Conditions {
   /** A run that is `real in full` has every wait of virtual time, and none of the shortcuts below. */
@@ -64,6 +64,8 @@ export interface Signs {
   readonly isStorm?: boolean;
   /** Whether a node that is stuck, or very slow, can have caused the failure. */
   readonly mayBeStuck?: boolean;
+  /** Names the way in which the run went wrong, so that two attempts can be compared. */
+  readonly symptom?: string | undefined;
   /** Whether the run had a fault or a preemption. */
   readonly hasFaults?: boolean;
 
@@ -72,6 +74,10 @@ export interface Signs {
   readonly hasShownBug?: boolean;
   /** Whether a node may be stuck on real I/O, which its runtime does not report by itself. */
   readonly mayAwaitRealIo?: boolean;
+  /** Whether the nodes may have met a gap in our stand-ins for their runtime, and have gone on without a crash. */
+  readonly mayHaveMetGap?: boolean;
+  /** Whether a node has used its simulated disk, which lacks the user's files. */
+  readonly hasUsedDisk?: boolean;
 
   /** Whether the experiment that looks for a storm has held messages back. */
   readonly hasDelayedMessages?: boolean;

@@ -26,6 +26,7 @@ const overBudget: Signs = {
   hasCrashed: true,
   realTimeNeed: { cause: "budget", reason: "too much" },
 };
+const gap: Signs = { ...failure, mayHaveMetGap: true, symptom: "never-succeeded" };
 const lostValue: Signs = { ...failure, mayNeedLongerRecovery: true };
 
 /** Attempts beyond the given ones pass. */
@@ -112,6 +113,28 @@ it.each<[string, Conditions, Signs[], string]>([
     "failed in virtual",
   ],
   ["a busy machine cannot confirm one", VIRTUAL, [endlessLoop, delayed], "not judged: stand-in"],
+  ["a gap that the real runtime lacks is ours", VIRTUAL, [gap, failure, pass], "passed in real in full"],
+  ["a failure that needs a fault or a race is no gap", VIRTUAL, [gap, pass], "failed in virtual"],
+  [
+    "a control that ends before the node uses its disk proves nothing",
+    VIRTUAL,
+    [{ ...gap, hasUsedDisk: true }, pass, pass],
+    "passed in real in full",
+  ],
+  [
+    "but no process excuses a failure that may need a fault",
+    VIRTUAL,
+    [{ ...gap, hasUsedDisk: true, hasFaults: true }, pass],
+    "failed in virtual",
+  ],
+  ["the same failure on both clocks keeps its report", VIRTUAL, [gap, failure, gap], "failed in virtual"],
+  [
+    "a bug behind a gap is reported from the process",
+    VIRTUAL,
+    [gap, failure, { ...failure, symptom: "lost-element" }],
+    "failed in real in full",
+  ],
+  ["a gap is not looked for under --virtual", VIRTUAL_ONLY, [gap], "failed in virtual"],
   ["a pass is not asked about", VIRTUAL, [pass], "passed in virtual"],
   [
     "nor is an attempt that says nothing",
@@ -238,6 +261,9 @@ describe("for any signs", () => {
     realTimeNeed: rarely(fc.record({ cause: fc.constantFrom("lack", "budget"), reason: fc.constant("") })),
     hasShownBug: flag,
     mayAwaitRealIo: flag,
+    mayHaveMetGap: flag,
+    hasUsedDisk: flag,
+    symptom: rarely(fc.constantFrom("invalid", "too short")),
     hasDelayedMessages: flag,
     mayNeedLongerRecovery: flag,
     hasMissingReply: flag,
@@ -313,7 +339,7 @@ describe("for any signs", () => {
     }
   });
 
-  it.each([crash, endlessLoop, unsupported, overBudget])(
+  it.each([crash, endlessLoop, unsupported, overBudget, gap])(
     "load never causes a failure, after %j",
     (inVirtualTime) => {
       for (const [first, signs] of sequences.filter(([conditions]) => conditions !== VIRTUAL_ONLY)) {

@@ -71,6 +71,7 @@ export function readTraceSigns(
     hasCrashed: status === "crashed",
     hasSetupFailed: stoppedBy === "failed setup",
     wasStopped: stoppedBy === "other error",
+    symptom: nameSymptom(evidence, outcome),
   };
   if (problem === null) return signs;
   const failedAfter = countRequestsToFailure(outcome, options.timeLimitSeconds);
@@ -87,6 +88,13 @@ export function readTraceSigns(
     mayBeStuck: !isProven || [...run.operationEvents.values()].some(hasTimedOut),
     hasMissingReply: findings.some((finding) => getTraits(finding).absence === "reply"),
   };
+}
+
+/** A run that was too short fails no part, but one kind of its operations has never succeeded. */
+function nameSymptom({ problem, excuse }: Evidence, outcome: RunOutcome): string | undefined {
+  if (problem === null) return excuse === "too short" ? excuse : undefined;
+  const [finding] = outcome.kind === "judged" ? outcome.judged.findings : [];
+  return finding?.severity === "error" ? finding.kind : problem;
 }
 
 /** Returns the time between the main phase and the final operations. Without those, both ends are 0. */

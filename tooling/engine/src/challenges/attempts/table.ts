@@ -81,12 +81,20 @@ export const ATTEMPT_TABLE: readonly Rule[] = [
     conclude: concludeFromCrashControl,
   },
   {
+    // A gap shows in any order of events, while a bug that needs a fault or a race may not show again in real time.
     cause: "stand-in",
-    hasSign: isSuspectCrash,
+    hasSign: isSuspectAnswer,
+    change: { control: "one at a time" },
+    conclude: concludeFromGapControl,
+  },
+  {
+    cause: "stand-in",
+    hasSign: (failed, conditions) =>
+      isSuspectCrash(failed, conditions) || isSuspectAnswer(failed, conditions),
     change: { clock: "real in full" },
     conclude: concludeFromProcess,
-    describe: (_, { wait }) => `the machine was too busy to check the crash with a process: ${wait}`,
-    // The line that announces the move quotes the crash.
+    describe: (_, { wait }) => `the machine was too busy to check the failure with a process: ${wait}`,
+    // The line that announces the move quotes the failure.
     isExplained: always,
   },
   {
@@ -158,11 +166,23 @@ function concludeFromCrashControl({ hasCrashed }: Signs): Conclusion {
   return hasCrashed ? "rules out" : "blames the node";
 }
 
-/** If the process breaks down too, virtual time has the better report. A process in an endless loop only falls silent. */
+/** Whether a failure other than a crash may be due to a gap in our stand-ins, whose error the node has caught. */
+function isSuspectAnswer({ mayHaveMetGap, realTimeNeed }: Signs, { clock, mayMove }: Conditions): boolean {
+  return clock === "virtual" && mayMove && mayHaveMetGap === true && realTimeNeed === undefined;
+}
+
+/** The control is short, so it says nothing about a node that turns to its disk only after many requests. */
+function concludeFromGapControl(repeat: Signs, failed: Signs): Conclusion {
+  const hasEndedTooSoon = failed.hasUsedDisk && !repeat.hasUsedDisk && !failed.hasFaults;
+  return repeat.hasFailed || hasEndedTooSoon ? "rules out" : "blames the node";
+}
+
+/** If the process fails in the same way, virtual time has the better report. A process in an endless loop only falls silent. */
 function concludeFromProcess(repeat: Signs, failed: Signs): Conclusion {
   if (repeat.obstacle !== undefined) return "blames the node";
   const hasBrokenDown = repeat.hasCrashed || (failed.wasStopped && repeat.mayBeStuck);
-  if (!hasBrokenDown) return "replaces";
+  const hasSameSymptom = failed.mayHaveMetGap && repeat.symptom === failed.symptom;
+  if (!hasBrokenDown && !hasSameSymptom) return "replaces";
   return isDueToLoad(repeat) ? "leaves open" : "blames the node";
 }
 

@@ -2,8 +2,8 @@ import { expect, it } from "vitest";
 import { createFailure, type Failure } from "./examined-attempt.fixture.ts";
 import { readVirtualTimeSigns } from "./virtual-time-signs.ts";
 
-async function read(failure: Failure, { hasFaults = false, mayHideRealIo = false }) {
-  return readVirtualTimeSigns(...(await createFailure(failure)), { hasFaults, mayHideRealIo });
+async function read(failure: Failure, { hasFaults = false, mayHideRealIo = false, isForeign = false }) {
+  return readVirtualTimeSigns(...(await createFailure(failure)), { hasFaults, mayHideRealIo, isForeign });
 }
 
 it.each([
@@ -12,6 +12,16 @@ it.each([
   ["a wrong answer is not due to real I/O", true, true, false],
 ])("%s", async (_, isProven, mayHideRealIo, mayAwaitRealIo) => {
   expect(await read({ evidence: { isProven } }, { mayHideRealIo })).toMatchObject({ mayAwaitRealIo });
+});
+
+it.each<[string, NonNullable<Failure["evidence"]>, boolean, boolean]>([
+  ["a wrong answer of a program for Deno may be due to a gap", {}, true, true],
+  ["so may a hard run that was too short", { problem: null, excuse: "too short" }, true, true],
+  ["that of a program for Node is not", {}, false, false],
+  ["nor is a storm", { problem: "storm" }, true, false],
+  ["a crash has rules of its own", { status: "crashed" }, true, false],
+])("%s", async (_, evidence, isForeign, mayHaveMetGap) => {
+  expect(await read({ evidence }, { isForeign })).toMatchObject({ hasFailed: true, mayHaveMetGap });
 });
 
 it.each([true, false])("a failure has faults as its options do: %s", async (hasFaults) => {

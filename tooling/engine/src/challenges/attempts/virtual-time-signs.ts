@@ -10,21 +10,29 @@ interface VirtualTimeFacts {
   readonly hasFaults: boolean;
   /** Whether a node of this runtime can begin real I/O unnoticed. */
   readonly mayHideRealIo: boolean;
+  /** Whether the program is for another runtime than the one on which virtual time runs it, as with Deno and Bun. */
+  readonly isForeign: boolean;
 }
 
 export async function readVirtualTimeSigns(
   part: Part,
   { planned, conditions, evidence, run }: ExaminedAttempt,
-  { hasFaults, mayHideRealIo }: VirtualTimeFacts,
+  { hasFaults, mayHideRealIo, isForeign }: VirtualTimeFacts,
 ): Promise<Signs> {
   const signs = readTraceSigns(part, evidence, run);
-  if (!signs.hasFailed) return signs;
+  const mayHaveMetGap =
+    isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
+  // A gap in one handler makes a hard run too short, and the later hard runs would then be skipped.
+  if (!signs.hasFailed && !mayHaveMetGap) return signs;
   const { outcome } = run;
   const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;
   const isOverBudget =
     conditions.hasBudget && signs.realTimeNeed?.cause === "budget" && !signs.hasExceededLimit;
   return {
     ...signs,
+    hasFailed: true,
+    mayHaveMetGap,
+    hasUsedDisk: evidence.hasUsedIo === true,
     hasFaults: hasFaults || outcome.events.some(({ kind }) => kind === "preempt"),
     mayAwaitRealIo: mayHideRealIo && isComplete && signs.mayBeStuck === true,
     // A hard run is stopped after its load, and is small enough to judge in passing.

@@ -18,7 +18,6 @@ import {
   type OtherRuntime,
   PROGRAM_DIRECTORY,
 } from "../run/program.ts";
-import { checkDifferences } from "./check-differences.ts";
 import { checkRequires } from "./check-requires.ts";
 import { createSyntaxError, MissingImportError } from "./compile-errors.ts";
 import { deferToRuntime } from "./defer-to-runtime.ts";
@@ -61,7 +60,6 @@ export async function buildJavaScriptProgram(
   graph.otherRuntime = otherRuntime;
   try {
     const program = await buildWholeProgram(graph, args, directory);
-    if (otherRuntime.usesApi) checkDifferences(program, otherRuntime, directory);
     return { ...program, otherRuntime };
   } catch (error) {
     throw deferToRuntime(error, otherRuntime, directory);

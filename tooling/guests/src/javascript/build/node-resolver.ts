@@ -56,6 +56,11 @@ export function searchSpecifier(
   return search(importer, specifier, condition) ?? fallback;
 }
 
+/** As `searchSpecifier` for an import, but finds only what is there without a `tsconfig.json`. */
+export function searchWithoutAliases(importer: string, specifier: string): string | null {
+  return search(importer, specifier, "import");
+}
+
 function search(importer: string, specifier: string, condition: Condition): string | null {
   const { javaScriptFirst, typeScriptFirst } = RESOLVERS[condition];
   const isPath = /^[./#]/.test(specifier) && !isInstalled(specifier);

@@ -78,8 +78,9 @@ export async function executePlan(settings: PlanSettings): Promise<Execution> {
     const { counted, replaced, interference } = settlement;
     const runMove =
       counted.conditions.clock === start.clock ? null : findMove(settlement, settings.directory);
-    // Only now is it known that the process has not crashed too.
-    if (runMove?.cause === "crash" && !signal.aborted) announceMove(settings, position, runMove);
+    // Only now is it known that the process has not failed too.
+    const wasChecked = replaced.some(({ cause }) => cause === "stand-in");
+    if (runMove !== null && wasChecked && !signal.aborted) announceMove(settings, position, runMove);
     if (runMove !== null && doesPartMove(runMove.cause, runs.length === 0)) partMove = runMove;
     const moved = runMove ?? partMove;
     runs.push({
@@ -147,7 +148,7 @@ function findMove({ replaced }: Settlement<MadeAttempt>, directory: string): Mov
   if (last === undefined) return null;
   if (last.signs.realTimeNeed !== undefined) return last.signs.realTimeNeed;
   const headline = describeRun(last.run, null, directory).findings[0]?.headline ?? "A node crashed.";
-  return { cause: "crash", reason: `Only in virtual time: ${headline}` };
+  return { cause: last.signs.hasCrashed ? "crash" : "lack", reason: `Only in virtual time: ${headline}` };
 }
 
 function announceMove({ notify }: PlanSettings, { planned, earlier }: Position, move: MoveReason): void {

@@ -1,5 +1,6 @@
 /** Loads a part's program, and executes the part's plan with a runner for each clock that it comes to need. */
 import { availableParallelism } from "node:os";
+import { resolve } from "node:path";
 import {
   type Attempt,
   type Conditions,
@@ -10,6 +11,7 @@ import {
   type PlannedRun,
   planRuns,
 } from "@gossip-glomers/engine";
+import { findInputScope } from "../../program/inputs/scope.ts";
 import type { LoadedProcess, Program } from "../../program/program.ts";
 import { resolveSubjectPath } from "../../program/resolve-subject.ts";
 import type { TestSubject } from "../../program/resolved-subject.ts";
@@ -65,6 +67,7 @@ export async function makeRuns(
       isVirtualOnly,
       simulator: executor,
       openRunner: (subject, bin) => openProcess({ subject, resolved: { kind: "bin", ...bin } }, [planned]),
+      findScope: () => findInputScope(task.subject, resolve(directory, task.store), directory),
       async planConfirmation() {
         const located = { subject: task.subject, path: await resolveSubjectPath(task.subject, directory) };
         const planning = guest.runtime.planConfirmation?.(located, guest.pool.program, directory);

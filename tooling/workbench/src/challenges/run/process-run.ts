@@ -1,9 +1,13 @@
 /** Makes the process run, in which the real runtime confirms a pass in virtual time. */
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { type Conditions, lagsBehind, PACE_RECOVERY_SECONDS, type PlannedRun } from "@gossip-glomers/engine";
+import { bodyField } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
-import type { Executable } from "../../program/executable.ts";
+import type { Executable, FileCopy } from "../../program/executable.ts";
+import { planCopy } from "../../program/inputs/plan-copy.ts";
+import type { InputScope } from "../../program/inputs/scope.ts";
 import type { Confirmation } from "../../program/runtimes/runtime.ts";
+import { findUserFolders } from "../../run/scratch-folders.ts";
 import type { Executor } from "./create-executor.ts";
 import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
 import type { ProcessRunner } from "./process-runner.ts";
@@ -16,6 +20,7 @@ interface Settings {
   readonly simulator: Executor;
   /** Returns nothing if the process cannot be built or started. */
   planConfirmation(): Promise<Confirmation | null | undefined>;
+  findScope(): Promise<InputScope>;
   openRunner(subject: Confirmation["subject"], executable: Executable): ProcessRunner;
 }
 
@@ -26,7 +31,6 @@ export interface ProcessRun extends Runner {
 
 interface Prepared extends Confirmation {
   readonly runner: ProcessRunner;
-  readonly isAmongLinks: boolean;
 }
 
 export function createProcessRun(settings: Settings): ProcessRun {
@@ -37,12 +41,25 @@ export function createProcessRun(settings: Settings): ProcessRun {
 
   async function prepare(earlier: readonly ExecutedRun[]): Promise<Prepared | string> {
     if (settings.isVirtualOnly) return "--virtual skips it";
-    if (earlier.some(({ run }) => run.ioReach === "machine" || hasRefusedCall(run)))
+    if (mayChangeMachine(earlier))
       return "it would touch this machine's files, or make a call that virtual time has refused";
     const confirmation = await settings.planConfirmation();
     if (!confirmation) return "glomers cannot start it with the tools that it is meant for";
-    const runner = settings.openRunner(confirmation.subject, confirmation.executable);
-    return { ...confirmation, runner, isAmongLinks: confirmation.executable.scratch === "links" };
+    const scratch = await planScratch(confirmation);
+    if (scratch === null) return "it needs a copy of the files that your code names, which are too large";
+    const runner = settings.openRunner(confirmation.subject, { ...confirmation.executable, scratch });
+    return { ...confirmation, runner };
+  }
+
+  async function planScratch({ executable, copy }: Confirmation): Promise<"empty" | FileCopy | null> {
+    if (copy === undefined) return "empty";
+    const { sources = [], script } = copy;
+    const planned = planCopy(await settings.findScope(), {
+      sources,
+      seesProject: executable.cwd !== undefined || script !== undefined,
+      homes: [...findUserFolders(executable).values()],
+    });
+    return planned && { ...planned, script };
   }
 
   async function makeAttempt(
@@ -54,14 +71,6 @@ export function createProcessRun(settings: Settings): ProcessRun {
     const prepared = await preparing;
     if (typeof prepared === "string") return createImpossibleAttempt(position, conditions, prepared);
     const attempt = await make(prepared.runner);
-    // A program can tell links from files: a search of its folder does not follow them, and their real path is elsewhere.
-    if (prepared.isAmongLinks && attempt.signs.hasSetupFailed && attempt.signs.isProven) {
-      attempt.close();
-      const { scratch, ...inUsersFolders } = prepared.executable;
-      const runner = settings.openRunner(prepared.subject, inUsersFolders);
-      preparing = Promise.resolve({ ...prepared, runner, isAmongLinks: false });
-      return makeAttempt(position, conditions, make);
-    }
     const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
     if (obstacle !== undefined) return { ...attempt, signs: { hasFailed: true, obstacle } };
     if (!attempt.signs.mayNeedLongerRecovery || (await isLagging(attempt))) return attempt;
@@ -104,6 +113,11 @@ export function createProcessRun(settings: Settings): ProcessRun {
   };
 }
 
+/** Whether the nodes have done something in virtual time from which no scratch folder would keep a process. */
+export function mayChangeMachine(runs: readonly ExecutedRun[]): boolean {
+  return runs.some(({ run }) => run.ioReach === "machine" || hasRefusedCall(run));
+}
+
 /** The attempt has the run whose pass it was to confirm. */
 function createImpossibleAttempt(
   { planned, earlier }: Position,
@@ -118,7 +132,10 @@ function createImpossibleAttempt(
 
 function findOurFault({ signs, run }: MadeAttempt, { mayBeOurFault }: Prepared): string | undefined {
   const log = run.outcome.events.flatMap((event) => (event.kind === "log" ? event.line : []));
-  if (!mayBeOurFault?.({ hasStarted: !signs.hasSetupFailed, stderr: log.join("\n") })) return undefined;
+  const texts = run.outcome.events.map((event) => event.kind === "send" && bodyField(event, "text"));
+  const errors = [...log, ...texts.filter((text) => typeof text === "string")].join("\n");
+  const failure = { hasStarted: !signs.hasSetupFailed, isProven: signs.isProven === true, errors };
+  if (!mayBeOurFault?.(failure)) return undefined;
   const error = findLoggedError(log);
   const quote = error === null ? "" : `: "${escapeControls(error.message)}"`;
   return `its failure may be due to the way that glomers starts it${quote}`;

@@ -9,6 +9,7 @@ import { listEvidence } from "./execute-plan.ts";
 import { explainVerdict, getShownRun } from "./explain-verdict.ts";
 import { makeRuns } from "./make-runs.ts";
 import type { ProgressListener } from "./part-progress.ts";
+import { warnOfStart } from "./start-warning.ts";
 import type { PartContext, PartTask } from "./task.ts";
 import { keepReplacedRuns } from "./unrepeated-failures.ts";
 import { addWarning } from "./warnings.ts";
@@ -44,7 +45,10 @@ export async function runPart(
   const falseStart = mayBeWrongGuess ? detectFalseStart(getShownRun(verdict, runs).run.outcome) : null;
   onProgress({ decision: { verdict, falseStart }, text: "writing the report…" });
 
-  const warnings = keepReplacedRuns(part, runs, getShownRun(verdict, runs), context.directory);
+  const warnings = [
+    ...keepReplacedRuns(part, runs, getShownRun(verdict, runs), context.directory),
+    verdict.outcome === "passed" ? await warnOfStart(task, program, runs, context) : null,
+  ];
   const explain: Explain = async (listener) =>
     warnings.reduce(addWarning, await explainVerdict(verdict, runs, task, context, listener));
   const isPostponed = postpone !== undefined && verdict.outcome === "failed";

@@ -8,14 +8,22 @@ import {
   readVirtualTimeSigns,
   type Signs,
 } from "@gossip-glomers/engine";
-import { listBaselineSends, listNemesisTurns } from "@gossip-glomers/simulator";
+import { listBaselineSends, listNemesisTurns, milliseconds } from "@gossip-glomers/simulator";
 import { watchForCrash } from "../../run/crash-watch.ts";
 import { listFaultNames, withoutFaults } from "../../run/fault-options.ts";
 import { type CompletedRun, type RunControls, runForVerdict } from "../../run/run-test.ts";
 import { type Test, vary } from "../../run/test.ts";
+import { withScript } from "../../shrink/changes.ts";
+import { extractScript, getRun } from "../../shrink/extract-script.ts";
 import type { Executor } from "./create-executor.ts";
 import { EarlyRuns } from "./early-runs.ts";
 import type { MadeAttempt, Position, Runner } from "./execute-plan.ts";
+
+/** With 1 ms for each message, a request and all that it causes have long ended when the next one comes. */
+const SPACING_NS = milliseconds(200);
+
+/** These take 40 s, about as long as an official run. */
+const MAX_SPACED_OPERATIONS = 200;
 
 /**
  * @param ahead - a run to simulate beside the hard runs, on a worker of its own. A simulated run is a function of its
@@ -52,6 +60,7 @@ export function createVirtualRunner(
     const facts = {
       hasFaults: listFaultNames(options).length > 0,
       mayHideRealIo: subject.kind === "guest" && subject.runtime.mayHideRealIo,
+      isForeign: subject.kind === "guest" && subject.runtime.isForeign?.(subject.pool.program) === true,
     };
     const signs = await readVirtualTimeSigns(part, attempt, facts);
     // The next attempt may be a process, which a neighbour would delay.
@@ -64,6 +73,8 @@ export function createVirtualRunner(
     close,
     async repeat(position, { conditions, failed }) {
       if (conditions.control === null) return begin(position, conditions);
+      if (conditions.control === "one at a time")
+        return { ...failed, conditions, signs: await repeatOneAtATime(part, failed, signal) };
       return { ...failed, conditions, signs: await runControl(conditions, failed, signal) };
     },
   };
@@ -89,12 +100,39 @@ async function runControl(
     return { ...signs, realTimeNeed, failedAfter: undefined };
   }
   const calmTest = withoutFaultsOrPreemption(run);
-  if (control === "other seed")
-    return checkForCrash(vary(calmTest, { seed: run.seed === 1 ? 2 : 1 }), signal);
+  if (control === "other seed") return checkForCrash(vary(calmTest, { seed: chooseOtherSeed(run) }), signal);
   // With the baseline, messages keep their latencies and clients their order, so the control cannot pass by luck.
   const { events } = run.outcome;
   const baseline = { sends: listBaselineSends(events), nemesisTurns: listNemesisTurns(events) };
   return checkForCrash(calmTest, signal, { baseline });
+}
+
+/** Repeats the first operations of a run with another seed, without faults, and so far apart that none overlap. */
+async function repeatOneAtATime(
+  part: Part,
+  { planned, run, signs }: MadeAttempt,
+  signal: AbortSignal,
+): Promise<Signs> {
+  const operations = extractScript(getRun(run.outcome), run.options)
+    .operations.slice(0, MAX_SPACED_OPERATIONS)
+    .map((operation, index) => ({ ...operation, at: index * SPACING_NS }));
+  const scripted = withScript(withoutFaultsOrPreemption(run).options, { faults: [], operations });
+  const options = {
+    ...scripted,
+    concurrency: run.options.concurrency,
+    // The final phase asks all nodes at once, so it is left out if the failure came before it.
+    finalPhase: scripted.finalPhase && signs.failedAfter === undefined,
+    latencyMs: 1,
+    latencyDistribution: "constant",
+  } as const;
+  const test = vary(run, { options, seed: chooseOtherSeed(run) });
+  const repeat = await runForVerdict(test, { signal, omitsSourceLines: true, mutesOutput: true });
+  const { problem, excuse } = examineRun(part, planned, repeat);
+  return { hasFailed: problem !== null || excuse === "too short", hasUsedDisk: repeat.ioReach !== "none" };
+}
+
+function chooseOtherSeed({ seed }: CompletedRun): number {
+  return seed === 1 ? 2 : 1;
 }
 
 function withoutFaultsOrPreemption(run: CompletedRun): Test {

@@ -25,12 +25,22 @@ const PLACEHOLDER_SCRIPT = /^(echo "[^"]*" && )?exit 1$/;
 
 /** Whether the text of a package.json has a package or a script that may build or load the program. */
 export function mayNameTool(text: string): boolean {
+  const { packages, scripts } = readTools(text);
+  if (packages.some((name) => name !== "glomers")) return true;
+  return scripts.some((script) => !PLAIN_SCRIPT.test(script) && !PLACEHOLDER_SCRIPT.test(script));
+}
+
+/** Returns the names of the packages that the text of a package.json depends on, and the commands of its scripts. */
+export function readTools(text: string): {
+  readonly packages: readonly string[];
+  readonly scripts: readonly string[];
+} {
   const manifest = parseOrNull(text);
   const listEntries = (field: string) => Object.entries(getField(manifest, field) ?? {});
-  const packages = [...listEntries("dependencies"), ...listEntries("devDependencies")];
-  if (packages.some(([name]) => name !== "glomers")) return true;
-  const scripts = listEntries("scripts").map(([, script]) => `${script}`);
-  return scripts.some((script) => !PLAIN_SCRIPT.test(script) && !PLACEHOLDER_SCRIPT.test(script));
+  return {
+    packages: [...listEntries("dependencies"), ...listEntries("devDependencies")].map(([name]) => name),
+    scripts: listEntries("scripts").map(([, script]) => `${script}`),
+  };
 }
 
 /** Whether the text of a package.json has our scope, as in a clone of any release, or the settings of a solution. */

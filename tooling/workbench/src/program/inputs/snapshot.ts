@@ -39,6 +39,8 @@ export interface InputSnapshot extends Digests {
   readonly digestAllCode: () => Digests;
   /** The code's digests by the methods of still earlier releases. Empty unless a stored pass needs them. */
   readonly olderDigests: ReadonlyMap<string, string>;
+  /** The same program under the other names by which it has stored passes. */
+  readonly aliases?: readonly InputSnapshot[];
 }
 
 type Place = Pick<Context, "directory" | "env" | "version" | "buildId">;

@@ -1,12 +1,13 @@
 /**
- * Tells whether a bundler or a loader may stand between a JavaScript program and Node. It knows no tool by name, so
- * any place in which a project could name one counts.
+ * Tells whether a bundler or a loader may stand between a JavaScript program and Node. It knows no such tool by name,
+ * so any place in which a project could name one counts.
  */
 import { readdirSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
+import type { CompilerOutput } from "@gossip-glomers/guests/node";
 import { createSourceTree, readSource } from "../files/source-tree.ts";
 import { listParentFolders } from "../find/discovery/candidate.ts";
-import { mayNameTool } from "../find/package-manifest.ts";
+import { mayNameTool, readTools } from "../find/package-manifest.ts";
 
 const BUILD_FILES =
   /^((GNU)?makefile|justfile|Dockerfile|Taskfile\..*|[jt]sconfig\.json|.*\.(sh|bash|mk|nix))$/i;
@@ -14,20 +15,86 @@ const BUILD_FILES =
 /** A tool's settings, a script that calls a tool, or a folder of scripts. */
 const TOOL_FILES = /^(.*\.config\.[cm]?[jt]s|(.*build|bundle)\.[cm]?[jt]s|scripts|bin)$/;
 
+/** The packages and commands that neither bundle nor load a program. Any other may. */
+const HARMLESS_TOOL =
+  /^(tsc|typescript|glomers|maelstrom|vitest|jest|eslint|oxlint|prettier|biome|rimraf|@(types|biomejs|eslint|typescript(-eslint)?)\/.*|typescript-eslint|chmod|rm|cp|mkdir|echo|exit)$/;
+
+/** A package that the program imports is a library, unless it makes Node follow aliases. */
+const ALIAS_LOADER = /alias|paths/;
+
+/** Runs another script, or Node without a flag that changes how it loads a file. */
+const HARMLESS_COMMAND =
+  /^((npm|pnpm|yarn) (run \S+|test|start|build)|node( --(test|watch|no-warnings|enable-source-maps|experimental-strip-types))*( [^-\s].*)?)$/;
+
 /** @param directory - the working directory. Files of the folders above it belong to other projects */
 export function mayHaveBuildTool(entry: string, directory: string): boolean {
-  const folders = listParentFolders(entry);
-  const manifests = folders.map((root) => readSource({ root }, "package.json"));
-  if (manifests.some(mayNameTool)) return true;
-  const ownFolders = folders.filter(
+  if (readManifests(entry).some(mayNameTool)) return true;
+  return listOwnFolders(entry, directory).some((folder) => hasToolFile(folder, listNames(folder, entry)));
+}
+
+/**
+ * Whether a package.json above the program has a package or a script that may bundle or load it.
+ *
+ * @param specifiers - all that the program imports
+ */
+export function namesToolBesideTsc(entry: string, specifiers: readonly string[]): boolean {
+  const isLibrary = (name: string): boolean =>
+    !ALIAS_LOADER.test(name) && specifiers.some((specifier) => `${specifier}/`.startsWith(`${name}/`));
+  const isHarmless = (name: string): boolean => HARMLESS_TOOL.test(name) || isLibrary(name);
+  return readManifests(entry)
+    .map(readTools)
+    .some(({ packages, scripts }) => !packages.every(isHarmless) || !scripts.every(isHarmlessScript));
+}
+
+/**
+ * Whether `tsc` builds a program for which no package.json names another tool, and no file may name one either.
+ *
+ * @param build - the command that the user has given us
+ */
+export function isBuiltOnlyByTsc(
+  entry: string,
+  directory: string,
+  output: CompilerOutput,
+  build?: string,
+): boolean {
+  if (output === "none" || (build !== undefined && !isHarmlessScript(build))) return false;
+  const scripts = [build ?? "", ...readManifests(entry).flatMap((text) => readTools(text).scripts)];
+  const runsTsc = scripts.some((script) => /\btsc\b/.test(script) && !script.includes("--noEmit"));
+  if (!runsTsc && output !== "in a folder") return false;
+  const mayNameOtherTool = (name: string): boolean =>
+    name !== "tsconfig.json" && !HARMLESS_TOOL.test(name.replace(/\.config\..*/, ""));
+  return !listOwnFolders(entry, directory).some((folder) =>
+    hasToolFile(folder, listNames(folder, entry).filter(mayNameOtherTool)),
+  );
+}
+
+function isHarmlessScript(script: string): boolean {
+  return script.split(/[&|;]+/).every((text) => {
+    const command = text.trim().replace(/^npx /, "");
+    const [name = ""] = command.split(" ");
+    return HARMLESS_COMMAND.test(command) || HARMLESS_TOOL.test(basename(name));
+  });
+}
+
+function readManifests(entry: string): readonly string[] {
+  return listParentFolders(entry).map((root) => readSource({ root }, "package.json"));
+}
+
+function listOwnFolders(entry: string, directory: string): readonly string[] {
+  const manifests = readManifests(entry);
+  const ownFolders = listParentFolders(entry).filter(
     (folder, index) =>
       index === 0 || manifests[index] !== "" || join(folder, "/").startsWith(join(directory, "/")),
   );
-  return [directory, ...ownFolders].some((folder) => hasToolFile(folder, entry));
+  return [directory, ...ownFolders];
 }
 
-function hasToolFile(folder: string, entry: string): boolean {
-  const names = readdirSync(folder).filter((name) => !join(entry, "/").startsWith(join(folder, name, "/")));
+/** Leaves out the program itself, and the folder on the way to it. */
+function listNames(folder: string, entry: string): readonly string[] {
+  return readdirSync(folder).filter((name) => !join(entry, "/").startsWith(join(folder, name, "/")));
+}
+
+function hasToolFile(folder: string, names: readonly string[]): boolean {
   if (names.some((name) => BUILD_FILES.test(name) || TOOL_FILES.test(name))) return true;
   // Maelstrom takes only an executable, so a script often starts the program with a loader.
   return createSourceTree(folder, names).executables.length > 0;

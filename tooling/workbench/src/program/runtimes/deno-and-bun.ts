@@ -1,10 +1,11 @@
 /** A JavaScript or TypeScript program for Deno or Bun. Its process is always started by the real runtime. */
-import { dirname } from "node:path";
+import { delimiter, dirname, join, relative, resolve } from "node:path";
 import util from "node:util";
-import { OptionError, type Subject } from "@gossip-glomers/engine";
+import { OptionError, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { identifyOtherRuntime, type OtherRuntime, readJavaScriptFiles } from "@gossip-glomers/guests/node";
 import { displayPath, listAncestors, readHead } from "../../files.ts";
 import { findOnPath } from "../command-line.ts";
+import type { Executable } from "../executable.ts";
 import { hasExecuteBit, readSource } from "../files/source-tree.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
 import type { Confirmation, LocatedGuest } from "./runtime.ts";
@@ -13,7 +14,19 @@ import type { Confirmation, LocatedGuest } from "./runtime.ts";
 export const COMMANDS = { Deno: ["deno", "run", "-A"], Bun: ["bun"] } as const;
 
 /** These keep a runtime from installing packages, and from writing a lockfile into the owner's folder. */
-const READ_ONLY_FLAGS = { Deno: ["--no-lock"], Bun: ["--no-install"] } as const;
+const READ_ONLY_FLAGS = {
+  Deno: ["--no-lock", "--node-modules-dir=manual", "--cached-only"],
+  Bun: ["--no-install"],
+} as const;
+
+/** The flags that Deno refuses beside those. */
+const INSTALL_FLAG = /^(-r$|--((no-)?lock|frozen|node-modules-dir|cached-only|reload)\b)/;
+
+/** Captures the flags of a shebang for Deno. */
+const DENO_SHEBANG = /^#!\S*\/env +-S +deno(?: +run)?((?: +-[^\s"']+)*) *$/m;
+
+/** Enough of a file for its first line. */
+export const SHEBANG_BYTES = 256;
 
 /** An error that names a source file, or is that of a shebang. */
 const BLAMES_PROGRAM = /\.[cm]?[jt]s\b|\benv: /;
@@ -70,6 +83,21 @@ export function planOtherProcess(
   return { ...subject, kind: "bin", file: joinWords([...COMMANDS[runtime.name], file]) };
 }
 
+/** Returns a module as the commands with which Deno and Bun start it, and such a command as its module. */
+export function listAliases(subject: Subject, directory: string): readonly Subject[] {
+  const { kind, file } = subject;
+  const commands = Object.values(COMMANDS);
+  const listCommandLines = (module: string) =>
+    commands.map((words) => joinWords([...words, toOperand(module)]));
+  if (kind === "module") {
+    const lines = listCommandLines(relative(directory, resolve(directory, file)));
+    return lines.map((line) => ({ ...subject, kind: "bin", file: line }));
+  }
+  if (!commands.some(([name]) => file.startsWith(`${name} `))) return [];
+  const module = splitShellWords(file).at(-1) ?? "";
+  return listCommandLines(module).includes(file) ? [{ ...subject, kind: "module", file: module }] : [];
+}
+
 /** Returns null if the runtime is not installed. */
 export function planOtherConfirmation(
   guest: LocatedGuest,
@@ -80,20 +108,35 @@ export function planOtherConfirmation(
   if (file === null) return null;
   const { path, subject } = guest;
   const { args, env = {} } = subject;
-  const [, ...words] = COMMANDS[runtime.name];
-  const command = startsItself(path)
-    ? { file: path, args }
-    : { file, args: [...words, ...READ_ONLY_FLAGS[runtime.name], path, ...args], cwd: directory };
+  const denoFlags = DENO_SHEBANG.exec(readHead(path, SHEBANG_BYTES))?.[1];
+  const readOnlyFlags = READ_ONLY_FLAGS[runtime.name];
+  let command: Executable = { file: path, args };
+  if (!startsItself(path)) {
+    const [, ...words] = COMMANDS[runtime.name];
+    // A preload of `bunfig.toml` is resolved in the working directory, whose copy has no packages.
+    const NODE_PATH = listAncestors(directory)
+      .map((folder) => join(folder, "node_modules"))
+      .join(delimiter);
+    command = { file, args: [...words, ...readOnlyFlags, path, ...args], cwd: directory };
+    if (runtime.name === "Bun" && process.env.NODE_PATH === undefined)
+      command = { ...command, env: { NODE_PATH } };
+  } else if (denoFlags !== undefined) {
+    const ownFlags = denoFlags.split(" ").filter((flag) => flag !== "" && !INSTALL_FLAG.test(flag));
+    command = { file, args: ["run", ...ownFlags, ...readOnlyFlags, path, ...args] };
+  }
   return {
     subject: planOtherProcess(guest, runtime, directory),
-    // The runtime has its packages in the home folder, and Bun reads its settings in the working directory.
-    executable: { ...command, env, scratch: "links" },
-    mayBeOurFault({ hasStarted, stderr }) {
+    executable: { ...command, env: { ...command.env, ...env } },
+    // Bun reads its settings in the working directory. The code stays where it is, beside its packages.
+    copy: {},
+    mayBeOurFault({ hasStarted, errors }) {
+      // The process lacks the modules that Deno has downloaded into the user's home.
+      if (errors.includes("--cached-only")) return true;
       if (hasStarted) return false;
       // A project may use the runtime only to install or format its code, which a bundler then builds for Node.
       if (!runtime.isRequired) return true;
       // A version manager may not find the runtime from the process's own folders.
-      return !BLAMES_PROGRAM.test(stderr);
+      return !BLAMES_PROGRAM.test(errors);
     },
   };
 }

@@ -79,7 +79,7 @@ async function planConfirmation(
 ): Promise<Confirmation> {
   const subject = await buildProcess(guest, directory);
   const { file, args, env = {} } = subject;
-  return { subject, executable: { file, args, env, scratch: "empty" } };
+  return { subject, executable: { file, args, env } };
 }
 
 function findCodeRoot(path: string): string {

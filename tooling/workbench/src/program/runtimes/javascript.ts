@@ -23,15 +23,18 @@ import {
   findProcessRuntime,
   planOtherConfirmation,
   planOtherProcess,
+  SHEBANG_BYTES,
 } from "./deno-and-bun.ts";
-import type { BuildOptions, Confirmation, Language, LocatedGuest, Runtime } from "./runtime.ts";
+import { findStartProblem, hasLoader, hasTypeScript, PLAIN_SHEBANG } from "./own-start.ts";
+import type {
+  BuildOptions,
+  Confirmation,
+  Language,
+  LocatedGuest,
+  ProcessFailure,
+  Runtime,
+} from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
-
-/** Enough of a file for its first line. */
-const SHEBANG_BYTES = 256;
-
-/** Names Node, and no flag. */
-const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
 
 /** Virtual time loads what a bundler would, such as an import without an extension. Every version of Node refuses that. */
 const UNBUNDLED_ERROR =
@@ -41,8 +44,6 @@ const UNBUNDLED_ERROR =
 const VERSION_ERROR =
   /\bERR_(REQUIRE_|IMPORT_(?!\w+_MISSING)|UNKNOWN_(FILE|BUILTIN)|UNSUPPORTED_(TYPESCRIPT|NODE_MODULES|ESM))/;
 const SYNTAX_ERROR = /^SyntaxError: (?!.*JSON)/m;
-
-const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
 
 const TYPESCRIPT = /\.[cm]?ts$/;
 
@@ -70,6 +71,8 @@ export const JAVASCRIPT: Runtime<JavaScriptProgram> = {
   buildProcess,
   processRun: "always",
   planConfirmation,
+  findStartProblem,
+  isForeign: ({ otherRuntime }) => otherRuntime !== undefined,
   // A stack for each message is a sixth of a run. A process with a thread of its own always takes its stacks.
   chooseSourceLines: ({ mayBlock }) => (mayBlock ? "always" : "in single runs"),
 };
@@ -129,39 +132,26 @@ async function planConfirmation(
       file: process.execPath,
       args: [...(hasLauncher ? [LAUNCHER] : []), path, ...args],
       env,
-      scratch: "empty",
     },
     mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher }, guest, program, directory),
   };
 }
 
-interface ProcessFailure {
-  readonly hasStarted: boolean;
-  readonly stderr: string;
-  readonly hasLauncher: boolean;
-}
-
 export function mayBeOurFault(
-  { hasStarted, stderr, hasLauncher }: ProcessFailure,
+  { hasStarted, errors, hasLauncher }: ProcessFailure & { readonly hasLauncher: boolean },
   guest: LocatedGuest,
   program: JavaScriptProgram,
   directory: string,
 ): boolean {
-  if (VERSION_ERROR.test(stderr)) return true;
-  if (UNBUNDLED_ERROR.test(stderr) && mayBeTransformed(guest, program, directory)) return true;
-  return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(stderr));
+  if (VERSION_ERROR.test(errors)) return true;
+  if (UNBUNDLED_ERROR.test(errors) && mayBeTransformed(guest, program, directory)) return true;
+  return !hasStarted && (hasLauncher || SYNTAX_ERROR.test(errors));
 }
 
 /** Unless a bundler or a loader transforms them, the source files are the very program that Node runs. */
-function mayBeTransformed(
-  { subject, path }: LocatedGuest,
-  program: JavaScriptProgram,
-  directory: string,
-): boolean {
-  const hasTypeScript = program.modules.some((module) => /\.[cm]?ts$/.test(module.path));
-  const nodeOptions = subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? "";
-  if (hasTypeScript || subject.build !== undefined || LOADER_FLAG.test(nodeOptions)) return true;
-  return mayHaveBuildTool(path, directory);
+function mayBeTransformed(guest: LocatedGuest, program: JavaScriptProgram, directory: string): boolean {
+  if (hasTypeScript(program) || guest.subject.build !== undefined || hasLoader(guest)) return true;
+  return mayHaveBuildTool(guest.path, directory);
 }
 
 function suggestProcess({ subject, path }: LocatedGuest, directory: string) {

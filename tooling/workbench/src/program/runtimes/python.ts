@@ -1,20 +1,24 @@
 /** A Python program has the same interpreter and the same files in both clocks: those of its process. */
-import { relative, resolve } from "node:path";
+import { existsSync } from "node:fs";
+import { homedir } from "node:os";
+import { join, relative, resolve } from "node:path";
 import type { Subject } from "@gossip-glomers/engine";
 import {
   BUDGETS,
   buildPythonGuest,
-  type GuestProgram,
   isPythonProgram,
   loadPythonSelfTest,
+  type PythonProgram,
   planPythonStart,
 } from "@gossip-glomers/guests/node";
 import { isCommandLine, listNamedFiles } from "../command-line.ts";
 import { joinWords, toOperand } from "../find/discovery/candidate.ts";
-import { resolveExecutable } from "../resolve-executable.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
-export const PYTHON: Runtime = {
+/** Virtual time has the whole disk, and the process run only a copy of some files. */
+const MISSING_FILE = /\b(File|Module)NotFoundError\b|No such file or directory|No module named/;
+
+export const PYTHON: Runtime<PythonProgram> = {
   compilation: "quick",
   keepsWorker: true,
   isPackage: false,
@@ -51,18 +55,42 @@ function planProcess({ subject, path }: LocatedGuest, directory: string): Subjec
   return { ...subject, kind: "bin", file: formatPythonProcess(path, directory) };
 }
 
+/** A shim or a launcher, such as uv, would not find its Python from the process's own home. The build has asked it. */
 async function planConfirmation(
   guest: LocatedGuest,
-  _: GuestProgram,
+  program: PythonProgram,
   directory: string,
 ): Promise<Confirmation> {
-  const subject = planProcess(guest, directory);
-  const env = { ...subject.env, PYTHONDONTWRITEBYTECODE: "1" };
-  const executable = await resolveExecutable({ ...subject, env }, directory);
-  return { subject, executable: { ...executable, scratch: "links" } };
+  const { interpreter, version, environment, entry, args, sources } = program;
+  const script = entry.kind === "script" ? entry.path : undefined;
+  const entryArgs = entry.kind === "script" ? [entry.path] : ["-m", entry.name];
+  const env = {
+    PYTHONUSERBASE: findUserBase(version, environment),
+    ...environment,
+    PYTHONDONTWRITEBYTECODE: "1",
+  };
+  return {
+    subject: planProcess(guest, directory),
+    executable: {
+      file: interpreter,
+      args: [...entryArgs, ...args],
+      env,
+      ...(program.workingDirectory === program.directory && { cwd: directory }),
+    },
+    copy: { sources: [...sources.keys()], script },
+    // A script that examines its surroundings as it starts can tell a copy from the original in any way.
+    mayBeOurFault: ({ hasStarted, isProven, errors }) =>
+      (!hasStarted && isProven) || MISSING_FILE.test(errors),
+  };
 }
 
-async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<GuestProgram> {
+/** Returns the folder of `pip install --user`, as Python's `site` derives it from the home. */
+function findUserBase(version: string, { HOME = homedir() }: PythonProgram["environment"]): string {
+  const ofMacFramework = join(HOME, "Library", "Python", version.split(".", 2).join("."));
+  return existsSync(ofMacFramework) ? ofMacFramework : join(HOME, ".local");
+}
+
+async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<PythonProgram> {
   const program = await buildPythonGuest(path, subject.args, options);
   const { assertRunnerWorks } = await loadPythonSelfTest();
   await assertRunnerWorks(program, options.runSelfTest);

@@ -10,7 +10,7 @@ import type {
   RunSelfTest,
   WorkerOptions,
 } from "@gossip-glomers/guests/node";
-import type { Executable } from "../executable.ts";
+import type { Executable, FileCopy } from "../executable.ts";
 import type { ProgramOptions } from "../find/discovery/candidate.ts";
 import type { ResolvedGuest } from "../resolved-subject.ts";
 import type { BuildControls } from "../run-build.ts";
@@ -98,8 +98,17 @@ export interface Runtime<Built extends GuestProgram = GuestProgram> extends Lang
    * @throws {OptionError} if the process cannot be started
    */
   planConfirmation?(guest: LocatedGuest, program: Built, directory: string): Promise<Confirmation | null>;
+  /** Present if we may start a program that its author's own tools would not. */
+  findStartProblem?(
+    guest: LocatedGuest,
+    program: Built,
+    directory: string,
+    tryStart: TryStart,
+  ): Promise<StartProblem | null>;
   /** Returns the folder from which the guest is built. Without this method, that is the folder of its npm package. */
   findCodeRoot?(path: string): string;
+  /** Whether the program is for another runtime than the one on which virtual time runs it. By default it is not. */
+  isForeign?(program: Built): boolean;
   chooseSourceLines(program: Built): SourceLines;
   /** Says what virtual time cannot test in this build, though it usually can. It continues `not tested:`. */
   describeUntested?(program: Built): string | null;
@@ -131,10 +140,32 @@ export interface LocatedGuest {
 export interface Confirmation {
   /** The program as `--bin` names it, for the command that repeats the run. */
   readonly subject: Subject;
-  readonly executable: Executable & Required<Pick<Executable, "scratch">>;
+  readonly executable: Omit<Executable, "scratch">;
+  /** Set if the process gets a copy of the user's files. Otherwise its folders are empty. */
+  readonly copy?: {
+    /** The code that it loads from that copy. */
+    readonly sources?: readonly string[];
+    readonly script?: FileCopy["script"];
+  };
   /** Whether a failure of the process may be due to the way we start it, or to this machine's Node. */
-  mayBeOurFault?(failure: { readonly hasStarted: boolean; readonly stderr: string }): boolean;
+  mayBeOurFault?(failure: ProcessFailure): boolean;
 }
+
+export interface ProcessFailure {
+  readonly hasStarted: boolean;
+  /** Whether no delay can have caused it, as with an exit. */
+  readonly isProven: boolean;
+  /** The nodes' logs, and the texts of their error replies. */
+  readonly errors: string;
+}
+
+/** Starts one node, and returns its log if it exits with an error. Null if it starts, or must not be tried. */
+export type TryStart = (executable: Executable) => Promise<readonly string[] | null>;
+
+/** Why a program would not start as its author seems to start it. Each `file` is as reports show it. */
+export type StartProblem =
+  | { readonly kind: "refusal"; readonly file: string; readonly error: string }
+  | { readonly kind: "alias"; readonly file: string; readonly specifier: string };
 
 export interface BuildOptions extends GuestBuildOptions {
   readonly controls: BuildControls;

@@ -11,6 +11,9 @@ import { isCommandLine } from "../command-line.ts";
 import { formatBuild } from "../find/discovery/candidate.ts";
 import type { BuildOptions, Confirmation, LocatedGuest, Runtime } from "./runtime.ts";
 
+/** Virtual time has the whole disk, and the process run only a copy of some files. */
+const MISSING_FILE = /\bkind: NotFound\b|\(os error 2\)/;
+
 export const RUST: Runtime<RustProgram> = {
   compilation: "project",
   keepsWorker: true,
@@ -65,8 +68,12 @@ async function planConfirmation(
   directory: string,
 ): Promise<Confirmation> {
   const { args, env = {} } = subject;
-  const executable = { file: program.executable, args, env, scratch: "links" } as const;
-  return { subject: planProcess(subject, directory) ?? subject, executable };
+  return {
+    subject: planProcess(subject, directory) ?? subject,
+    executable: { file: program.executable, args, env },
+    copy: {},
+    mayBeOurFault: ({ errors }) => MISSING_FILE.test(errors),
+  };
 }
 
 function planProcess(subject: Subject, directory: string): Subject | null {

@@ -125,7 +125,6 @@ async function planConfirmation(
       file: process.execPath,
       args: [LAUNCHER, ...listFlags(subject), path, ...args],
       env,
-      scratch: "empty",
     },
     mayBeOurFault: (failure) => mayBeOurFault({ ...failure, hasLauncher: true }, guest, program, directory),
   };

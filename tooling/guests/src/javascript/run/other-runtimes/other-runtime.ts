@@ -84,9 +84,17 @@ export function prepareOtherRuntime(
     return {
       builtins: new Map(name === "Bun" ? [["bun", toModule(api)]] : []),
       extendMeta(meta) {
-        if (name === "Deno") return meta;
+        const resolve = () => unsupported.abort("import.meta.resolve", REASONS.missing);
+        if (name === "Deno") return { ...meta, resolve };
         const { filename, dirname } = meta;
-        return { ...meta, path: filename, dir: dirname, file: posix.basename(filename), env: process.env };
+        return {
+          ...meta,
+          resolve,
+          path: filename,
+          dir: dirname,
+          file: posix.basename(filename),
+          env: process.env,
+        };
       },
       noteMissing(specifier) {
         // A program for any runtime may be probing for an optional package.

@@ -1,0 +1,94 @@
+/**
+ * Chooses the user's files of which the process run gets a copy. The disk is far too large for that, so the copy has
+ * what the program may depend on: first what its code names, and then as much of its project as is cheap to copy.
+ * Installed packages are left out, because a runtime loads them from where they are.
+ */
+import { dirname, isAbsolute, join } from "node:path";
+import { listAncestors } from "../../files.ts";
+import type { FileCopy } from "../executable.ts";
+import { listProjectFiles } from "../files/project-files.ts";
+import { statIfPresent } from "../files/stat.ts";
+import { DiskCache } from "./disk-cache.ts";
+import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
+import { type Inputs, listInputs } from "./list-inputs.ts";
+import type { InputScope } from "./scope.ts";
+
+/** A copy of this size takes some tenths of a second to make and to remove. */
+const MAX_ENTRIES = 1_000;
+const MAX_BYTES = 50 * 2 ** 20;
+
+/** All paths are absolute. */
+export interface CopyRequest {
+  /** The code that the process loads from the copy. */
+  readonly sources: readonly string[];
+  /** Whether a relative path leads the process into its project. Otherwise it finds only the user's home. */
+  readonly seesProject: boolean;
+  /** The user's home, and the folders like it. */
+  readonly homes: readonly string[];
+}
+
+/** Returns null if the files that the program names are too many or too large. */
+export function planCopy(scope: InputScope, { sources, seesProject, homes }: CopyRequest): FileCopy | null {
+  const disk = new DiskCache();
+  const inputs = listInputs(scope, disk);
+  const copy = new BoundedCopy();
+  const needed = seesProject ? [...sources, ...inputs.namedFiles.filter(isOwnFile)] : [];
+  if (!needed.every((path) => copy.add(path))) return null;
+
+  const nearby = seesProject
+    ? [...listAncestors(scope.directory), ...sources.map((file) => dirname(file))]
+    : [];
+  addSpelledPaths(copy, [...nearby, ...homes], inputs, disk);
+  if (seesProject) {
+    const folders: string[] = [];
+    const names = listProjectFiles(scope.directory, {
+      withIgnored: true,
+      onFolder: (path) => folders.push(path),
+    });
+    const files = names.map((name) => join(scope.directory, name));
+    for (const path of [...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
+  }
+  return { files: [...copy.files], folders: [...copy.folders] };
+}
+
+function isOwnFile(path: string): boolean {
+  return !TOOL_FOLDERS.test(path);
+}
+
+/** Adds each path from one of the folders that the code spells out, whole or in pieces, as in `home / "a" / "b.json"`. */
+function addSpelledPaths(
+  copy: BoundedCopy,
+  starts: readonly string[],
+  { mentions }: Inputs,
+  disk: DiskCache,
+): void {
+  const pieces = new Set(mentions.flatMap(({ paths }) => [...paths]).filter((path) => !isAbsolute(path)));
+  const folders = new Set(starts);
+  // The loop also visits the folders that it adds.
+  for (const folder of folders) {
+    for (const piece of pieces) {
+      const path = disk.resolveMention(folder, piece);
+      if (path === null || KERNEL_FOLDERS.test(path)) continue;
+      if (copy.add(path) && copy.folders.has(path)) folders.add(path);
+    }
+  }
+}
+
+class BoundedCopy {
+  readonly files = new Set<string>();
+  readonly folders = new Set<string>();
+  #byteCount = 0;
+
+  /** Adds a file, or a folder without its content. A link stands for its target. Returns false if there is no room. */
+  add(path: string): boolean {
+    if (this.files.has(path) || this.folders.has(path)) return true;
+    if (this.files.size + this.folders.size >= MAX_ENTRIES) return false;
+    const stats = statIfPresent(path);
+    if (stats?.isDirectory()) this.folders.add(path);
+    if (stats?.isFile() !== true) return true;
+    if (this.#byteCount + stats.size > MAX_BYTES) return false;
+    this.#byteCount += stats.size;
+    this.files.add(path);
+    return true;
+  }
+}

@@ -1,0 +1,58 @@
+/**
+ * Virtual time and the process run compile TypeScript with our own compiler, which accepts more than the user's tools
+ * may. This finds out whether the program would start in the way that its author seems to start it.
+ */
+import { findLoggedError } from "@gossip-glomers/diagnostics";
+import { findAliasedImport, findCompilerOutput, type JavaScriptProgram } from "@gossip-glomers/guests/node";
+import { displayPath, readHead } from "../../files.ts";
+import { stripsTypes } from "../../new/node-version.ts";
+import { hasExecuteBit } from "../files/source-tree.ts";
+import { isBuiltOnlyByTsc, namesToolBesideTsc } from "./build-tools.ts";
+import { findIntendedRuntime, SHEBANG_BYTES } from "./deno-and-bun.ts";
+import type { LocatedGuest, StartProblem, TryStart } from "./runtime.ts";
+
+/** Names Node, and no flag. */
+export const PLAIN_SHEBANG = /^#!\s*(\S*\/env\s+|\S*\/)node\s*$/m;
+
+const LOADER_FLAG = /(^|\s)(-r|--(import|require|(experimental-)?loader))\b/;
+
+export async function findStartProblem(
+  guest: LocatedGuest,
+  program: JavaScriptProgram,
+  directory: string,
+  tryStart: TryStart,
+): Promise<StartProblem | null> {
+  const { path, subject } = guest;
+  if (!hasTypeScript(program) || hasLoader(guest) || (await findIntendedRuntime(path)) !== null) return null;
+  const specifiers = program.modules.flatMap(({ imports, requires }) => [
+    ...imports.keys(),
+    ...requires.keys(),
+  ]);
+  if (namesToolBesideTsc(path, specifiers)) return null;
+
+  const output = findCompilerOutput(path);
+  // With a build, a shebang is meant for the file that the build writes.
+  const hasBuild = subject.build !== undefined || output === "in a folder";
+  if (!hasBuild && startsItselfWithNode(path) && stripsTypes(process.versions.node)) {
+    const { args, env = {} } = subject;
+    const log = await tryStart({ file: process.execPath, args: [path, ...args], env });
+    const error = log && findLoggedError(log);
+    if (error) return { kind: "refusal", file: displayPath(path, directory), error: error.message };
+  }
+
+  const alias = await findAliasedImport(program, directory);
+  const isLeftAsWritten = alias !== null && isBuiltOnlyByTsc(path, directory, output, subject.build);
+  return isLeftAsWritten ? { kind: "alias", ...alias } : null;
+}
+
+export function hasTypeScript({ modules }: JavaScriptProgram): boolean {
+  return modules.some(({ path }) => /\.[cm]?ts$/.test(path));
+}
+
+export function hasLoader({ subject }: LocatedGuest): boolean {
+  return LOADER_FLAG.test(subject.env?.NODE_OPTIONS ?? process.env.NODE_OPTIONS ?? "");
+}
+
+function startsItselfWithNode(path: string): boolean {
+  return PLAIN_SHEBANG.test(readHead(path, SHEBANG_BYTES)) && hasExecuteBit(path);
+}
