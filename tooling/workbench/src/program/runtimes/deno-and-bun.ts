@@ -113,20 +113,14 @@ export function planOtherConfirmation(
   let command: Executable = { file: path, args };
   if (!startsItself(path)) {
     const [, ...words] = COMMANDS[runtime.name];
-    // A preload of `bunfig.toml` is resolved in the working directory, whose copy has no packages.
-    const NODE_PATH = listAncestors(directory)
-      .map((folder) => join(folder, "node_modules"))
-      .join(delimiter);
     command = { file, args: [...words, ...readOnlyFlags, path, ...args], cwd: directory };
-    if (runtime.name === "Bun" && process.env.NODE_PATH === undefined)
-      command = { ...command, env: { NODE_PATH } };
   } else if (denoFlags !== undefined) {
     const ownFlags = denoFlags.split(" ").filter((flag) => flag !== "" && !INSTALL_FLAG.test(flag));
     command = { file, args: ["run", ...ownFlags, ...readOnlyFlags, path, ...args] };
   }
   return {
     subject: planOtherProcess(guest, runtime, directory),
-    executable: { ...command, env: { ...command.env, ...env } },
+    executable: { ...command, env: runtime.name === "Bun" ? addPackageFolders(env, directory) : env },
     // Bun reads its settings in the working directory. The code stays where it is, beside its packages.
     copy: {},
     mayBeOurFault({ hasStarted, errors }) {
@@ -139,6 +133,13 @@ export function planOtherConfirmation(
       return !BLAMES_PROGRAM.test(errors);
     },
   };
+}
+
+/** Bun resolves a preload of `bunfig.toml` in the working directory, whose copy has no packages. */
+function addPackageFolders(env: NodeJS.ProcessEnv, directory: string): NodeJS.ProcessEnv {
+  const folders = listAncestors(directory).map((folder) => join(folder, "node_modules"));
+  const given = env.NODE_PATH ?? process.env.NODE_PATH;
+  return { ...env, NODE_PATH: [...folders, ...(given ? [given] : [])].join(delimiter) };
 }
 
 function findExecutable({ name }: OtherRuntime, directory: string): string | null {
