@@ -80,7 +80,7 @@ export const REFERENCE: readonly ReferenceEntry[] = [
   {
     name: "node.log.info",
     parameters: "(text)",
-    description: "Writes a line to the node logs, below the run. console.log does that only on this page.",
+    description: "Writes a line to the node logs, below the run. console.log does so too.",
     example: 'node.log.info("n1 has not answered");',
   },
   {

@@ -14,6 +14,7 @@ import type {
   ResponseEnvelope,
   RunResponse,
   SimulateRequest,
+  StoppedRun,
 } from "./messages.ts";
 import { simulate } from "./simulate.ts";
 
@@ -26,13 +27,16 @@ Reflect.deleteProperty(globalThis, "name");
 /** Responds to the current request. Calls after the first are ignored. */
 let respond: (response: RunResponse) => void = () => {};
 let currentCode = "";
+/** Explains the first promise of the current run that was rejected, and that nothing handled. */
+let firstRejection: StoppedRun | null = null;
 
 addEventListener("message", async ({ data: { id, request } }: MessageEvent<RequestEnvelope>) => {
   let hasResponded = false;
+  firstRejection = null;
   respond = (response) => {
     if (hasResponded) return;
     hasResponded = true;
-    postMessage({ id, response } satisfies ResponseEnvelope);
+    postMessage({ id, response: addRejection(response, firstRejection) } satisfies ResponseEnvelope);
   };
   try {
     respond(request.kind === "check" ? checkUpload(request) : await simulateAndLocateError(id, request));
@@ -41,11 +45,19 @@ addEventListener("message", async ({ data: { id, request } }: MessageEvent<Reque
   }
 });
 
-// Node.js exits on an unhandled rejection, so the run ends here, too.
+// A node on our library goes on after an unhandled rejection, so the run does too.
 addEventListener("unhandledrejection", (event) => {
   event.preventDefault();
-  respond(explainUnhandledRejection(event.reason, currentCode));
+  firstRejection ??= explainUnhandledRejection(event.reason, currentCode);
 });
+
+/** A valid run stays valid, and gets a note. Of any other, the rejection is the best explanation. */
+function addRejection(response: RunResponse, rejection: StoppedRun | null): RunResponse {
+  if (rejection === null) return response;
+  if (response.kind === "stopped" || response.data.valid !== true) return rejection;
+  const { headline, line } = rejection;
+  return line === null ? response : { ...response, error: response.error ?? { line, text: headline } };
+}
 
 async function simulateAndLocateError(id: number, request: SimulateRequest): Promise<RunResponse> {
   currentCode = request.code;

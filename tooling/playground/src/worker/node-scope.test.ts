@@ -68,3 +68,8 @@ test("the console formats values as Node.js does", async () => {
   const log = await listLoggedLines('console.log("%d seen:", 2, new Set([1, 2]), { a: "b" }, request)');
   expect(log).toContain("2 seen: Set(2) { 1, 2 } { a: 'b' } {}");
 });
+
+test("a printed error has only the learner's lines", async () => {
+  const log = await listLoggedLines('console.log(new Error("oops"))');
+  expect(new Set(log.match(/at \S+/g))).toEqual(new Set(["at server.ts:4:1"]));
+});

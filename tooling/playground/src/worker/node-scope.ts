@@ -30,7 +30,7 @@ export function createNodeScope(runtime: Runtime, pid: number, observer: CodeObs
   const simulated = simulatedGlobals(runtime);
   const globals = {
     ...simulated,
-    ...observeTimers(simulated, observer),
+    ...observeTimers(simulated, runtime, observer),
     crypto: refuseOthers("crypto", simulated.crypto, refuse),
     performance: refuseOthers("performance", simulated.performance, refuse),
   };

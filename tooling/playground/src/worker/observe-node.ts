@@ -14,6 +14,7 @@ import {
   type Message,
   type Node,
   type RpcOptions,
+  type Runtime,
 } from "@gossip-glomers/protocol";
 
 /** Receives events from the running code. */
@@ -26,9 +27,9 @@ export interface CodeObserver {
   onCaughtError(error: unknown): void;
   /** The code logged an error, and went on. */
   onLoggedError(error: unknown): void;
-  /** An error escaped from a handler or from a task of the node. The node goes on. */
+  /** An error escaped from a handler, a task of the node or a global timer. The node goes on. */
   onUncaughtError(error: unknown): void;
-  /** An error escaped from an init hook or from a global timer, which ends the run. */
+  /** An error escaped from an init hook, which ends the run. */
   onFatalError(error: unknown): void;
   /** The code used something that only the terminal has. The error names it. */
   onMissingFeature(error: Error): void;
@@ -78,16 +79,27 @@ export function observeErrorLog(log: { error(...parts: never[]): void }, observe
   };
 }
 
-/** Returns the global timer functions, wrapped to report what a callback throws. The error still ends the run. */
-export function observeTimers(timers: Timers, observer: CodeObserver): Timers {
+/**
+ * Returns the global timer functions, wrapped to catch what a callback throws or rejects with. As under `runServer`,
+ * the node logs the error and goes on.
+ */
+export function observeTimers(timers: Timers, runtime: Runtime, observer: CodeObserver): Timers {
+  const report = (error: unknown): void => {
+    observer.onUncaughtError(error);
+    runtime.reportException?.({ origin: "callback", error });
+  };
   const wrap = (task: TimerTask): TimerTask => {
     // The call of something that is no function would fail here, and no line of the code would be to blame.
     if (typeof task !== "function") return task;
-    return reportErrors((...args) => {
+    return (...args) => {
       observer.onTimerCall();
-      // The task's promise is not returned, because watching it would make its rejection count as handled.
-      task(...args);
-    }, observer.onFatalError);
+      try {
+        const result: unknown = task(...args);
+        if (result instanceof Promise) result.catch(report);
+      } catch (error) {
+        report(error);
+      }
+    };
   };
   return {
     setTimeout: (task, ...rest) => timers.setTimeout(wrap(task), ...rest),

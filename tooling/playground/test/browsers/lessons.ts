@@ -69,18 +69,29 @@ const SLIPS: readonly Slip[] = [
     line: "Object.freeze",
   },
   {
-    slip: "an error in a callback of setTimeout",
-    step: "2",
-    edit: ["return {", "const cache = null;\nsetTimeout(() => cache.size, 10);\nreturn {"],
-    message: "null",
-    line: "cache.size",
-  },
-  {
     slip: "an endless loop",
     step: "2",
     edit: ["return {", "while (count > 0) count++;\nreturn {"],
     message: "This loop does not seem to end",
     line: "while",
+  },
+  {
+    slip: "an rpc whose timeout nothing catches",
+    step: "3c",
+    edit: AWAIT_WITHOUT_CATCH,
+    message: "nothing caught the error",
+    line: "node.rpc(",
+  },
+];
+
+/** As in a terminal, the node goes on after these errors, and passes. */
+const SURVIVED_SLIPS: readonly Slip[] = [
+  {
+    slip: "an error in a callback of setTimeout",
+    step: "2",
+    edit: ["return {", "const cache = null;\nsetTimeout(() => cache.size, 10);\nreturn {"],
+    message: "null",
+    line: "cache.size",
   },
   {
     slip: "a rejected promise that nothing catches",
@@ -93,15 +104,8 @@ const SLIPS: readonly Slip[] = [
     slip: "an async timer that throws",
     step: "2",
     edit: ["return {", 'setTimeout(async () => { throw new Error("late"); }, 10);\nreturn {'],
-    message: "Unhandled rejected promise: late",
+    message: "late",
     line: "setTimeout(async",
-  },
-  {
-    slip: "an rpc whose timeout nothing catches",
-    step: "3c",
-    edit: AWAIT_WITHOUT_CATCH,
-    message: "nothing caught the error",
-    line: "node.rpc(",
   },
 ];
 
@@ -174,6 +178,11 @@ export function describeLessons(name: keyof typeof ENGINES): void {
       const text = await judge("2", code);
       expect(text).toMatch(/undefined|Expected a message type/);
       expect(text).not.toContain("on line");
+    });
+
+    test.each(SURVIVED_SLIPS)("$slip is noted on its line", async ({ step, edit, message, line }) => {
+      expect(await judge(step, editSolution(step, edit))).toContain("Solved.");
+      await expect.poll(() => readText(`.cm-line.has-note[data-note*="${message}"]`)).toContain(line);
     });
 
     test.each(SLIPS)("$slip gets its message and line", async ({ step, edit, message, line }) => {
