@@ -7,6 +7,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { explainViolatedLimit } from "../lessons/grading.ts";
 import { getStepKey, type RunResponse } from "../worker/messages.ts";
+import { LogNotice } from "./log-notice.tsx";
 import { ValueChart } from "./value-chart.tsx";
 
 interface Props {
@@ -57,7 +58,7 @@ export function Explanation({ response, run, onHighlightLine, isScrolled }: Prop
   const selectedCase = story?.others[(selection.other ?? 0) - 1] ?? story;
   const highlightStep = (step: StoryStep | null): void =>
     onHighlightLine?.(step === null ? null : (stepLines[getStepKey(step)] ?? null));
-  return (
+  const report = (
     <Page
       data={data}
       trace={{ run, cases: data.findings.map((finding) => finding.story.others) }}
@@ -71,5 +72,11 @@ export function Explanation({ response, run, onHighlightLine, isScrolled }: Prop
         <ValueChart run={run} workload={data.workload} story={selectedCase} />
       )}
     </Page>
+  );
+  return (
+    <>
+      <LogNotice run={run} />
+      {report}
+    </>
   );
 }

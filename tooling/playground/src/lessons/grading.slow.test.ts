@@ -54,6 +54,11 @@ test.each<[step: string, habit: string, edit: Edit, warning: RegExp]>([
   });
 });
 
+test("a node that throws now and then passes, and the warning has the line", async () => {
+  const code = `setTimeout(() => null.length, 6_000);\n${editSolution("1")}`;
+  expect(await grade("1", code)).toEqual({ failure: null, warning: expect.stringMatching(/^Line 1 threw/) });
+});
+
 test("step 3e warns a node that sends old numbers again", async () => {
   const { warning } = await grade("3e", editSolution("3e", ["batches.clear();", ""]));
   expect(warning).toMatch(/again, more than a second after it had arrived/);

@@ -53,7 +53,7 @@ export async function gradeStep(
   const shortResponse = await execute(shortRun);
   if (shortResponse === null) return null;
   let latest: GradedRun = { run: shortRun, response: shortResponse };
-  let warning = explainMissedGoal(shortResponse);
+  let warning = findWarning(shortResponse);
   if (describeProblem(shortResponse) !== null) return { failure: explainFailure(latest), warning };
 
   const part = getPart(step);
@@ -70,7 +70,7 @@ export async function gradeStep(
       const response = await execute(run);
       if (response === null) return null;
       latest = { run, response };
-      warning ??= explainMissedGoal(response);
+      warning ??= findWarning(response);
       // A run that the page had to stop, as for an endless loop, has no evidence of its own.
       const facts = response.evidence ?? {
         run: planned.name,
@@ -109,6 +109,17 @@ export function describeFailure(response: RunResponse): string | null {
   const { valid, findings } = response.data;
   if (valid !== true) return findings[0]?.story.headline ?? "Nobody can say whether the run is valid.";
   return explainViolatedLimit(response)?.headline ?? null;
+}
+
+/** A run that passes is never displayed, so this is the only sign that the code has thrown in it. */
+function findWarning(response: RunResponse): LimitExplanation | null {
+  const missedGoal = explainMissedGoal(response);
+  if (missedGoal !== null || response.kind === "stopped") return missedGoal;
+  const { error, data } = response;
+  const thrown = data.findings.find(({ kind }) => kind === "uncaught-error");
+  if (thrown === undefined) return null;
+  if (error === null) return { headline: thrown.story.headline, because: "" };
+  return { headline: `Line ${error.line} threw an error, and the node went on:`, because: error.text };
 }
 
 /** Explains the first goal of the lesson that a run misses. That is a warning, and fails nothing. */

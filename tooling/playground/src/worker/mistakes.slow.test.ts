@@ -128,7 +128,10 @@ describe("the marked line", () => {
   test.each(["setTimeout", "setInterval", "setImmediate"])(
     "of an error in a callback of %s is the line that threw it, and the node goes on",
     async (setTimer) => {
-      const code = editSolution("2", ["return {", `${setTimer}(() => {\nnode.cache.clear();\n});\nreturn {`]);
+      const code = editSolution("2", [
+        "return {",
+        `${setTimer}(() => {\nnode.cache.clear();\n}, 1000);\nreturn {`,
+      ]);
       const response = await runWorkspace({ ...createWorkspace(getStep("2")), code });
       const line = code.split("\n").indexOf("node.cache.clear();") + 1;
       const error = { text: expect.stringContaining("clear"), line };

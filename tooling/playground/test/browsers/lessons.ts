@@ -177,7 +177,7 @@ export function describeLessons(name: keyof typeof ENGINES): void {
       const code = editSolution("2", ["return {", "setTimeout(node.send, 5);\nreturn {"]);
       const text = await judge("2", code);
       expect(text).toMatch(/undefined|Expected a message type/);
-      expect(text).not.toContain("on line");
+      expect(text).not.toMatch(/on line|Line \d/);
     });
 
     test.each(SURVIVED_SLIPS)("$slip is noted on its line", async ({ step, edit, message, line }) => {

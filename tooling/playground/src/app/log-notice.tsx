@@ -1,0 +1,19 @@
+/** Leads to the nodes' logs, which are far below the verdict. A learner would look in the browser's console. */
+import type { Run } from "@gossip-glomers/history";
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+
+export function LogNotice({ run }: { readonly run: Run }): JSX.Element | null {
+  const hasLogs = useMemo(() => run.events.some(({ kind }) => kind === "log"), [run]);
+  if (!hasLogs) return null;
+  // A link to `#logs` would replace the workspace in the page's address.
+  const showLogs = () => document.getElementById("logs")?.scrollIntoView();
+  return (
+    <p class="log-notice">
+      <span>What the nodes have printed is under “Node logs”, below.</span>
+      <button type="button" class="button" onClick={showLogs}>
+        Show the logs
+      </button>
+    </p>
+  );
+}
