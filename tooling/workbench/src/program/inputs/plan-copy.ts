@@ -13,9 +13,9 @@ import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { type Inputs, listInputs } from "./list-inputs.ts";
 import type { InputScope } from "./scope.ts";
 
-/** A copy of this size takes some tenths of a second to make and to remove. */
-const MAX_ENTRIES = 1_000;
-const MAX_BYTES = 50 * 2 ** 20;
+/** Each pass waits while its copy is made and removed, which takes seconds for a thousand files on a slow disk. */
+const MAX_ENTRIES = 200;
+const MAX_BYTES = 10 * 2 ** 20;
 
 /** All paths are absolute. */
 export interface CopyRequest {
