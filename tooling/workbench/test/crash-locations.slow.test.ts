@@ -41,5 +41,6 @@ export function server(node) {
     },
     subject: ["--module", "server.mjs"],
     message: "Invalid array length",
+    keepsRunning: true,
   },
 });

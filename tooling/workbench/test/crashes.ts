@@ -11,7 +11,7 @@ import { GO_BUILD_TIMEOUT_MS } from "@gossip-glomers/config/go";
 import { phrase } from "@gossip-glomers/diagnostics";
 import { describe, it } from "vitest";
 import { environment, glomers, glomersInChild, useTempDirectories } from "./glomers.ts";
-import { ANY_WORD, toPattern } from "./wording.ts";
+import { ANY_WORD, expectShown, readFindings, toPattern } from "./wording.ts";
 
 interface Crash {
   /** The command that the case needs, if Node does not suffice. */
@@ -23,6 +23,8 @@ interface Crash {
   readonly build?: string;
   readonly subject: readonly string[];
   readonly message: string;
+  /** Whether the node goes on after the error, whose line is then in the headline. */
+  readonly keepsRunning?: boolean;
 }
 
 export const JAVASCRIPT_FILES = {
@@ -65,7 +67,9 @@ export function testCrashes(crashes: Readonly<Record<string, Crash>>): void {
         ]);
         const screen = `${out} ${err}`.replace(/\s+/g, " ");
         const place = { node: "n0", file: ANY_WORD + basename(file), line };
-        expect(screen).toMatch(toPattern(phrase("raised-at", place)));
+        if (crash.keepsRunning)
+          expectShown(out, await readFindings(folder), "error-uncaught", { frame: { file, line } });
+        else expect(screen).toMatch(toPattern(phrase("raised-at", place)));
         expect(screen).toContain(crash.message);
 
         const [finding] = JSON.parse(json.out).tests[0].findings;

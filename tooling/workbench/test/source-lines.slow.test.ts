@@ -63,7 +63,9 @@ test("each message has the line of its send, rpc, call of kv-client or handler, 
       `read src/server.js:${findLine("update")}`,
       `cas src/server.js:${findLine("update")}`,
       `add_ok src/server.js:${findLine("add")}`,
+      // A timeout has no stack. The error that `update` throws has the line that awaits it.
       `error src/server.js:${findLine("add")}`,
+      `error src/server.js:${findLine("update")}`,
       `read_ok src/server.js:${findLine("read")}`,
     ]),
   );

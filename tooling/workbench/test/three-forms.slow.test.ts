@@ -86,6 +86,38 @@ const ROWS: readonly Row[] = [
     isValid: false,
   },
   {
+    server: "throws in a helper of its handler",
+    ...writeIds(`const next = (ids) => ids.last + 1; ${MARK}`, "generate: () => ({ id: next() }),"),
+    isValid: false,
+  },
+  {
+    server: "throws now and then",
+    ...writeIds(
+      "",
+      `generate() {
+        if (++count === 3) count.toFixed(-1); ${MARK}
+        return { id: node.id + " " + count };
+      },`,
+    ),
+    isValid: true,
+  },
+  {
+    server: "returns an invalid reply",
+    ...writeIds("", `generate: () => ({ ids: count++ }), ${MARK}`),
+    isValid: false,
+  },
+  {
+    server: "refuses with an RpcError",
+    ...writeIds(
+      "",
+      `generate() {
+        node.log.debug("refusing");
+        throw new RpcError(11, "later"); ${MARK}
+      },`,
+    ),
+    isValid: false,
+  },
+  {
     server: "overwrites a counter in lin-kv",
     workload: "g-counter",
     source: `import { linKv } from "@gossip-glomers/kv-client";
