@@ -118,6 +118,25 @@ const ROWS: readonly Row[] = [
     isValid: false,
   },
   {
+    server: "throws once, and names process",
+    ...writeIds(
+      "",
+      `generate() {
+        if (++count === 3) throw new Error("unlucky"); ${MARK}
+        return { id: process.pid + " " + count };
+      },`,
+    ),
+    isValid: true,
+  },
+  {
+    server: "throws in a timer",
+    ...writeIds(
+      `setTimeout(() => { throw new Error("late"); }, 500); ${MARK}`,
+      'generate: () => ({ id: node.id + " " + count++ }),',
+    ),
+    isValid: true,
+  },
+  {
     server: "overwrites a counter in lin-kv",
     workload: "g-counter",
     source: `import { linKv } from "@gossip-glomers/kv-client";
