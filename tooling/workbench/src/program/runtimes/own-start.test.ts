@@ -105,6 +105,20 @@ describe("an alias", () => {
   });
 
   it.each<[string, string, Files]>([
+    ["`imports`", "#app/lib.js", manifest({ imports: { "#app/*": "./dist/*" } })],
+    ["its own `exports`", "app/lib.js", manifest({ name: "app", exports: { "./*": "./dist/*" } })],
+    [
+      "a package of its workspace",
+      "@my/app/lib.js",
+      { "node_modules/@my/app/package.json": '{ "exports": { "./*": "./dist/*" } }' },
+    ],
+  ])("is none if Node follows %s to a file that is not built yet", async (_, specifier, files) => {
+    const config = tsconfig({ paths: { [specifier]: ["./lib.ts"] }, outDir: "dist" });
+    const main = `import { run } from "${specifier}"; run();`;
+    expect((await findProblem(main, { ...config, ...files })).problem).toBeNull();
+  });
+
+  it.each<[string, string, Files]>([
     ["only types use it", 'import { Body } from "@/lib.js"; import { run } from "./lib.js"; run();', {}],
     [
       "Node resolves it too",
