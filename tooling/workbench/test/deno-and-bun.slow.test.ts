@@ -35,6 +35,19 @@ it("a node has the variables that it names, from the shell and from Bun's .env",
   expect(await glomers(folder, ...ECHO)).toMatchObject({ code: exitCode.valid });
 });
 
+it.each([
+  ["Deno", denoNode],
+  ["Bun", bunNode],
+])("an unused import is dropped in spite of verbatimModuleSyntax, as by %s", async (_, createNode) => {
+  const folder = createProject({
+    "main.ts": createNode('import { type Body } from "./types.d.ts"; import { unused } from "./other.ts";'),
+    "types.d.ts": "export interface Body {}",
+    "other.ts": "export const unused = process.exit(3);",
+    "tsconfig.json": '{ "compilerOptions": { "verbatimModuleSyntax": true } }',
+  });
+  expect(await glomers(folder, ...ECHO)).toMatchObject({ code: exitCode.valid });
+});
+
 it("a feature test still leads to the fallback for Node", async () => {
   const node = echoNode('if (typeof Deno !== "undefined") Deno.readTextFileSync("a");');
   const folder = createProject({ "main.ts": `#!/usr/bin/env -S deno run\n${node}` });
@@ -108,6 +121,13 @@ describe("a node is not judged if it needs", () => {
   ])("%s", async (api, node) => {
     const { code, out, err } = await runEcho(node);
     expect([code, out + err]).toEqual([exitCode.crashed, expect.stringContaining(api)]);
+  });
+
+  it("a file of its folder, without which it would go on with other settings", async () => {
+    const node = bunNode('import fs from "node:fs"; const isTuned = fs.existsSync("config.json");');
+    const { code, err } = await glomers(createProject({ "main.ts": node, "config.json": "{}" }), ...ECHO);
+    expect([code, err]).toEqual([exitCode.badArguments, expect.stringContaining('reads "config.json"')]);
+    expect(await runEcho(node)).toMatchObject({ code: exitCode.valid });
   });
 
   it.each(["http://localhost/std.ts", "npm:zod", "mapped", "./data.txt"])("the import %s", async (name) => {

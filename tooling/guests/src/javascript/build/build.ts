@@ -18,6 +18,7 @@ import {
   type OtherRuntime,
   PROGRAM_DIRECTORY,
 } from "../run/program.ts";
+import { checkReadFiles } from "./check-read-files.ts";
 import { checkRequires } from "./check-requires.ts";
 import { createSyntaxError, MissingImportError } from "./compile-errors.ts";
 import { deferToRuntime } from "./defer-to-runtime.ts";
@@ -60,6 +61,7 @@ export async function buildJavaScriptProgram(
   graph.otherRuntime = otherRuntime;
   try {
     const program = await buildWholeProgram(graph, args, directory);
+    if (otherRuntime.usesApi) checkReadFiles(program, otherRuntime, directory);
     return { ...program, otherRuntime };
   } catch (error) {
     throw deferToRuntime(error, otherRuntime, directory);
@@ -193,7 +195,11 @@ async function buildModule(file: string, graph: ModuleGraph, directory: string):
     };
   }
 
-  const source = await readSourceFile(file, { entry: graph.entry, followsMap: !isDependency });
+  const source = await readSourceFile(file, {
+    entry: graph.entry,
+    followsMap: !isDependency,
+    isForeign: graph.otherRuntime !== null,
+  });
   graph.sources.set(file, source);
   const staticImports = source.imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
   const imported = source.imports.map(({ n }) => n).filter((specifier) => specifier !== undefined);

@@ -55,7 +55,7 @@ export async function resolveUrl(importer: string, specifier: string): Promise<s
 }
 
 /** A specifier is any string, and may be no valid path. */
-function isFile(path: string): boolean {
+export function isFile(path: string): boolean {
   try {
     return statSync(path).isFile();
   } catch {

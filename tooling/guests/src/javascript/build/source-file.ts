@@ -23,6 +23,8 @@ export interface ReadOptions {
   readonly entry?: string;
   /** Whether to find the sources of a build. Nobody reads the lines of a library. */
   readonly followsMap?: boolean;
+  /** Whether the program is for Deno or Bun. Both drop an unused import in spite of `verbatimModuleSyntax`. */
+  readonly isForeign?: boolean;
 }
 
 /** @throws {CompileError} if the file has a syntax error that hides its imports */
@@ -40,7 +42,8 @@ export async function readSourceFile(path: string, options: ReadOptions = {}): P
 async function toJavaScript(text: string, path: string, options: ReadOptions): Promise<MappedCode> {
   if (isTypeScript(path)) {
     const { compileTypeScript } = await import("../compile/typescript.ts");
-    const compiled = compileTypeScript(text, path, options.entry ?? path);
+    const overrides = options.isForeign ? { verbatimModuleSyntax: false } : {};
+    const compiled = compileTypeScript(text, path, options.entry ?? path, overrides);
     if (compiled.map === undefined) return compiled;
     const { followCompilerMap } = await import("../compile/source-map.ts");
     return followCompilerMap(compiled, path);

@@ -26,13 +26,19 @@ const NEWER_SYNTAX = /^(?![ \t]*(\/\/|\/?\*(?!.*\*\/))).*((?<!["'])@|\b(using|ac
 /**
  * @param text - without a shebang
  * @param entry - the program's main file
+ * @param overrides - settings that hold whatever the configuration says
  * @throws {SyntaxError} with the line and the column in `loc`
  */
-export function compileTypeScript(text: string, path: string, entry: string): Compiled {
+export function compileTypeScript(
+  text: string,
+  path: string,
+  entry: string,
+  overrides: Partial<CompilerSettings> = {},
+): Compiled {
   // A field's initializer may use a parameter property only if it is moved into the constructor. Both compilers must
   // do so, or a namespace elsewhere in the file would change what the class means.
   const movesFields = PARAMETER_PROPERTY.test(text);
-  const settings = findCompilerSettings(path, entry);
+  const settings = { ...findCompilerSettings(path, entry), ...overrides };
   const code = removeTypes(text, settings, movesFields);
   if (code !== null) return { code };
   return transpile(text, path, movesFields ? { ...settings, useDefineForClassFields: false } : settings);
