@@ -1,11 +1,12 @@
 /** The process run reaches code that passes in virtual time, and fails on the real runtime. */
-import { readFileSync } from "node:fs";
+import { readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
 import { expect, it } from "vitest";
 import { stripsTypes } from "../src/new/node-version.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
+import { QUICK_COPY } from "../src/program/inputs/plan-copy.ts";
 import { glomers, glomersInChild } from "./glomers.ts";
 import { echoNode } from "./javascript-programs.ts";
 
@@ -109,6 +110,27 @@ it.skipIf(!canTest("python3")).each([
   const { code, out } = await glomersInChild({ HOME: join(root, "home") }, join(root, "mine"), ...words);
   expect([code, out]).toEqual([0, expect.stringMatching(note)]);
   for (const file of Object.keys(files)) expect(readFileSync(join(root, file), "utf8")).toBe("mine");
+});
+
+/** Without its table, or with an argument, a process answers wrongly and logs no error. */
+const LISTS_ITS_FOLDER = `import json, os, sys
+has_table = any(name.endswith("bin") for name in os.listdir())
+is_wrong = not has_table or (len(sys.argv) > 1 and "glomers-run-" in os.environ["HOME"])
+for line in sys.stdin:
+    message = json.loads(line)
+    body = message["body"]
+    reply = {"type": body["type"] + "_ok", "echo": "" if is_wrong else body.get("echo"), "in_reply_to": body["msg_id"]}
+    print(json.dumps({"src": message["dest"], "dest": message["src"], "body": reply}), flush=True)
+`;
+
+it.skipIf(!canTest("python3")).each([
+  ["is not blamed for a file that has not fit", [], 0],
+  ["still fails if it does so with all its files", ["--", "wrong"], 1],
+])("a process with a partial copy %s", async (_, args, expectedCode) => {
+  const folder = createProject({ "echo.py": LISTS_ITS_FOLDER, "table.bin": "" });
+  truncateSync(join(folder, "table.bin"), QUICK_COPY.maxBytes + 1);
+  const { code, out } = await glomersInChild({}, folder, "challenges", "1", "--module", "echo.py", ...args);
+  expect([code, out]).toEqual([expectedCode, expect.stringContaining("process")]);
 });
 
 it("a pass warns if Node refuses a file that starts itself", async () => {

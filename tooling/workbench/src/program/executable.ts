@@ -20,6 +20,8 @@ export interface Executable {
 export interface FileCopy {
   readonly files: readonly string[];
   readonly folders: readonly string[];
+  /** Whether some files have not fit. */
+  readonly isPartial: boolean;
   /** The argument that names the program's script, if the process is to run the copy of that. */
   readonly script?: string | undefined;
 }

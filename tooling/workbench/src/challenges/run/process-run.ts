@@ -4,7 +4,7 @@ import { type Conditions, lagsBehind, PACE_RECOVERY_SECONDS, type PlannedRun } f
 import { bodyField } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Executable, FileCopy } from "../../program/executable.ts";
-import { planCopy } from "../../program/inputs/plan-copy.ts";
+import { type CopyLimits, FULL_COPY, planCopy, QUICK_COPY } from "../../program/inputs/plan-copy.ts";
 import type { InputScope } from "../../program/inputs/scope.ts";
 import type { Confirmation } from "../../program/runtimes/runtime.ts";
 import { findUserFolders } from "../../run/scratch-folders.ts";
@@ -31,6 +31,7 @@ export interface ProcessRun extends Runner {
 
 interface Prepared extends Confirmation {
   readonly runner: ProcessRunner;
+  readonly hasPartialCopy: boolean;
 }
 
 export function createProcessRun(settings: Settings): ProcessRun {
@@ -45,19 +46,27 @@ export function createProcessRun(settings: Settings): ProcessRun {
       return "it would touch this machine's files, or make a call that virtual time has refused";
     const confirmation = await settings.planConfirmation();
     if (!confirmation) return "glomers cannot start it with the tools that it is meant for";
-    const scratch = await planScratch(confirmation);
-    if (scratch === null) return "it needs a copy of the files that your code names, which are too large";
-    const runner = settings.openRunner(confirmation.subject, { ...confirmation.executable, scratch });
-    return { ...confirmation, runner };
+    return open(confirmation, QUICK_COPY);
   }
 
-  async function planScratch({ executable, copy }: Confirmation): Promise<"empty" | FileCopy | null> {
+  async function open(confirmation: Confirmation, limits: CopyLimits): Promise<Prepared | string> {
+    const scratch = await planScratch(confirmation, limits);
+    if (scratch === null) return "it needs a copy of the files that your code names, which are too large";
+    const runner = settings.openRunner(confirmation.subject, { ...confirmation.executable, scratch });
+    return { ...confirmation, runner, hasPartialCopy: scratch !== "empty" && scratch.isPartial };
+  }
+
+  async function planScratch(
+    { executable, copy }: Confirmation,
+    limits: CopyLimits,
+  ): Promise<"empty" | FileCopy | null> {
     if (copy === undefined) return "empty";
     const { sources = [], script } = copy;
     const planned = planCopy(await settings.findScope(), {
       sources,
       seesProject: executable.cwd !== undefined || script !== undefined,
       homes: [...findUserFolders(executable).values()],
+      limits,
     });
     return planned && { ...planned, script };
   }
@@ -70,9 +79,27 @@ export function createProcessRun(settings: Settings): ProcessRun {
     preparing ??= prepare(position.earlier);
     const prepared = await preparing;
     if (typeof prepared === "string") return createImpossibleAttempt(position, conditions, prepared);
-    const attempt = await make(prepared.runner);
+    const attempt = await examine(await make(prepared.runner), prepared);
+    const { hasFailed, obstacle, wait } = attempt.signs;
+    // Load is for the table of attempts to rule out.
+    if (!prepared.hasPartialCopy || !hasFailed || obstacle !== undefined || wait !== undefined)
+      return attempt;
+
+    // A node may list a folder, or test for a file, and then misses what the copy lacks without any error.
+    const full = await open(prepared, FULL_COPY);
+    if (typeof full === "string" || full.hasPartialCopy)
+      return excuse(attempt, "it failed with a copy of only some of your files, and all are too large");
+    attempt.close();
+    preparing = Promise.resolve(full);
+    const repeat = await examine(await make(full.runner), full);
+    if (repeat.signs.hasFailed) return repeat;
+    return excuse(repeat, "it failed with a copy of some of your files, and passed with one of all");
+  }
+
+  /** Takes the blame off a failure that may be ours, or that only lacks time. */
+  async function examine(attempt: MadeAttempt, prepared: Prepared): Promise<MadeAttempt> {
     const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
-    if (obstacle !== undefined) return { ...attempt, signs: { hasFailed: true, obstacle } };
+    if (obstacle !== undefined) return excuse(attempt, obstacle);
     if (!attempt.signs.mayNeedLongerRecovery || (await isLagging(attempt))) return attempt;
     const evidence = { ...attempt.evidence, problem: null, excuse: "needs more time" } as const;
     return { ...attempt, evidence, signs: { hasFailed: false, requests: attempt.signs.requests ?? 0 } };
@@ -128,6 +155,10 @@ function createImpossibleAttempt(
   if (last === undefined) throw new Error("the process run cannot be the first of its part");
   const evidence = { run: planned.name, status: "unknown", problem: obstacle, metrics: [] } as const;
   return { ...last, close() {}, planned, conditions, evidence, signs: { hasFailed: true, obstacle } };
+}
+
+function excuse(attempt: MadeAttempt, obstacle: string): MadeAttempt {
+  return { ...attempt, signs: { hasFailed: true, obstacle } };
 }
 
 function findOurFault({ signs, run }: MadeAttempt, { mayBeOurFault }: Prepared): string | undefined {

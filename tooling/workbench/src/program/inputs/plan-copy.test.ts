@@ -2,7 +2,7 @@ import { truncateSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, it } from "vitest";
 import { createProject, type Files } from "../files/project.fixture.ts";
-import { planCopy } from "./plan-copy.ts";
+import { planCopy, QUICK_COPY } from "./plan-copy.ts";
 import { findInputScope } from "./scope.ts";
 
 /** The node is in `mine`. The file `mine/large.bin` is far too large to copy. */
@@ -15,7 +15,7 @@ async function listCopy(code: string, files: Files, seesProject = true) {
     join(root, "store"),
     directory,
   );
-  const copy = planCopy(scope, { sources: [], seesProject, homes: [join(root, "home")] });
+  const copy = planCopy(scope, { sources: [], seesProject, homes: [join(root, "home")], limits: QUICK_COPY });
   return (
     copy?.files
       .map((path) => relative(root, path))
@@ -54,4 +54,11 @@ it("has only those of the home if the process starts in an empty folder", async 
 
 it("is refused if a file that the code names is too large", async () => {
   expect(await listCopy('read("large.bin");', {})).toBeNull();
+});
+
+it("has the project's code before its other files", async () => {
+  const data = Object.fromEntries(
+    Array.from({ length: QUICK_COPY.maxEntries }, (_, index) => [`mine/data/${index}.txt`, ""]),
+  );
+  expect(await listCopy("", { ...data, "mine/plugins/a.mjs": "" })).toContain("mine/plugins/a.mjs");
 });

@@ -7,15 +7,23 @@ import { dirname, isAbsolute, join } from "node:path";
 import { listAncestors } from "../../files.ts";
 import type { FileCopy } from "../executable.ts";
 import { listProjectFiles } from "../files/project-files.ts";
+import { isSource } from "../files/source-tree.ts";
 import { statIfPresent } from "../files/stat.ts";
 import { DiskCache } from "./disk-cache.ts";
 import { KERNEL_FOLDERS, TOOL_FOLDERS } from "./file-kinds.ts";
 import { type Inputs, listInputs } from "./list-inputs.ts";
 import type { InputScope } from "./scope.ts";
 
+export interface CopyLimits {
+  readonly maxEntries: number;
+  readonly maxBytes: number;
+}
+
 /** Each pass waits while its copy is made and removed, which takes seconds for a thousand files on a slow disk. */
-const MAX_ENTRIES = 200;
-const MAX_BYTES = 10 * 2 ** 20;
+export const QUICK_COPY: CopyLimits = { maxEntries: 200, maxBytes: 10 * 2 ** 20 };
+
+/** Only a failure is worth this wait. A project with Maelstrom unpacked in it still fits. */
+export const FULL_COPY: CopyLimits = { maxEntries: 5_000, maxBytes: 500 * 2 ** 20 };
 
 /** All paths are absolute. */
 export interface CopyRequest {
@@ -25,13 +33,17 @@ export interface CopyRequest {
   readonly seesProject: boolean;
   /** The user's home, and the folders like it. */
   readonly homes: readonly string[];
+  readonly limits: CopyLimits;
 }
 
 /** Returns null if the files that the program names are too many or too large. */
-export function planCopy(scope: InputScope, { sources, seesProject, homes }: CopyRequest): FileCopy | null {
+export function planCopy(
+  scope: InputScope,
+  { sources, seesProject, homes, limits }: CopyRequest,
+): FileCopy | null {
   const disk = new DiskCache();
   const inputs = listInputs(scope, disk);
-  const copy = new BoundedCopy();
+  const copy = new BoundedCopy(limits);
   const needed = seesProject ? [...sources, ...inputs.namedFiles.filter(isOwnFile)] : [];
   if (!needed.every((path) => copy.add(path))) return null;
 
@@ -46,9 +58,11 @@ export function planCopy(scope: InputScope, { sources, seesProject, homes }: Cop
       onFolder: (path) => folders.push(path),
     });
     const files = names.map((name) => join(scope.directory, name));
-    for (const path of [...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
+    // A program may load modules that it does not name, such as all those of a folder.
+    const code = files.filter((path) => isSource(path));
+    for (const path of [...code, ...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
   }
-  return { files: [...copy.files], folders: [...copy.folders] };
+  return { files: [...copy.files], folders: [...copy.folders], isPartial: copy.isPartial };
 }
 
 function isOwnFile(path: string): boolean {
@@ -77,16 +91,28 @@ function addSpelledPaths(
 class BoundedCopy {
   readonly files = new Set<string>();
   readonly folders = new Set<string>();
+  isPartial = false;
+  readonly #limits: CopyLimits;
   #byteCount = 0;
+
+  constructor(limits: CopyLimits) {
+    this.#limits = limits;
+  }
 
   /** Adds a file, or a folder without its content. A link stands for its target. Returns false if there is no room. */
   add(path: string): boolean {
+    const hasFit = this.#addIfFits(path);
+    if (!hasFit) this.isPartial = true;
+    return hasFit;
+  }
+
+  #addIfFits(path: string): boolean {
     if (this.files.has(path) || this.folders.has(path)) return true;
-    if (this.files.size + this.folders.size >= MAX_ENTRIES) return false;
+    if (this.files.size + this.folders.size >= this.#limits.maxEntries) return false;
     const stats = statIfPresent(path);
     if (stats?.isDirectory()) this.folders.add(path);
     if (stats?.isFile() !== true) return true;
-    if (this.#byteCount + stats.size > MAX_BYTES) return false;
+    if (this.#byteCount + stats.size > this.#limits.maxBytes) return false;
     this.#byteCount += stats.size;
     this.files.add(path);
     return true;
