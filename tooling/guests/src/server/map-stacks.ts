@@ -5,6 +5,7 @@
  */
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
+import { getOrAdd } from "@gossip-glomers/history";
 import { findOrigin } from "../javascript/run/program.ts";
 import type { ServerProgram } from "./program.ts";
 import { isSourceFile } from "./sender-locator.ts";
@@ -14,12 +15,15 @@ const FORMAT_OF_NODE = Error.prepareStackTrace;
 /** A worker loads one server after another, so this also undoes what an earlier call has done. */
 export function mapStacks({ modules, root }: ServerProgram): void {
   const modulesByPath = new Map(modules.map((module) => [module.path, module]));
+  /** A storm of exceptions formats a stack for each message, and comparing paths is slow. */
+  const isSourceByUrl = new Map<string, boolean>();
 
   /** Node.js loads a file itself if the server imports it late, and by a computed path. */
   function isOwn(site: NodeJS.CallSite): boolean {
     const name = site.getFileName() ?? "";
     if (modulesByPath.has(name)) return true;
-    return name.startsWith("file:") && isSourceFile(fileURLToPath(name), root);
+    if (!name.startsWith("file:")) return false;
+    return getOrAdd(isSourceByUrl, name, () => isSourceFile(fileURLToPath(name), root));
   }
 
   /** Returns nothing for a frame in a compiler's helper. */
