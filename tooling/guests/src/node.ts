@@ -42,6 +42,7 @@ export type { RustBuild } from "./rust/build/describe-program.ts";
 export type { RustProgram } from "./rust/program.ts";
 export { type RunSelfTest, SELF_TEST_ARGUMENTS } from "./self-test.ts";
 export { createErrorLocator } from "./server/error-locator.ts";
+export { LoadError } from "./server/load-error.ts";
 export { NeedsIsolation } from "./server/needs-isolation.ts";
 export type { ServerProgram } from "./server/program.ts";
 export { createSenderLocator, type SourceRoot } from "./server/sender-locator.ts";

@@ -25,6 +25,7 @@ import type { Recorder } from "../record/recorder.ts";
 import { collectComputedImports } from "./computed-imports.ts";
 import { configureServer, InvalidServer } from "./configure-server.ts";
 import { createErrorLocator } from "./error-locator.ts";
+import { createLoadError } from "./load-error.ts";
 import { mapStacks } from "./map-stacks.ts";
 import { NeedsIsolation } from "./needs-isolation.ts";
 import { createNodeScope, SCOPED_GLOBALS, type ScopedNode } from "./node-scope.ts";
@@ -210,12 +211,10 @@ function describeRepeatError(error: unknown, computedFiles: ReadonlySet<string>)
   return new NeedsIsolation(error instanceof Error ? error.message : String(error), [...computedFiles]);
 }
 
-function describeImportError({ modules: [entry] }: ServerProgram, error: unknown): InvalidValue {
+function describeImportError(program: ServerProgram, error: unknown): InvalidValue {
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  return new InvalidValue(
-    adviseOnImport(stack) ??
-      `Must be a module that can be imported, but importing ${entry?.path} threw\n${stack}`,
-  );
+  const advice = adviseOnImport(stack);
+  return advice === null ? createLoadError(program, error, stack) : new InvalidValue(advice);
 }
 
 function observeSteps(onStep: (node: RunningNode) => void): NodeGuard {

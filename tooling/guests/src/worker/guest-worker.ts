@@ -7,6 +7,7 @@ import type { TraceEvent } from "@gossip-glomers/history";
 import { isBeingDebugged } from "../debugger.ts";
 import type { GuestProgram } from "../guest-program.ts";
 import { readProcessMegabytes } from "../process/memory.ts";
+import { LoadError } from "../server/load-error.ts";
 import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
@@ -38,7 +39,12 @@ const GO_POLLING_ADVICE =
 const EARLY_EXIT =
   "the process exited before there was a verdict, perhaps because a module called process.exit";
 
-const ERROR_CLASSES = { workload: WorkloadError, program: InvalidValue, unknown: Error } as const;
+const ERROR_CLASSES = {
+  workload: WorkloadError,
+  load: LoadError,
+  program: InvalidValue,
+  unknown: Error,
+} as const;
 
 const TOO_SLOW: RealTimeNeed = {
   cause: "budget",

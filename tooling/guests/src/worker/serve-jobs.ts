@@ -22,6 +22,7 @@ import type { GuestProgram } from "../guest-program.ts";
 import { publishSlowProcess } from "../process/channel.ts";
 import { sumTrackedMegabytes } from "../process/memory.ts";
 import { Recorder } from "../record/recorder.ts";
+import { LoadError } from "../server/load-error.ts";
 import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { getThreadId } from "../thread-timer.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
@@ -240,6 +241,7 @@ function changeDirectory(target: string): void {
 function reportFailure(error: unknown): void {
   const message = error instanceof Error ? error.message : String(error);
   if (error instanceof WorkloadError) report({ kind: "failed", message, culprit: "workload" });
+  else if (error instanceof LoadError) report({ kind: "failed", message, culprit: "load" });
   else report({ kind: "failed", message, culprit: error instanceof InvalidValue ? "program" : "unknown" });
 }
 

@@ -93,7 +93,7 @@ export type Report<Note, Summary> =
   | {
       readonly kind: "failed";
       readonly message: string;
-      readonly culprit: "workload" | "program" | "unknown";
+      readonly culprit: "workload" | "load" | "program" | "unknown";
     }
   | { readonly kind: "needs-isolation"; readonly message: string; readonly computedFiles: readonly string[] }
   | Output

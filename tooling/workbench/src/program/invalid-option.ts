@@ -1,5 +1,5 @@
 import { type InvalidValue, OptionError } from "@gossip-glomers/engine";
-import { CompileError } from "@gossip-glomers/guests/node";
+import { CompileError, LoadError } from "@gossip-glomers/guests/node";
 
 export function createInvalidOptionError(
   flag: string,
@@ -13,5 +13,6 @@ export function createInvalidOptionError(
 /** An error in the program's code is no mistake in the option, which the user may not even have typed. */
 export function createModuleError(file: string, error: InvalidValue, directory: string): OptionError {
   if (error instanceof CompileError) return new OptionError(error.describe(directory), { cause: error });
+  if (error instanceof LoadError) return new OptionError(error.message, { cause: error });
   return createInvalidOptionError("--module", file, error.message, error);
 }
