@@ -252,6 +252,17 @@ test.each<[mistake: string, preamble: string, message: string]>([
   expect(code).toBe(exitCode.badArguments);
 });
 
+test.each([
+  ["one realm", ""],
+  ["a whole program", "process.pid;"],
+])("an exception at the top of a server for %s is marked, without a frame of ours", async (_, preamble) => {
+  const files = { "server.mjs": toEsModule(`${preamble}\nconst size = config.size;`) };
+  const { code, err } = await glomers(createProject(files).path, ...listArguments(files));
+  expect(err).toMatch(/^▶ +server\.mjs:3 +const size = config\.size;$/m);
+  expect(err.match(/^ +at .*/gm)).toEqual(["    at server.mjs:3"]);
+  expect(code).toBe(exitCode.badArguments);
+});
+
 test("a module sees --env and the shell's variables, and prints once for each start of a node", async () => {
   const preamble = `console.log(process.env.GREETING, process.env.WHO); ${ESM_COUNTER}`;
   const files = { "server.mjs": toEsModule(preamble) };
@@ -299,6 +310,26 @@ test.each<[need: string, preamble: string, handler: string]>([
     const { code, err } = await glomersInChild({}, createProject(files).path, ...listArguments(files));
     expect(err).toMatch(/^note: server\.mjs/);
     expect(code).toBe(exitCode.valid);
+  },
+);
+
+test.each(["test --seed 1", "sweep --seeds 3"])(
+  "under %s, a server whose package needs Node's real modules only in a handler passes, with one note",
+  async (command) => {
+    const { path, readCurrentRun } = createProject({
+      "server.mjs": `${ESM_HEADER} import evaluate from "sandbox"; let count = 0;
+        export const server = (node) => node.serve(uniqueIds, {
+          generate: () => ({ id: node.id + " " + (count += evaluate("1")) }),
+        });`,
+      "node_modules/sandbox/package.json": "{}",
+      "node_modules/sandbox/index.js": 'module.exports = (code) => require("node:vm").runInNewContext(code);',
+    });
+    const options = "-w unique-ids --module server.mjs --time-limit 1";
+    const { code, err } = await glomersInChild({}, path, ...`${command} ${options}`.split(" "));
+    expect(err.match(/^note: .*runInNewContext/gm)).toHaveLength(1);
+    expect(code).toBe(exitCode.valid);
+    // The stored run has none of the first attempt's events.
+    if (command.startsWith("test")) expect(readCurrentRun("node-logs/n1.log")).toBe("");
   },
 );
 

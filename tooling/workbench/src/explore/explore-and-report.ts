@@ -79,12 +79,14 @@ export async function exploreAndReport(
   const limits = { steps, losses, budgetMs: (budgetSeconds - elapsedSeconds()) * 1000 };
   const showProgress = ({ states, runs }: ExploreProgress): void =>
     output.status(`${states} states in ${runs} runs, ${elapsedSeconds().toFixed(0)} s`);
-  const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(subject) };
-  const result = await exploreGuests(subject, config, limits, showProgress);
+  // The baseline may have needed the subject's fallback.
+  const guest = baseline.subject.kind === "guest" ? baseline.subject : subject;
+  const config = { ...scenario, again, signal, omitsSourceLines: defersSourceLines(guest) };
+  const result = await exploreGuests(guest, config, limits, showProgress);
   output.status(null);
   output.print(describeResult(result, elapsedSeconds()));
   if (result.failure === null) return interruption.cause?.code ?? exitCode.valid;
-  const failure = { ...scenario, again, ...result.failure };
+  const failure = { ...scenario, subject: guest, again, ...result.failure };
 
   const isWorthShrinking = failure.outcome.kind !== "crashed";
   const scriptedFailure = isWorthShrinking ? await replayAsScript(failure, signal) : null;

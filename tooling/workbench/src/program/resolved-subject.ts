@@ -12,6 +12,8 @@ export interface ResolvedGuest {
   readonly runtime: Runtime;
   /** Present if virtual time only approximates the program. A command that can move to real time then does. */
   readonly realTimeNeed?: RealTimeNeed;
+  /** Loads such an approximation, for a run that has met a lack and cannot move. It returns null if there is none. */
+  readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedGuest | null>) | undefined;
 }
 
 /** A server that `simulate` or `demo` has as a function. That cannot be sent to a worker, so it runs in this thread. */

@@ -1,6 +1,11 @@
 /** Writes a run to its own folder in the store. All functions throw a `StoreError` if that fails. */
 
-import { buildTraceHeader, createCrashedOutcome, WorkloadError } from "@gossip-glomers/engine";
+import {
+  buildTraceHeader,
+  createCrashedOutcome,
+  type RunOutcome,
+  WorkloadError,
+} from "@gossip-glomers/engine";
 import { toFindingsFile, toRecordedOptions, toRecordedStartDate } from "@gossip-glomers/engine/stored";
 import type { SavedFile, TraceEvent } from "@gossip-glomers/history";
 import { createRunStore, type RunStore } from "@gossip-glomers/history/store";
@@ -87,12 +92,19 @@ export async function runIntoStore(
     else backlog.push(event);
     controls.trace?.write(event);
   }
+  function onRestart(abandoned: RunOutcome): void {
+    opened?.finish(abandoned.results);
+    opened = null;
+    backlog.length = 0;
+  }
   if (isWanted()) getStore();
-  const run = await runForVerdict(test, { ...controls, trace: { write } }).catch((error: unknown) => {
-    if (error instanceof WorkloadError) opened?.finish(createCrashedOutcome([], error.message).results);
-    opened?.close();
-    throw error;
-  });
+  const run = await runForVerdict(test, { ...controls, trace: { write }, onRestart }).catch(
+    (error: unknown) => {
+      if (error instanceof WorkloadError) opened?.finish(createCrashedOutcome([], error.message).results);
+      opened?.close();
+      throw error;
+    },
+  );
   let isOpen = true;
   function save(explained = run): string {
     const store = getStore();

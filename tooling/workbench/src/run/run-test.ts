@@ -32,7 +32,7 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
-import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
+import type { FunctionSubject, ResolvedGuest, TestSubject } from "../program/resolved-subject.ts";
 import type { SourceLines } from "../program/runtimes/runtime.ts";
 import { isStoppedByStorm } from "./cause.ts";
 import { LoadMonitor } from "./machine-load.ts";
@@ -48,6 +48,8 @@ export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineL
   readonly mutesOutput?: boolean;
   /** Whether a server's run ends, as one that needs real time, once a node begins I/O outside the simulation. */
   readonly stopsAtRealIo?: boolean;
+  /** Called if the run starts again with the subject's fallback. The events so far belong to `abandoned`. */
+  readonly onRestart?: (abandoned: RunOutcome) => void;
 }
 
 /** The ways in which a caller observes, steers and ends a run. */
@@ -92,7 +94,25 @@ export async function runForVerdict(given: Test, controls: RunControls = {}): Pr
     omitsSourceLines,
     writeLogFile: longLogs.append.bind(longLogs),
   });
-  return { ...test, again, longLogs, omitsSourceLines, ...execution };
+  const fallback = await loadFallbackIfNeeded(test.subject, execution.outcome);
+  if (fallback === null) return { ...test, again, longLogs, omitsSourceLines, ...execution };
+  longLogs.discard();
+  controls.onRestart?.(execution.outcome);
+  return runForVerdict({ ...test, subject: fallback }, controls);
+}
+
+/**
+ * Returns the form of the subject with which to repeat a run that has met a lack of virtual time. Each run decides
+ * that for itself, so that its verdict does not depend on the runs before it.
+ */
+export async function loadFallbackIfNeeded(
+  subject: TestSubject,
+  outcome: RunOutcome,
+): Promise<ResolvedGuest | null> {
+  if (subject.kind !== "guest" || outcome.kind !== "crashed") return null;
+  const need = outcome.realTimeNeed;
+  if (need?.cause !== "lack" || subject.loadFallback === undefined) return null;
+  return subject.loadFallback(need);
 }
 
 /** Whether the subject's runs can go without source lines, and are much faster then. */

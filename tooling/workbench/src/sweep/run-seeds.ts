@@ -3,12 +3,18 @@ import { availableParallelism } from "node:os";
 import { buildTestCommand, getStatus } from "@gossip-glomers/engine";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
-import type { ResolvedSubject } from "../program/resolved-subject.ts";
+import type { ResolvedGuest, ResolvedSubject } from "../program/resolved-subject.ts";
 import { sweepFailureCause } from "../run/cause.ts";
 import { forEachConcurrently, mapConcurrentlyInOrder } from "../run/concurrency-limit.ts";
 import type { PassedRun } from "../run/guest-jobs.ts";
 import { screenGuests } from "../run/run-guests.ts";
-import { type CompletedRun, hasCostlyLines, runForVerdict, withSourceLines } from "../run/run-test.ts";
+import {
+  type CompletedRun,
+  hasCostlyLines,
+  loadFallbackIfNeeded,
+  runForVerdict,
+  withSourceLines,
+} from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
 
 /** Processes in real time are mostly idle. */
@@ -45,23 +51,33 @@ export async function runSeeds(
     return;
   }
 
-  const omitsSourceLines = hasCostlyLines(subject);
-  const screen = async ({ options, seed }: TestCase, cancellation: AbortSignal): Promise<SeedResult> => {
+  async function screenAs(
+    guest: ResolvedGuest,
+    { options, seed }: TestCase,
+    cancellation: AbortSignal,
+  ): Promise<SeedResult> {
+    const omitsSourceLines = hasCostlyLines(guest);
     const again = buildTestCommand(options, seed, getCliName());
-    const test = withSubjectDefaults({ ...code, options, seed });
+    const test = withSubjectDefaults({ ...code, subject: guest, options, seed });
     const controls = { again, omitsSourceLines, signal: AbortSignal.any([signal, cancellation]) };
     const longLogs = new SpooledLogs();
     const writeLogFile = longLogs.append.bind(longLogs);
-    const result = await screenGuests(subject, { ...test, ...controls, writeLogFile });
+    const result = await screenGuests(guest, { ...test, ...controls, writeLogFile });
     if (!("outcome" in result)) {
       longLogs.discard();
       return { options, seed, ...result, again };
+    }
+    const fallback = await loadFallbackIfNeeded(guest, result.outcome);
+    if (fallback !== null) {
+      longLogs.discard();
+      return screenAs(fallback, { options, seed }, cancellation);
     }
     const run = { ...test, ...result, again, longLogs, omitsSourceLines };
     // An invalid run that its faults excuse is not worth a repeat.
     const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     return mayBeReported ? withSourceLines(run, controls) : run;
-  };
+  }
+  const screen = (testCase: TestCase, cancellation: AbortSignal) => screenAs(subject, testCase, cancellation);
   // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
   let start = 0;
   while (start < seeds.length && !shouldStop()) {

@@ -86,6 +86,8 @@ export async function makeRuns(
       if (mayMove && resolved.kind === "guest" && resolved.realTimeNeed !== undefined)
         return { conditions, signs: { hasFailed: true, realTimeNeed: resolved.realTimeNeed } };
       if (resolved.kind === "bin") runners.real = openProcess({ subject, resolved });
+      // Real time is a better judge than any fallback.
+      else if (mayMove && resolved.kind === "guest") openGuest({ ...resolved, loadFallback: undefined });
       else openGuest(resolved);
       return { conditions, signs: { hasFailed: false } };
     } catch (error) {

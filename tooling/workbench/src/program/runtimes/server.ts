@@ -3,7 +3,12 @@
  * whole program. Only a server that cannot tell the difference takes the shortcut of one realm for all nodes.
  */
 import { dirname } from "node:path";
-import { type CreateEnvironment, InvalidValue, type Subject } from "@gossip-glomers/engine";
+import {
+  type CreateEnvironment,
+  InvalidValue,
+  type RealTimeNeed,
+  type Subject,
+} from "@gossip-glomers/engine";
 import {
   BUDGETS,
   buildIsolatedServerGuest,
@@ -26,7 +31,7 @@ import { startTrial } from "./trial-start.ts";
 const SHARING = "its nodes share their globals and packages";
 
 /** All nodes run in one realm, with Node's real modules. */
-export const SERVER: Runtime<ServerProgram> = {
+const ONE_REALM: Runtime<ServerProgram> = {
   ...JAVASCRIPT_LANGUAGE,
   budget: BUDGETS.server,
   isPreemptible: false,
@@ -40,9 +45,10 @@ export const SERVER: Runtime<ServerProgram> = {
   // A stack for each message is more than a sixth of a run.
   chooseSourceLines: () => "on repeat",
   takeIdleWorker: takeServerWorker,
-  load,
   loadInThisThread,
 };
+
+export const SERVER: Runtime<ServerProgram> = { ...ONE_REALM, load };
 
 /** The launcher makes a whole program of the server, in virtual time as in real time. */
 function isolate(computedFiles: readonly string[] = []): Runtime<JavaScriptProgram> {
@@ -84,7 +90,8 @@ async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<Res
   }
 
   const isolated = uses.machine === undefined ? await loader.loadAs(isolate()).catch(ignoreInvalid) : null;
-  if (isolated !== null && (await startTrial(isolated.pool)).hasStarted) return isolated;
+  if (isolated !== null && (await startTrial(isolated.pool)).hasStarted)
+    return { ...isolated, loadFallback: createFallbackLoader(loader) };
   // If the module is at fault, Node's own loader gives the better error.
   const shared = await loader.loadBuilt();
   if (isolated !== null && !(await startTrial(shared.pool)).hasStarted) return isolated;
@@ -96,6 +103,23 @@ async function chooseRealm({ uses }: ServerProgram, loader: Loader): Promise<Res
       : `${machine.file}:${machine.line} uses ${machine.name}, which needs Node's real modules.`;
   loader.options.notify(`${reason} So in virtual time, ${SHARING}.`);
   return { ...shared, realTimeNeed: { cause: "lack", reason } };
+}
+
+/** A call in a handler shows only during a run. All the runs that meet one share a single load, and a single note. */
+function createFallbackLoader(loader: Loader): NonNullable<ResolvedGuest["loadFallback"]> {
+  let loading: Promise<ResolvedGuest | null> | undefined;
+  async function loadShared(lack: RealTimeNeed): Promise<ResolvedGuest> {
+    const shared = await loader.loadAs(ONE_REALM);
+    const { file } = loader.guest.subject;
+    loader.options.notify(`${lack.reason} So ${file} runs again with Node's real modules, and ${SHARING}.`);
+    return { ...shared, realTimeNeed: lack };
+  }
+  return (lack) => {
+    loading ??= loadShared(lack).catch((error: unknown) =>
+      error instanceof NeedsIsolation ? null : ignoreInvalid(error),
+    );
+    return loading;
+  };
 }
 
 function ignoreInvalid(error: unknown): null {
