@@ -16,7 +16,7 @@ import { describeCall } from "../crashes/crash.ts";
 import { findRefusedCall, findUnreturnedCall } from "../crashes/failed-call.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { EventStep } from "../finding/story.ts";
-import { type LogEntry, listEntriesByNode } from "../logs/entries.ts";
+import { type LogEntry, listEntries, listEntriesByNode } from "../logs/entries.ts";
 import { identifyError, quoteRestOfError } from "../logs/logged-errors.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -59,6 +59,16 @@ function groupMistakes(run: Run): readonly (readonly UncaughtError[])[] {
 /** Whether a finding is about an exception that came as data, so that it has the execution that threw. */
 export function showsException({ kind, story }: Finding): boolean {
   return kind === "uncaught-error" && story.steps.length > 0;
+}
+
+/** Whether an exception stands for a reply that the library has refused to send. */
+export function isRefusedReply({ story }: Finding): boolean {
+  return story.phrases.because.some(({ id }) => id === "reply-refused-by-library");
+}
+
+/** Whether the library has reported an exception of this node, which shows that the node runs on it. */
+export function hasUncaughtError(run: Run, node: string): boolean {
+  return listEntries(run, node).some((entry) => readUncaughtError(entry).length > 0);
 }
 
 function readUncaughtError(entry: LogEntry): readonly UncaughtError[] {

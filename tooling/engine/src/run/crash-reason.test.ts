@@ -30,6 +30,17 @@ test("a node that printed nothing is told that it must flush stdout", () => {
   );
 });
 
+test("a process whose log has an exception from our library gets no advice on its output", () => {
+  const timeout = new SetupError("n0", "did not reply to init within 10 s", [], {
+    isInitTimeout: true,
+    fallbackAdvice: "Reply, and flush it.",
+  });
+  const explain = (line: string) =>
+    explainCrash(timeout, runOfEvents([...initRequest, { kind: "log", at: 1, node: "n0", line }]));
+  expect(explain("ERROR Uncaught exception; the node keeps running: TypeError: no")).not.toContain("flush");
+  expect(explain("starting")).toContain("Reply, and flush it.");
+});
+
 test("a request that a service ignored during init is shown with its JSON, in place of general advice", () => {
   const body = { type: "put", msg_id: 1, key: "sum", value: 0 };
   const run = runOfEvents([

@@ -13,6 +13,7 @@ import {
   type Finding,
   findCallBlockingInit,
   findLoggedError,
+  hasUncaughtError,
   omitBacktraces,
   phrase,
   removeColours,
@@ -95,7 +96,8 @@ export function explainCrash(
   lines.push(...(isBrief ? stderr.slice(-briefLines) : stderr).map((line) => `  ${line}`));
   // The hints are guesses about a node that is silent for no known reason.
   if (hasDeadlock(run) || serviceRequests.length > 0 || restart.length > 0) return lines.join("\n");
-  const isAdviceNeedless = exitCause.length > 0 && thrown.fallbackAdvice !== null;
+  const isSilenceExplained = thrown.isTimeout && hasUncaughtError(run, thrown.node);
+  const isAdviceNeedless = (exitCause.length > 0 || isSilenceExplained) && thrown.fallbackAdvice !== null;
   return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
 }
 
@@ -146,7 +148,7 @@ function wasSilentAtInit(
   { node, isInitTimeout, hasUnfinishedLine, usesLibrary }: SetupError,
   run: Run,
 ): boolean {
-  if (usesLibrary) return false;
+  if (usesLibrary || hasUncaughtError(run, node)) return false;
   return (
     isInitTimeout && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0 && !hasPrinted(run, node)
   );

@@ -40,7 +40,7 @@ test("an error reply to init is quoted, and every node is killed", async () => {
   );
   expect(error.message.split("\n")).toEqual([
     'n1 replied to init with {"type":"error","code":13,"text":"cannot start","in_reply_to":1}',
-    expect.stringMatching(/^Reply to init with exactly \{"type":"init_ok","in_reply_to":1\}/),
+    "The test can start only after a reply of the type init_ok.",
   ]);
   expect(host.killed.sort()).toEqual(["n0", "n1", "n2"]);
 });
@@ -190,9 +190,8 @@ test("an error reply during the workload's setup fails the run", async () => {
   const rejectsTopology = afterInit((_, self) => self.reply({ type: "error", code: 10, text: "topology?" }));
   const { error } = await expectSetupError(rejectsTopology, {}, withTopology);
   expect(error.message).toContain("n0 could not be set up for echo: not-supported (10): topology?");
-  expect(error.message).toContain(
-    'Reply to topology with "type":"topology_ok" and "in_reply_to":1 in the body.',
-  );
+  expect(error.message).toContain("a reply of the type topology_ok");
+  expect(error.message).not.toContain("in_reply_to");
 });
 
 test("a timeout of the workload's setup has no advice on slow operations", async () => {

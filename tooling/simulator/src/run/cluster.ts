@@ -322,12 +322,14 @@ export class Cluster {
     const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
     const hasUnfinishedLine = unfinishedLine !== undefined;
     // A missing newline explains the failure, and advice on the reply's format would distract from it.
-    if (!hasUnfinishedLine && !usesLibrary) hints.push(INIT_ADVICE);
+    const needsAdvice = !hasUnfinishedLine && !usesLibrary;
+    if (needsAdvice && reply !== null) hints.push(describeExpectedType("init"));
     if (usesLibrary && reply === null) hints.push(LIBRARY_INIT_ADVICE);
     throw new SetupError(node, problem, hints, {
       isInitTimeout: reply === null,
       hasUnfinishedLine,
       usesLibrary,
+      fallbackAdvice: needsAdvice && reply === null ? INIT_ADVICE : null,
     });
   }
 
@@ -341,11 +343,17 @@ export class Cluster {
       const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
       const hasUnfinishedLine = unfinishedLine !== undefined;
       const isTimeout = error instanceof RpcTimeout;
+      const needsAdvice = !hasUnfinishedLine && !usesLibrary;
       if (error instanceof MalformedReply)
         hints.push(`Its reply was ${printExactJson(error.reply)}`, SCHEMA_ADVICE);
-      else if (!hasUnfinishedLine && !usesLibrary) hints.push(advice);
+      else if (needsAdvice && !isTimeout) hints.push(describeExpectedType(String(type)));
       if (usesLibrary && isTimeout) hints.push(LIBRARY_SETUP_ADVICE);
-      throw new SetupError(node, problem, hints, { isTimeout, hasUnfinishedLine, usesLibrary });
+      throw new SetupError(node, problem, hints, {
+        isTimeout,
+        hasUnfinishedLine,
+        usesLibrary,
+        fallbackAdvice: needsAdvice && isTimeout ? advice : null,
+      });
     });
     await this.#failOnExit(node, "while its client was set up", setup);
   }
@@ -379,6 +387,11 @@ export class Cluster {
     if (programWarning !== undefined) hints.push(programWarning);
     return hints;
   }
+}
+
+/** A reply that has arrived was flushed, and had the right `in_reply_to`. Only its type can be wrong. */
+function describeExpectedType(requestType: string): string {
+  return `The test can start only after a reply of the type ${requestType}_ok.`;
 }
 
 function timeoutToNull(error: unknown): null {

@@ -112,7 +112,7 @@ describe("a node that was killed", () => {
       if (request.type === "init" && inits++ > 0) self.reply({ type: "error", code: 13, text: "no disk" });
       else silent(request, self);
     });
-    await expect(outcome).rejects.toThrow(/n0 replied to init with .*no disk(.|\n)*Reply to init with/);
+    await expect(outcome).rejects.toThrow(/n0 replied to init with .*no disk(.|\n)*the type init_ok/);
   });
 
   test("is never restarted if it exited by itself", async () => {
