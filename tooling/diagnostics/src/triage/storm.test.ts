@@ -207,3 +207,23 @@ test("a message that is repeated while virtual time stands still is a storm, eve
   expect(storm?.story.headline).toBe("Message storm: the nodes sent 2000 messages without a pause.");
   expect(storm?.story.because).toContain("n0 sent lin-kv the same message 2000 times");
 });
+
+test("a storm leads a reply that the library has refused, as it would lead one that was sent", () => {
+  const run = bounce(startBroadcast(), { rounds: 30 });
+  const read = run.call("n0", { type: "read" });
+  const body = { type: "read_ok", in_reply_to: read.msgId, messages: "none" };
+  const thrown = {
+    origin: "handler",
+    message: "TypeError: the handler returned an invalid read_ok",
+    frames: [],
+    lineCount: 1,
+    request: read.request,
+    invalidReply: { body, note: null },
+  } as const;
+  run.events.push({ kind: "log", at: run.events.at(-1)?.at ?? 0, node: "n0", line: "ERROR", thrown });
+  run.reply(read, { type: "error", code: 13 }, { type: "info" });
+  const lateRead = run.call("n0", { type: "read" });
+  bounce(run, { rounds: 60 }).timeOut(lateRead);
+  const [first, second] = run.diagnose(checkSetFull);
+  expect([first?.kind, second?.kind]).toEqual(["flood", "uncaught-error"]);
+});

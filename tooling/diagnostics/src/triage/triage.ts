@@ -18,7 +18,7 @@ import type { FindingKind } from "../finding/kinds.ts";
 import { getTraits, isStormFinding, QUESTIONS } from "../finding/traits.ts";
 import { listKillsByTest, reportsExpectedFailures } from "../stats/expected-failures.ts";
 import { mergeAcrossNodes } from "./merge-nodes.ts";
-import { showsException } from "./uncaught-error.ts";
+import { isRefusedReply, showsException } from "./uncaught-error.ts";
 
 /** These come between the first questions and the anomalies. Each says more about a failure than the next. */
 const FAILURE_KINDS: readonly FindingKind[] = [
@@ -54,6 +54,8 @@ export function triage(
 /**
  * An exception is a certain mistake with a known line, so the first one leads the report of a failure, as a crash would.
  * But the node went on, and nothing proves that the failure follows from it. So every error stays as it is.
+ *
+ * A reply that the library has refused ranks as if it had been sent: its value may come from anywhere, so a storm leads.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -68,7 +70,10 @@ function addExceptions(
     (finding) => finding.severity === "error" || (isCutShort && isStormFinding(finding)),
   );
   if (!hasFailed) return [...exceptions, ...kept];
-  return [{ ...first, severity: "error" }, ...kept, ...later];
+  const [lead, ...rest] = kept;
+  const error: Finding = { ...first, severity: "error" };
+  const yieldsToStorm = lead !== undefined && isStormFinding(lead) && isRefusedReply(first);
+  return yieldsToStorm ? [lead, error, ...rest, ...later] : [error, ...kept, ...later];
 }
 
 /** Whether a finding is only about the log of an exception, or about the error reply that stands for it. */
@@ -120,7 +125,11 @@ export function listNodeWarnings(run: Run, lead: Finding, findings: readonly Fin
 }
 
 function accountsFor(first: Finding, second: Finding): boolean {
-  if (first.kind === "uncaught-error") return restates(second, first);
+  if (first.kind === "uncaught-error") {
+    // A refused reply has said already that its requests failed.
+    const isAboutRefusals = classifyFailure(second) === "failed-requests" && sharesEvidence(first, second);
+    return restates(second, first) || (isRefusedReply(first) && isAboutRefusals);
+  }
   if (classifyFailure(first) === classifyFailure(second)) return true;
   if (rank(first) === ANOMALY_RANK && rank(second) === ANOMALY_RANK) return sharesEvidence(first, second);
   if (isStormFinding(first)) return getTraits(second).mayBeDueToLoad;
