@@ -53,6 +53,7 @@ export interface DraftLine {
   /** The latest `order` when the statement had ended, and its values were read. */
   storedAtOrder?: number;
   logged?: string[];
+  escapesCatch?: true;
   waited?: Nanoseconds;
   isWaiting?: true;
   hasErasedValue?: true;

@@ -62,6 +62,7 @@ export function finishDraft(draft: Draft, run: RunRecords): Execution {
       ...(draftLine.retry && { retry: findMergedOrder(draftLine.retry) }),
       ...(draftLine.arrivals && { arrivals: draftLine.arrivals }),
       ...(draftLine.logged && { logged: draftLine.logged }),
+      ...(draftLine.escapesCatch && { escapesCatch: true }),
       ...(isFalse && { isFalse }),
       ...(draftLine.waited !== undefined && { waited: draftLine.waited }),
       ...(draftLine.isWaiting && { isWaiting: true }),
@@ -177,6 +178,7 @@ function mergeLines(first: ExecutedLine, second: ExecutedLine): ExecutedLine {
   if (second.logged !== undefined) merged.logged = [...(first.logged ?? []), ...second.logged];
   if (second.retry !== undefined) merged.retry = second.retry;
   if (second.waited !== undefined) merged.waited = (first.waited ?? 0) + second.waited;
+  if (second.escapesCatch) merged.escapesCatch = true;
   if (second.isWaiting) merged.isWaiting = true;
   if (second.effect !== undefined && first.effect !== "erases") merged.effect = second.effect;
   if (second.returnsReply) merged.returnsReply = true;

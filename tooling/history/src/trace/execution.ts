@@ -97,6 +97,8 @@ export type ExecutedLine = SourceLocation & {
   readonly values: readonly { readonly name: string; readonly text: string; readonly before?: string }[];
   /** The lines that it added to the node's log. */
   readonly logged?: readonly string[];
+  /** Whether it dropped a promise within a `try`, whose `catch` therefore cannot get the rejection. */
+  readonly escapesCatch?: boolean;
   /** The ids of the messages that the line sent, each followed by those of its replies that arrived. */
   readonly messages: readonly number[];
   /** When those replies arrived. A line that does not wait for them has gone on by then. */

@@ -70,6 +70,7 @@ export function listValueNotes(line: ExecutedLine, code: RunCode, seen: readonly
     .replace(":=", "=")
     .replace(/;?\s*(\/\/.*)?$/, "");
   if (line.isResumed === true) notes.push("resumed");
+  if (line.escapesCatch === true) notes.push("not awaited, so the catch never gets its error");
   if (line.logged?.length) notes.push(`logged: ${line.logged.join(" ")}`);
   if (line.isFalse === true && line.action !== "check") notes.push("false");
   for (const { name, text, before } of line.values) {

@@ -5,6 +5,7 @@
  * a message runs for that one. After an `await`, a function runs for the same message as before. And a callback that a
  * timer starts runs for the same message as the function around it.
  */
+import { types } from "node:util";
 import {
   getOrAdd,
   printExactJson,
@@ -102,6 +103,11 @@ class Call {
   test(condition: unknown): unknown {
     if (!condition && this.#openLine !== undefined) this.#openLine.isFalse = true;
     return condition;
+  }
+
+  /** Takes the result of a call that is a statement of its own, within a `try` that has a `catch`. */
+  drop(result: unknown): void {
+    if (types.isPromise(result) && this.#openLine !== undefined) this.#openLine.escapesCatch = true;
   }
 
   before(name: string, read: () => unknown): void {

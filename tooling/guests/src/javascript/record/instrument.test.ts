@@ -36,6 +36,10 @@ it.each([
   ],
   ["catches a rejection", "try { await Promise.reject(3); } catch (e) { return e; } finally {}"],
   [
+    "calls within a try",
+    "let a = 0; const f = () => a++; try{f()}catch{} try { if (a) (f())\n f() } catch {} return a;",
+  ],
+  [
     "races two promises",
     "const o = []; const f = async () => o.push(await 1); f(); await 0; o.push(2); return o;",
   ],
@@ -76,4 +80,23 @@ it("lists the keys of a large object only once", () => {
 it("records only the first calls of a callback", () => {
   const lines = recordLines("Array(1000).fill(0).map((a) => a + 1); return;");
   expect(lines.at(-1)?.order).toBeLessThan(100);
+});
+
+it("does not record the type guard that our library calls", () => {
+  const lines = recordLines(`function narrowValues(contract, guard) { guard(1); }
+    narrowValues({},
+      (value) => typeof value === "number");`);
+  expect(lines.map(({ statement }) => statement.line)).toEqual([2, 1]);
+});
+
+it.each([
+  ["try { send(); } catch {}", true],
+  ["try { for (const a of [1]) send(); } catch {}", true],
+  ["try { send().catch(() => {}); } catch {}", false],
+  ["try { [1].forEach(() => { send(); }); } catch {}", false],
+  ["try { send(); } finally {}", false],
+  ["try { String(1); } catch {} send();", false],
+])("whether a promise escapes a catch in `%s` is %s", (body, expected) => {
+  const lines = recordLines(`const send = async () => {}; ${body}`);
+  expect(lines.some(({ escapesCatch }) => escapesCatch)).toBe(expected);
 });

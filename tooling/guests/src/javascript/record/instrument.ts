@@ -35,6 +35,9 @@ const UNRECORDED = /^(Block|Empty|Try|Labeled)Statement$|^(Function|Class)Declar
 
 const LOOP = /^(For|ForIn|ForOf|While|DoWhile)Statement$/;
 
+/** Our library calls the type guards of these functions for each value of a message, outside of any handler. */
+const TAKES_GUARD = /\bnarrow(Keys|Values)\)?$/;
+
 /** Matches a variable, and the property after it. */
 const VARIABLE = /(?<![\w$.])([\w$]+)(\.[\w$]+)?/g;
 
@@ -86,6 +89,9 @@ class Instrumenter {
   readonly #bare = new Set<AnyNode>();
   /** Nothing may stand between a label and its loop. */
   readonly #labelled = new Set<AnyNode>();
+  readonly #guards = new Set<AnyNode | FunctionNode>();
+  /** The blocks of `try` statements that have a `catch`, so far. */
+  readonly #caughtBlocks: { readonly block: AnyNode; readonly scope: Scope }[] = [];
   readonly #arrowEnds: number[] = [];
 
   constructor(code: string, locate: Locate) {
@@ -104,6 +110,11 @@ class Instrumenter {
         const inner = scope ?? this.#openLoop(node);
         if (inner !== null) this.#addStatement(node, inner);
         visit(node, inner);
+      },
+      CallExpression: (node, scope, visit) => {
+        const [, guard] = node.arguments;
+        if (guard !== undefined && TAKES_GUARD.test(this.#quote(node.callee))) this.#guards.add(guard);
+        base.CallExpression?.(node, scope, visit);
       },
       CatchClause: (node, scope, visit) => {
         if (scope !== null)
@@ -135,7 +146,8 @@ class Instrumenter {
   }
 
   #addFunction(node: FunctionNode, outer: Scope | null, visit: WalkerCallback<Scope | null>): void {
-    if (this.#locate(node) === undefined && this.#locate(node.body) === undefined) {
+    const isForeign = this.#locate(node) === undefined && this.#locate(node.body) === undefined;
+    if (isForeign || this.#guards.has(node)) {
       visit(node.body, null);
       return;
     }
@@ -175,6 +187,7 @@ class Instrumenter {
 
   #addStatement(node: AnyNode, scope: Scope): void {
     if (node.type === "LabeledStatement") this.#labelled.add(node.body);
+    if (node.type === "TryStatement" && node.handler) this.#caughtBlocks.push({ block: node.block, scope });
     if (UNRECORDED.test(node.type) || "directive" in node) return;
     if (this.#bare.has(node)) this.#wrap(node, "{", "}");
     const isSimple = node.type === "ExpressionStatement" || node.type === "VariableDeclaration";
@@ -182,6 +195,10 @@ class Instrumenter {
     if (!this.#labelled.has(node)) this.#wrap(node, `;${this.#renderLine(node, scope)};`, results);
 
     switch (node.type) {
+      case "ExpressionStatement":
+        if (mayDropPromise(node.expression) && this.#isCaught(node, scope))
+          this.#wrap(node.expression, `${nameCall(scope)}.drop(`, ")");
+        break;
       case "IfStatement":
         this.#wrap(node.test, `${nameCall(scope)}.test((`, "))");
         this.#bare.add(node.consequent);
@@ -202,6 +219,12 @@ class Instrumenter {
     // This condition is not on the statement's first line, which would otherwise get its messages.
     if (node.type === "DoWhileStatement")
       this.#wrap(node.test, `(${this.#renderLine(node.test, scope)},`, ")");
+  }
+
+  #isCaught({ start, end }: AnyNode, scope: Scope): boolean {
+    return this.#caughtBlocks.some(
+      (caught) => caught.scope === scope && caught.block.start < start && end < caught.block.end,
+    );
   }
 
   /** Renders, as one expression, the calls that precede a statement, or a pass of a loop. */
@@ -290,6 +313,13 @@ class Instrumenter {
   #quote({ start, end }: AnyNode): string {
     return this.#code.slice(start, end);
   }
+}
+
+/** Whether an expression is a call, other than one that gives a promise a handler of its own. */
+function mayDropPromise(node: AnyNode): boolean {
+  if (node.type !== "CallExpression") return false;
+  const method = getPropertyName(node.callee);
+  return method !== "catch" && !(method === "then" && node.arguments.length > 1);
 }
 
 /** Returns what a condition compares or looks up. */
