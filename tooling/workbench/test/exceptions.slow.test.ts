@@ -38,16 +38,24 @@ export function server(node) {
 }`;
 }
 
+function createServerProject(mistake: Mistake): string {
+  const project = createProject({ "server.mjs": writeServer(mistake), "bin.mjs": BIN });
+  symlinkSync(join(import.meta.dirname, "../node_modules"), join(project, "node_modules"));
+  return project;
+}
+
+function findMarkedLine(screen: string): number {
+  return Number(/^▶ +server\.mjs:(\d+)/m.exec(screen)?.[1]);
+}
+
 describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
   async function run(mistake: Mistake, nodeCount = 2) {
-    const project = createProject({ "server.mjs": writeServer(mistake), "bin.mjs": BIN });
-    symlinkSync(join(import.meta.dirname, "../node_modules"), join(project, "node_modules"));
+    const project = createServerProject(mistake);
     const options = `-w broadcast --module ${form} --node-count ${nodeCount} --time-limit 2 --seed 1`;
     const { code, out, err } = await glomers(project, "test", ...options.split(" "));
     const screen = out + err;
     expect(screen).not.toMatch(/dist\/|flush|"in_reply_to":1} in the body/);
-    const markedLine = Number(/^▶ +server\.mjs:(\d+)/m.exec(screen)?.[1]);
-    return { project, code, screen, markedLine };
+    return { project, code, screen, markedLine: findMarkedLine(screen) };
   }
 
   test.each([
@@ -73,8 +81,21 @@ describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
     expect(logs.slice(1).map(({ line }) => line)).toEqual([`ERROR     at server.mjs:${LINES.broadcast}`]);
   });
 
+  test("a challenge that passes lists the execution that threw", async () => {
+    const broadcast = "seen.add(message); if (message === 1) seen.push(message);";
+    const project = createServerProject({ broadcast });
+    const { code, out } = await glomers(
+      project,
+      ...`challenges 3a --module ${form} --virtual --seed 1`.split(" "),
+    );
+    expect(code).toBe(exitCode.valid);
+    expect(findMarkedLine(out)).toBe(LINES.broadcast);
+  });
+
   test("an invalid reply is shown with its value", async () => {
-    const { project, markedLine } = await run({ read: 'return { messages: "none" };' });
+    const { project, markedLine, screen } = await run({ read: 'return { messages: "none" };' });
+    // That the reads have failed is no further finding.
+    expect(screen).not.toContain("Also found");
     expect(markedLine).toBe(LINES.read);
     const [finding] = await readFindings(project);
     expect(finding?.story.phrases.headline).toMatchObject({

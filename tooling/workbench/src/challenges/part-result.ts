@@ -40,6 +40,8 @@ export interface Report extends Result {
   readonly logs?: string | undefined;
   /** Warnings that are shown even if the challenge passed. */
   readonly notes: readonly string[];
+  /** The execution that threw the exception of which a pass warns. */
+  readonly listing?: string | undefined;
 }
 
 export const EMPTY_REPORT: Report = {

@@ -5,6 +5,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
+  type Finding,
   findSubject,
   hasExecution,
   isStormFinding,
@@ -27,6 +28,7 @@ import {
   Journal,
   type LineFact,
   type Run,
+  type RunCode,
   runOfEvents,
   type SendEvent,
   type TraceEvent,
@@ -56,15 +58,34 @@ interface Failure {
 }
 
 export async function saveCode(completed: CompletedRun, folder: string, signal: AbortSignal): Promise<void> {
-  const { subject, outcome } = completed;
-  if (subject.kind !== "guest" || subject.pool.sources.length === 0) return;
+  const code = await collectCode(completed, findFailure(completed.outcome), signal);
+  if (code !== null) writeCodeFile(folder, code);
+}
+
+/** Records the execution that threw an exception, in a run that has passed all the same. */
+export function recordException(
+  completed: CompletedRun,
+  run: Run,
+  { story }: Finding,
+  signal: AbortSignal,
+): Promise<RunCode | null> {
+  const { phrases, steps } = story;
+  const subject = findSubject(run, phrases.headline, steps);
+  return collectCode(completed, { run, steps, subject, isWorthRepeating: true }, signal);
+}
+
+async function collectCode(
+  completed: CompletedRun,
+  failure: Failure | null,
+  signal: AbortSignal,
+): Promise<RunCode | null> {
+  const { subject } = completed;
+  if (subject.kind !== "guest" || subject.pool.sources.length === 0 || failure === null) return null;
   const { pool } = subject;
-  const failure = findFailure(outcome);
-  if (failure === null) return;
   const executions = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
   const namedFiles = listNamedFiles(failure, executions);
   const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
-  writeCodeFile(folder, { sources, executions });
+  return { sources, executions };
 }
 
 /** Stores the files from which a function has sent messages. Only the trace of a failed run names any. */
@@ -87,9 +108,8 @@ function findFailure(outcome: RunOutcome): Failure | null {
   if (first === undefined) return null;
   const isFailure = judged.status !== "valid" || hasExecution(first);
   const storm = judged.findings.find(isStormFinding);
-  const precedesStorm = showsException(first) && (first.at ?? 0) <= (storm?.at ?? -1);
-  const isStorm = first === storm || precedesStorm;
-  // The story of a storm is over before the storm is. Any other story may come after all of it.
+  const isStorm = first === storm || (storm !== undefined && showsException(first));
+  // The story of a storm, or of its first exception, is over before the storm is. Any other may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
   const { phrases, steps } = first.story;
   return {

@@ -187,6 +187,9 @@ function printResults(
   output.print("");
   if (detailed.length > 0) output.print(renderResults(detailed, output));
   for (const note of notes) output.print(wrapText(note, output.columns).join("\n"));
+  // Later parts usually run the same code, so one listing is enough.
+  const [listing] = parts.flatMap((part) => findDecided(part)?.report.listing ?? []);
+  if (listing !== undefined) output.print(`\n${listing}\n`);
   output.print(renderResultsSummary(results));
   const excused = parts.find(isExcusedByLoad);
   if (excused === undefined) return;

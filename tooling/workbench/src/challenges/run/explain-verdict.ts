@@ -26,7 +26,7 @@ import { renderFailure } from "./render-failure.ts";
 import type { PartContext, PartTask } from "./task.ts";
 import { warnOfUnansweredRequests } from "./unanswered.ts";
 import { describeUntested } from "./untested.ts";
-import { addWarning, listWarnings } from "./warnings.ts";
+import { addWarning, listException, listWarnings } from "./warnings.ts";
 
 export function getShownRun(verdict: Verdict, runs: readonly ExecutedRun[]): ExecutedRun {
   const shown = runs.find(({ planned }) => planned.name === verdict.run);
@@ -174,7 +174,7 @@ async function describeValidRuns(
   { unconfirmed }: Verdict,
   official: ExecutedRun,
   others: readonly ExecutedRun[],
-  { storesPassingRuns }: PartTask,
+  { storesPassingRuns, presentation }: PartTask,
   directory: string,
   signal: AbortSignal,
 ): Promise<Report> {
@@ -184,8 +184,10 @@ async function describeValidRuns(
     folder !== null && run.outcome.kind === "judged" ? writePage(folder, run.outcome.judged) : null;
   const result = describeRun(run, folder, directory);
   const warnings = [...result.findings];
+  const validRuns = [run];
   for (const other of others.filter(({ evidence }) => evidence.status === "valid")) {
     const otherRun = await withSourceLines(other.run, { signal });
+    validRuns.push(otherRun);
     warnings.push(...describeRun(otherRun, null, directory).findings);
   }
   const findings = warnings.filter(
@@ -198,6 +200,9 @@ async function describeValidRuns(
   );
   const notes = [...listWarnings(run, others), ...(untested === null ? [] : [untested])];
   const logs = folder === null ? undefined : findLogs(run, displayPath(folder, directory));
-  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, logs, notes };
+  const listing = presentation.isOwnProgram
+    ? await listException(validRuns, presentation, signal)
+    : undefined;
+  const report = { ...EMPTY_REPORT, ...result, findings, pageUrl, logs, notes, listing };
   return addWarning(report, warnOfUnansweredRequests([official, ...others]));
 }

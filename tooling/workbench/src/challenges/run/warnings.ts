@@ -1,9 +1,17 @@
 /** Words the warnings of the runs of a challenge. */
-import type { Finding } from "@gossip-glomers/diagnostics";
-import { countFurtherCases, escapeControls, type ResultFinding } from "@gossip-glomers/report/terminal";
+import { type Finding, showsException } from "@gossip-glomers/diagnostics";
+import {
+  countFurtherCases,
+  createStyle,
+  escapeControls,
+  type ResultFinding,
+  renderCode,
+} from "@gossip-glomers/report/terminal";
 import type { CompletedRun } from "../../run/run-test.ts";
+import { recordException } from "../../run/save-code.ts";
 import type { Report } from "../part-result.ts";
 import type { ExecutedRun } from "./execute-plan.ts";
+import type { Presentation } from "./render-failure.ts";
 
 const WAITS_FOR_SEQ_KV =
   "The nodes keep asking seq-kv until it catches up. Maelstrom's does so by chance, but sequential consistency never promises it.";
@@ -21,6 +29,26 @@ export function listWarnings(official: CompletedRun, hardRuns: readonly Executed
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));
   }
   return [...linesByKind.values()];
+}
+
+/**
+ * Lists the execution behind the warning of an exception. A plain script would have crashed there, with that listing.
+ *
+ * @param runs - in the order of their warnings
+ */
+export async function listException(
+  runs: readonly CompletedRun[],
+  { colours, columns }: Presentation,
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  for (const completed of runs) {
+    const finding = listFindings(completed).find(showsException);
+    if (finding === undefined || completed.outcome.kind !== "judged") continue;
+    const { run } = completed.outcome.judged;
+    const code = await recordException(completed, run, finding, signal);
+    return renderCode(finding.story, code, run, createStyle(colours, columns))[0];
+  }
+  return undefined;
 }
 
 function describeWarning({ story }: Finding): string {
