@@ -38,6 +38,8 @@ test.each([
   ["Object.assign(Map, { count: 0 });", "Map"],
   ['Object.defineProperty(Set.prototype, "last", {});', "Set.prototype"],
   ['import { echo } from "library"; echo.count = 0;', "echo.count"],
+  ['Object.defineProperty(String.prototype, "id", {});', "String.prototype"],
+  ['import { Node } from "library"; Object.assign(Node.prototype, { seen: new Set() });', "Node.prototype"],
   ["with ({}) {}", "syntax"],
 ])("a node could tell that it shares its realm: %s", (code, name) => {
   expect(inspect(code).revealing?.name).toBe(name);

@@ -106,13 +106,15 @@ export function inspectModule(code: string, classify: (specifier: string) => Mod
     const { members, outer, parent } = followMembers(node, ancestors);
     const path = [name, ...members].join(".");
     const isCalled = "callee" in parent && parent.callee === outer;
-    if (isShared && members.length > 0 && isWritten(outer, parent)) note("revealing", path, node);
+    // A prototype may be changed by any function that it is passed to, such as `Object.assign`.
+    const mayChange = members.includes("prototype") || (members.length > 0 && isWritten(outer, parent));
+    if ((isShared || isGlobal) && mayChange) note("revealing", path, node);
     if (name === "require" && parent.type === "CallExpression" && isCalled && parent.arguments[0])
       inspectSpecifier(parent.arguments[0]);
     if (!isGlobal) return;
     if (name === "console" && !STDERR_METHODS.test(members[0] ?? "")) note("printing", path, node);
     if (MACHINE_MEMBERS.test(path)) note("machine", path, node);
-    const isRead = members.length > 0 ? !members.includes("prototype") : isCalled || isCompared(node, parent);
+    const isRead = members.length > 0 || isCalled || isCompared(node, parent);
     const isAllowed = FREELY_USED.has(name) || (READ_ONLY.has(name) && isRead);
     if (!isAllowed || isWritten(outer, parent)) note("revealing", path, node);
   }
