@@ -10,6 +10,7 @@ export { FaultReporter } from "./host/fault-reporter.ts";
 export type { DiskCall, Host, HostEvents, HostedNode } from "./host/host.ts";
 export { PauseGate } from "./host/in-process/pause-gate.ts";
 export { createSeededCrypto } from "./host/in-process/seeded-crypto.ts";
+export { simulatedCrypto } from "./host/in-process/simulated-globals.ts";
 export { createTimerPromises, type Timers } from "./host/in-process/timer-promises.ts";
 export { classifyOverlongLine, quoteLine, sendOutputLine } from "./host/node-output.ts";
 export { LineSplitter } from "./host/process/line-splitter.ts";

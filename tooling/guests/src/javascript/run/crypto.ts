@@ -1,6 +1,7 @@
 /** `node:crypto` and the global `crypto`, with random functions that follow the seed. */
-import { createSeededCrypto, type Random } from "@gossip-glomers/simulator/host";
+import { createSeededCrypto, type Random, simulatedCrypto } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
+import { getRandomStream, isServer } from "./random-streams.ts";
 import { requireReal } from "./real-modules.ts";
 import { REASONS } from "./unsupported.ts";
 
@@ -27,23 +28,23 @@ export interface WebCrypto {
   readonly subtle: object;
 }
 
-export function createWebCrypto({ system, unsupported }: ProcessParts): WebCrypto {
-  const random = system.random.split("crypto");
+export function createWebCrypto(parts: ProcessParts): WebCrypto {
+  const random = getRandomStream(parts, "crypto");
+  const subtle = parts.unsupported.createObject("crypto.subtle", REASONS.background);
+  if (isServer(parts)) return { ...simulatedCrypto(() => random.float()), subtle };
   return {
     getRandomValues(view) {
       fillRandomly(new Uint8Array(view.buffer, view.byteOffset, view.byteLength), random);
       return view;
     },
     randomUUID: () => generateUuid(random),
-    subtle: unsupported.createObject("crypto.subtle", REASONS.background),
+    subtle,
   };
 }
 
-export function createCryptoModule(
-  { system, loop, unsupported }: ProcessParts,
-  webcrypto: WebCrypto,
-): object {
-  const random = system.random.split("integers");
+export function createCryptoModule(parts: ProcessParts, webcrypto: WebCrypto): object {
+  const { loop, unsupported } = parts;
+  const random = getRandomStream(parts, "integers");
   const real = requireReal("crypto");
   return unsupported.completeModule("crypto", REASONS.missing, {
     ...Object.fromEntries(DETERMINISTIC_FUNCTIONS.map((name) => [name, Reflect.get(real, name)])),

@@ -5,20 +5,20 @@
 import type { Runtime } from "@gossip-glomers/protocol";
 import { toExceptionLog } from "@gossip-glomers/simulator/host";
 import type { ProcessParts } from "./process.ts";
+import { isServer } from "./random-streams.ts";
 import type { SourceLocator } from "./source-locator.ts";
 
 const CONNECT_KEY: symbol = Symbol.for("@gossip-glomers/protocol/connectToHost");
 
-export function installLibraryHooks(
-  global: object,
-  { system, streams }: ProcessParts,
-  locator: SourceLocator,
-): void {
+export function installLibraryHooks(global: object, parts: ProcessParts, locator: SourceLocator): void {
+  const { system, streams } = parts;
   const locateError = (thrown: unknown) => locator.locateError(thrown);
-  function connect(): Pick<Runtime, "reportException" | "noteErrorReply"> | undefined {
+  function connect(): Partial<Runtime> | undefined {
     const logException = system.connectLibrary?.();
     if (logException === undefined) return undefined;
     return {
+      // The library's own generator would take a kilobyte of the node's stream at a time.
+      ...(isServer(parts) && { random: () => system.random.float() }),
       reportException: (exception) => logException(toExceptionLog(exception, locateError)),
       noteErrorReply: (body, thrown, requestType) =>
         streams.noteSender(body, () => locateError(thrown)[0] ?? locator.locateHandler(requestType)),

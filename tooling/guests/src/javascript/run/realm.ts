@@ -13,6 +13,7 @@ import type { Timers } from "@gossip-glomers/simulator/host";
 import { toUnixMs } from "@gossip-glomers/simulator/host";
 import type { EventLoop } from "./event-loop.ts";
 import type { ProcessParts } from "./process.ts";
+import { getRandomStream } from "./random-streams.ts";
 import { acceptThreadValues } from "./shared-types.ts";
 import { REASONS } from "./unsupported.ts";
 
@@ -93,7 +94,7 @@ export class Realm {
       if (!(name in global.Symbol)) Reflect.set(global.Symbol, name, Reflect.get(Symbol, name));
     }
 
-    const random = system.random.split("Math.random");
+    const random = getRandomStream(parts, "Math.random");
     global.Math.random = () => random.float();
     global.Error.stackTraceLimit = STACK_TRACE_LIMIT;
     const { stringify } = global.JSON;

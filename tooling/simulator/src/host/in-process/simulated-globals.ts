@@ -47,14 +47,7 @@ export function simulatedGlobals(
     Math: Object.create(Math, { random: { value: random } }),
     Date: createDate(() => Math.floor(runtime.wallTime())),
     performance: { now: () => runtime.now() },
-    crypto: {
-      randomUUID: () => generateUuid(random),
-      getRandomValues: (array) => {
-        const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
-        for (const index of bytes.keys()) bytes[index] = Math.floor(random() * 256);
-        return array;
-      },
-    },
+    crypto: simulatedCrypto(random),
     setTimeout: (task, ms = 0, ...args) => startTimer(() => task(...args), ms, false),
     setInterval: (task, ms = 0, ...args) => startTimer(() => task(...args), ms, true),
     setImmediate: (task, ...args) => startTimer(() => task(...args), 0, false),
@@ -178,4 +171,15 @@ function formatLogArgument(value: unknown): string {
   } catch {
     return String(value);
   }
+}
+
+export function simulatedCrypto(random: () => number): SimulatedGlobals["crypto"] {
+  return {
+    randomUUID: () => generateUuid(random),
+    getRandomValues: (array) => {
+      const bytes = new Uint8Array(array.buffer, array.byteOffset, array.byteLength);
+      for (const index of bytes.keys()) bytes[index] = Math.floor(random() * 256);
+      return array;
+    },
+  };
 }
