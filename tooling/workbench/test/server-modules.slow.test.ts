@@ -296,6 +296,67 @@ test("a handler reads and writes real files, and each node has a data directory 
   expect(readFileSync(join(path, "ids.log"), "utf8")).toBe("id-n2..1");
 });
 
+/** Runs two nodes that are never restarted. */
+function testOnce(path: string, module: string) {
+  return glomers(
+    path,
+    ...`test -w unique-ids --module ${module} --node-count 2 --time-limit 2 --seed 1`.split(" "),
+  );
+}
+
+const SERVE_IDS = "node.serve(uniqueIds, { generate: () => ({ id: crypto.randomUUID() }) });";
+
+test("a seed gives a server the same random numbers as a whole program and in one realm", async () => {
+  const server = `${ESM_HEADER} import { randomInt } from "node:crypto";
+    export const server = (node) => node.serve(uniqueIds, {
+      generate: () => ({ id: [Math.random(), node.runtime.random(), crypto.randomUUID(), randomInt(99)].join() }),
+    });`;
+  const { path, readCurrentRun } = createProject({
+    "one.mjs": server,
+    "whole.mjs": `${server} process.pid;`,
+  });
+  async function recordHistory(module: string): Promise<string> {
+    expect(await testOnce(path, module)).toMatchObject({ code: exitCode.valid });
+    return readCurrentRun("history.edn");
+  }
+  expect(await recordHistory("whole.mjs")).toBe(await recordHistory("one.mjs"));
+});
+
+test("the nodes of a run find no file that our trial start has written or removed", async () => {
+  const server = `${ESM_HEADER} import fs from "node:fs";
+    export function server(node) {
+      node.onInit(() => {
+        fs.mkdirSync(node.id);
+        fs.renameSync(node.id + ".todo", node.id + "/members");
+        fs.appendFileSync(node.id + "/members", node.nodeIds.join());
+        if (!fs.readFileSync(node.id + "/members", "utf8").startsWith("all: ")) throw new Error("lost");
+      });
+      ${SERVE_IDS}
+    }`;
+  const { path } = createProject({ "server.mjs": server, "n0.todo": "all: ", "n1.todo": "all: " });
+  expect(await testOnce(path, "server.mjs")).toMatchObject({ code: exitCode.valid, err: "" });
+  expect(readFileSync(join(path, "n0/members"), "utf8")).toBe("all: n0,n1");
+});
+
+test("a handler reaches the files around its package, and copies them to its data directory", async () => {
+  const server = `${ESM_HEADER} import fs from "node:fs";
+    export const server = (node) => node.serve(uniqueIds, {
+      generate() {
+        const copy = process.env.GLOMERS_DATA_DIR + "/prefix.txt";
+        fs.copyFileSync(new URL("../prefix.txt", import.meta.url), copy);
+        fs.renameSync(copy, new URL("../used.txt", import.meta.url));
+        return { id: crypto.randomUUID() };
+      },
+    });`;
+  const { path } = createProject({
+    "node/server.mjs": server,
+    "node/package.json": "{}",
+    "prefix.txt": "id-",
+  });
+  expect(await testOnce(path, "node/server.mjs")).toMatchObject({ code: exitCode.valid, err: "" });
+  expect(readFileSync(join(path, "used.txt"), "utf8")).toBe("id-");
+});
+
 test.each<[need: string, preamble: string, handler: string]>([
   ["in a handler", 'import { runInNewContext } from "node:vm";', 'runInNewContext("1")'],
   ["as a package loads", 'import one from "sandbox";', "one"],

@@ -5,9 +5,9 @@
  * Unlike a plain program, a server sees the variables and the files of the command, as it does in the shared realm.
  */
 import { realpathSync } from "node:fs";
-import { posix, relative, sep } from "node:path";
+import { posix, sep } from "node:path";
 import { buildWholeProgram, ModuleGraph } from "../javascript/build/build.ts";
-import { type JavaScriptProgram, PROGRAM_DIRECTORY } from "../javascript/run/program.ts";
+import { type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
 import { assertExports } from "./build-server.ts";
 
 export interface IsolatedServer {
@@ -29,10 +29,18 @@ export async function buildIsolatedServer(
   const graph = new ModuleGraph(path);
   graph.files.unshift(server.launcher);
   for (const file of server.computedFiles) graph.add(file);
-  const seenPath = posix.join(PROGRAM_DIRECTORY, relative(graph.folder, path).replaceAll(sep, "/"));
-  const program = await buildWholeProgram(graph, server.listArguments(seenPath), directory);
+  const program = await buildWholeProgram(graph, server.listArguments(toSeenPath(path)), directory);
   for (const [index, { isDependency, imports }] of program.modules.entries()) {
     if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
   }
-  return { ...program, machine: { directory, variables: { ...process.env } } };
+  const realFolders = [...program.packageFolders.values()];
+  return {
+    ...program,
+    packageFolders: new Map(realFolders.map((folder) => [toSeenPath(folder), folder])),
+    machine: { directory, programDirectory: toSeenPath(graph.folder), variables: { ...process.env } },
+  };
+}
+
+function toSeenPath(realPath: string): string {
+  return posix.join(MACHINE_ROOT, realPath.replaceAll(sep, "/"));
 }

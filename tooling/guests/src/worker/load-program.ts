@@ -36,7 +36,7 @@ export type CreateNodes = (onStep: (node: string) => void) => Nodes;
 
 export interface LoadedProgram {
   /** Called once per run. */
-  prepareRun(options: TestOptions, omitsSourceLines?: boolean): CreateNodes;
+  prepareRun(options: TestOptions, omitsSourceLines?: boolean, isDryRun?: boolean): CreateNodes;
   /** Absent if no recorder can follow the program: it is Rust without the hooks, or each process has a thread of its own. */
   prepareRecording?(options: TestOptions, recorder: Recorder): Promise<CreateNodes>;
   /** Formats the program's frames on the current stack, innermost first. The guest may be anywhere in a step. */
@@ -70,8 +70,8 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
       }
       const { createGuest, prepareRecording, describeStack } = loadJavaScript(program);
       return {
-        prepareRun: (_options, omitsSourceLines) =>
-          asProcesses((system) => createGuest(system, omitsSourceLines)),
+        prepareRun: (_options, omitsSourceLines, isDryRun) =>
+          asProcesses((system) => createGuest(system, omitsSourceLines, isDryRun)),
         prepareRecording: async (_options, recorder) => asProcesses(await prepareRecording(recorder)),
         describeStack,
       };

@@ -53,6 +53,8 @@ export type SimulatedRun = Recording & RunEnd;
 
 interface SimulationConfig extends Omit<RunConfig, "environment"> {
   readonly omitsSourceLines?: boolean;
+  /** Whether a server that runs as a whole program leaves the real files as they are. */
+  readonly isDryRun?: boolean | undefined;
 }
 
 export interface JobContext<Note> {
@@ -164,7 +166,7 @@ async function runGuests<End>(
     status[SLOT.node] = nodeIndexes.get(node) ?? 0;
     Atomics.add(status, SLOT.step, 1);
   };
-  const createNodes = recordedNodes ?? loaded.prepareRun(options, config.omitsSourceLines);
+  const createNodes = recordedNodes ?? loaded.prepareRun(options, config.omitsSourceLines, config.isDryRun);
   const { environment, listFiles, getIoReach } = createNodes(noteStep);
   unsentEvents = [];
   // Explaining the crash of a long run takes seconds, which the watchdog would blame on the last node.

@@ -18,6 +18,8 @@ export interface RunJob extends JudgedJob {
   readonly kind: "run" | "screen";
   readonly endsEarly: boolean;
   readonly omitsSourceLines: boolean;
+  /** Whether the run leaves the real files as they are, as far as they are under our control. */
+  readonly isDryRun?: boolean;
   readonly baseline?: RunConfig["baseline"];
   readonly maxMessages: RunConfig["maxMessages"];
   readonly budget: RunConfig["budget"];

@@ -51,11 +51,29 @@ export function createFileSystem(parts: ProcessParts): FileSystemModules {
   const packageFiles = new PackageFiles(parts.packageFolders, parts.system.files, sync);
   const functions: Record<string, unknown> = {};
   const asyncCalls: Record<string, AsyncCall> = {};
+  const syncCalls: Record<string, Call> = {};
+
+  /** To a server, its simulated data directory and the real files are one disk. */
+  function moveBetweenDisks(name: string, source: unknown, target: unknown): void {
+    syncCalls.writeFile?.(target, syncCalls.readFile?.(source));
+    if (name === "rename") syncCalls.unlink?.(source);
+  }
+
   for (const name of Object.getOwnPropertyNames(SyncFileSystem.prototype)) {
     if (name === "constructor") continue;
     const simulated = toSync(name, Reflect.get(sync, name).bind(sync), packageFiles);
-    const call: Call = (...args) =>
-      machineFiles?.has(args[0]) ? machineFiles.call(name, args) : simulated(...args);
+    const call: Call = (...args) => {
+      if (machineFiles === undefined) return simulated(...args);
+      machineFiles.divertChange(name, args, sync);
+      const [source, target] = args;
+      if (TWO_PATH_FUNCTIONS.has(name)) {
+        machineFiles.divertChange("writeFile", [target], sync);
+        if (machineFiles.has(source) !== machineFiles.has(target))
+          return moveBetweenDisks(name, source, target);
+      }
+      return machineFiles.has(source) ? machineFiles.call(name, args) : simulated(...args);
+    };
+    syncCalls[name] = call;
     const asyncCall = toAsync(name, call, parts);
     asyncCalls[name] = asyncCall;
     functions[`${name}Sync`] = call;

@@ -31,7 +31,8 @@ import { Unsupported, UnsupportedError } from "./unsupported.ts";
 const MAX_PRINTED_FRAMES = 10;
 
 export interface LoadedJavaScript {
-  readonly createGuest: (system: ProcessSystem, omitsSourceLines?: boolean) => Guest;
+  /** @param isDryRun - whether a server's changes to real files stay on its simulated disk */
+  readonly createGuest: (system: ProcessSystem, omitsSourceLines?: boolean, isDryRun?: boolean) => Guest;
   /** Instruments the program, which no other run pays for. */
   readonly prepareRecording: (recorder: Recorder) => Promise<(system: ProcessSystem) => Guest>;
   /** Formats the program's frames on the current stack, innermost first. */
@@ -57,8 +58,8 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
     return [Error.prototype.toString.call(error), ...frames].join("\n    at ");
   };
   return {
-    createGuest: (system, omitsSourceLines = false) =>
-      new JavaScriptGuest(system, shared, scripts, omitsSourceLines),
+    createGuest: (system, omitsSourceLines = false, isDryRun = false) =>
+      new JavaScriptGuest(system, shared, scripts, omitsSourceLines, isDryRun),
     async prepareRecording(recorder) {
       const { instrumentProgram } = await import("../record/instrument-program.ts");
       const instrumented = (await instrumentProgram(program.modules)).map((module) => compileModule(module));
@@ -94,8 +95,11 @@ class JavaScriptGuest implements Guest {
     { program, locator, absentApis, installRuntime }: SharedParts,
     scripts: readonly ModuleScript[],
     omitsSourceLines: boolean,
+    isDryRun = false,
   ) {
-    const argv = [...program.modules.slice(0, 1).map(toFilename), ...program.args];
+    const directory = program.machine?.programDirectory;
+    const entryPoint = program.modules.slice(0, 1).map((module) => toFilename(module, directory));
+    const argv = [...entryPoint, ...program.args];
     const lineLocator = omitsSourceLines ? null : locator;
     const streams = new StandardStreams(system, lineLocator);
     const loop = new EventLoop(system, () => streams.isReading, lineLocator);
@@ -103,7 +107,8 @@ class JavaScriptGuest implements Guest {
     const unsupported = new Unsupported(system, () => locator.describeCaller());
     const { packageFolders, machine } = program;
     const env = { ...machine?.variables, ...program.otherRuntime?.variables, ...program.env };
-    this.#machineFiles = machine && new MachineFiles(system.files, packageFolders, machine.directory);
+    this.#machineFiles =
+      machine && new MachineFiles(system.files, packageFolders, machine.directory, isDryRun);
     const parts: ProcessParts = {
       system,
       loop,
@@ -129,6 +134,7 @@ class JavaScriptGuest implements Guest {
       realm: this.#realm,
       getBuiltin: (name) => otherRuntime?.builtins.get(name) ?? builtins.get(name),
       otherRuntime,
+      directory,
     });
   }
 

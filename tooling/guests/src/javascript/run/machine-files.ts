@@ -7,11 +7,8 @@ import fs from "node:fs";
 import { posix } from "node:path";
 import { DATA_DIRECTORY } from "../../host/memory-disk.ts";
 import { type ProcessFiles, STANDARD_STREAMS } from "../../host/process-files.ts";
-import { type JavaScriptProgram, PROGRAM_DIRECTORY } from "./program.ts";
-import { isPath, toText } from "./sync-file-system.ts";
-
-/** A real working directory in `/app` or `/data` is seen below this, because those names are taken. */
-const MACHINE_ROOT = "/machine";
+import { type JavaScriptProgram, MACHINE_ROOT } from "./program.ts";
+import { isPath, type SyncFileSystem, toText } from "./sync-file-system.ts";
 
 /** Keeps real descriptors apart from simulated ones. */
 const DESCRIPTOR_OFFSET = 2 ** 30;
@@ -27,13 +24,20 @@ export class MachineFiles {
   readonly #descriptors = new Set<number>();
   /** The entries of that directory on whose earlier content the process does not depend. */
   readonly #ownNames = new Set<string>();
+  /** The paths that a dry run has moved to the simulated disk. Null in any other run. */
+  readonly #divertedPaths: Set<string> | null;
 
-  constructor(files: ProcessFiles, packageFolders: JavaScriptProgram["packageFolders"], directory: string) {
+  constructor(
+    files: ProcessFiles,
+    packageFolders: JavaScriptProgram["packageFolders"],
+    directory: string,
+    isDryRun: boolean,
+  ) {
+    this.#divertedPaths = isDryRun ? new Set() : null;
     this.#files = files;
     this.#packageFolders = packageFolders;
     this.#directory = directory;
-    const isTaken = isWithin(directory, PROGRAM_DIRECTORY) || isWithin(directory, DATA_DIRECTORY);
-    files.enter(isTaken ? MACHINE_ROOT + directory : directory);
+    files.enter(isWithin(directory, DATA_DIRECTORY) ? MACHINE_ROOT + directory : directory);
   }
 
   /** Whether the first argument of a function of `fs` names a real file. */
@@ -41,7 +45,27 @@ export class MachineFiles {
     if (typeof target === "number") return target >= DESCRIPTOR_OFFSET;
     if (!isPath(target)) return false;
     const path = this.#files.resolve(toText(target));
-    return !isWithin(path, DATA_DIRECTORY) && !STANDARD_STREAMS.has(path);
+    const simulatedPaths = [DATA_DIRECTORY, ...(this.#divertedPaths ?? [])];
+    return !simulatedPaths.some((each) => isWithin(path, each)) && !STANDARD_STREAMS.has(path);
+  }
+
+  /**
+   * In a dry run, moves the real file that a call would change to the simulated disk (copy-on-write). The nodes of the
+   * run that follows would otherwise start from a state that no test of the user's has left.
+   */
+  divertChange(name: string, [target, flags]: readonly unknown[], disk: SyncFileSystem): void {
+    if (this.#divertedPaths === null || !isPath(target) || !this.has(target)) return;
+    const isRead = name === "open" ? isReadOnly(flags) : READING_FUNCTIONS.test(name);
+    // A copy leaves its source as it is, and nobody looks for a temporary folder of another process.
+    if (isRead || name === "copyFile" || name === "mkdtemp") return;
+    const seen = this.#files.resolve(toText(target));
+    const real = this.#toRealPath(seen);
+    const stats = fs.statSync(real, { throwIfNoEntry: false });
+    if (name === "mkdir" && stats !== undefined) return;
+    this.#divertedPaths.add(seen);
+    disk.mkdir(stats?.isDirectory() ? seen : posix.dirname(seen), { recursive: true });
+    // A log that is only appended to may be larger than the simulated disk.
+    if (stats?.isFile() && !isCreating(name, flags)) disk.writeFile(seen, fs.readFileSync(real));
   }
 
   /** @param name - that of a function of `fs`, without `Sync` */
@@ -72,12 +96,18 @@ export class MachineFiles {
    */
   #use(name: string, target: unknown, flags?: unknown): string {
     const seen = this.#files.resolve(isPath(target) ? toText(target) : "");
-    const inPackage = this.#findInPackage(seen);
-    const path = inPackage ?? (isWithin(seen, MACHINE_ROOT) ? seen.slice(MACHINE_ROOT.length) : seen);
-    const creates = CREATING_FUNCTIONS.test(name) || (name === "open" && /^[aw]/.test(String(flags)));
-    const isHarmless = inPackage === null ? this.#isOwn(path, creates) : READING_FUNCTIONS.test(name);
+    const path = this.#toRealPath(seen);
+    const isInPackage = this.#findInPackage(seen) !== null;
+    const isHarmless = isInPackage
+      ? READING_FUNCTIONS.test(name)
+      : this.#isOwn(path, isCreating(name, flags));
     if (!isHarmless) this.#files.noteMachineUse();
     return path;
+  }
+
+  #toRealPath(seen: string): string {
+    if (!isWithin(seen, MACHINE_ROOT)) return seen;
+    return this.#findInPackage(seen) ?? posix.join("/", seen.slice(MACHINE_ROOT.length));
   }
 
   #isOwn(path: string, creates: boolean): boolean {
@@ -90,12 +120,18 @@ export class MachineFiles {
 
   #findInPackage(path: string): string | null {
     for (const [folder, realFolder] of this.#packageFolders) {
-      // A package outside the program's own is seen beside `/app`, where it could hide a folder of the machine.
-      const isHidden = !isWithin(folder, PROGRAM_DIRECTORY) && isWithin(path, this.#directory);
-      if (isWithin(path, folder) && !isHidden) return posix.join(realFolder, path.slice(folder.length));
+      if (isWithin(path, folder)) return posix.join(realFolder, path.slice(folder.length));
     }
     return null;
   }
+}
+
+function isCreating(name: string, flags: unknown): boolean {
+  return CREATING_FUNCTIONS.test(name) || (name === "open" && /^[aw]/.test(String(flags)));
+}
+
+function isReadOnly(flags: unknown): boolean {
+  return flags === undefined || flags === "r" || flags === fs.constants.O_RDONLY;
 }
 
 function isWithin(path: string, folder: string): boolean {

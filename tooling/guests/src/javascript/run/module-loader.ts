@@ -95,6 +95,8 @@ export interface LoaderHost {
   readonly packages?: Packages;
   /** Only a program for Deno or Bun has this. */
   readonly otherRuntime?: RuntimeModules | undefined;
+  /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
+  readonly directory?: string | undefined;
 }
 
 export class ModuleLoader {
@@ -133,7 +135,7 @@ export class ModuleLoader {
   /** Implements `createRequire` of `node:module`. */
   createRequire(from: string | URL): unknown {
     const filename = decodeURIComponent(String(from).replace(/^file:\/\//, ""));
-    const named = this.#scripts.find(({ module }) => toFilename(module) === filename);
+    const named = this.#scripts.find(({ module }) => this.#toFilename(module) === filename);
     if (named === undefined && this.#host.packages) return this.#host.packages.createRequire(from);
     const script = named ?? this.#scripts[0];
     return script === undefined ? undefined : this.#createRequire(script.module);
@@ -145,7 +147,7 @@ export class ModuleLoader {
     const { module } = script;
     const instance: Instance = {
       exports: new this.#host.realm.global.Object(),
-      filename: toFilename(module),
+      filename: this.#toFilename(module),
       loaded: false,
     };
     this.#instances.set(script, instance);
@@ -244,7 +246,7 @@ export class ModuleLoader {
       if (this.#isBuiltin(specifier)) return specifier;
       const packages = this.#getPackagesFor(from, specifier, "requires");
       if (packages) return packages.createRequire(from.path).resolve(specifier);
-      return toFilename(this.#resolve(from, specifier, "requires").module);
+      return this.#toFilename(this.#resolve(from, specifier, "requires").module);
     };
     return Object.assign(require, { main: this.#main && this.#instances.get(this.#main), resolve });
   }
@@ -302,15 +304,19 @@ export class ModuleLoader {
   #findByPath(from: CompiledModule, specifier: string): number {
     if (!/^([./]|file:)/.test(specifier)) return -1;
     const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
-    const path = posix.resolve(posix.dirname(toFilename(from)), given);
+    const path = posix.resolve(posix.dirname(this.#toFilename(from)), given);
     return this.#scripts.findIndex(({ module }) =>
-      [toFilename(module), toFilename(module).replace(/\.\w+$/, "")].includes(path),
+      [this.#toFilename(module), this.#toFilename(module).replace(/\.\w+$/, "")].includes(path),
     );
+  }
+
+  #toFilename(module: CompiledModule): string {
+    return toFilename(module, this.#host.directory);
   }
 }
 
-export function toFilename({ path }: CompiledModule): string {
-  return posix.resolve(PROGRAM_DIRECTORY, path);
+export function toFilename({ path }: CompiledModule, directory = PROGRAM_DIRECTORY): string {
+  return posix.resolve(directory, path);
 }
 
 function hasEsSyntax({ format }: CompiledModule): boolean {

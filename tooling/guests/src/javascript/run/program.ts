@@ -5,6 +5,9 @@ import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 /** The directory in which a program sees its modules. It is the same on every machine, as a trace must be. */
 export const PROGRAM_DIRECTORY = "/app";
 
+/** A server sees its modules below this, by their real paths, so that `..` leads to the real folders around them. */
+export const MACHINE_ROOT = "/machine";
+
 export interface JavaScriptProgram {
   readonly language: "javascript";
   /** The first module is the entry point. */
@@ -22,6 +25,8 @@ export interface JavaScriptProgram {
   /** Present if each process starts in this real folder, with these variables and the real disk. */
   readonly machine?: {
     readonly directory: string;
+    /** Takes the place of `PROGRAM_DIRECTORY`. */
+    readonly programDirectory: string;
     readonly variables: Readonly<Record<string, string | undefined>>;
   };
 }

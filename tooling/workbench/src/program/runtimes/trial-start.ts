@@ -11,7 +11,8 @@ export interface Trial {
 }
 
 export async function startTrial(pool: GuestPool): Promise<Trial> {
-  const job = { kind: "run", options: parseTestArguments(ARGUMENTS, []), seed: 1, omitsSourceLines: true };
+  const options = parseTestArguments(ARGUMENTS, []);
+  const job = { kind: "run", options, seed: 1, omitsSourceLines: true, isDryRun: true };
   const faults: NodeFault[] = [];
   function onEvent(event: TraceEvent): void {
     if (event.kind === "fault") faults.push(event.fault);
