@@ -19,13 +19,14 @@ function runOn(version: string, name: string, ...args: string[]) {
   return runProgram(process.execPath, command, { cwd: root });
 }
 
-test("every package has the root's engines", () => {
+test("every package asks for the root's Node", () => {
   const paths = ["packages", "tooling"].flatMap((parent) =>
     readdirSync(join(root, parent)).map((name) => join(parent, name, "package.json")),
   );
   for (const path of paths.filter((candidate) => existsSync(join(root, candidate)))) {
     const manifest = JSON.parse(read(path));
-    if (manifest.private !== true || "engines" in manifest) expect(manifest.engines, path).toEqual(engines);
+    if (manifest.private !== true || "engines" in manifest)
+      expect(manifest.engines, path).toEqual({ node: engines.node });
   }
 });
 
