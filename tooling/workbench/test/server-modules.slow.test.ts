@@ -338,6 +338,19 @@ test("the nodes of a run find no file that our trial start has written or remove
   expect(readFileSync(join(path, "n0/members"), "utf8")).toBe("all: n0,n1");
 });
 
+test("a handler may call a package that loads a file by a computed path", async () => {
+  const files = {
+    "server.mjs": `${ESM_HEADER} import load from "lazy";
+      export const server = (node) => node.serve(uniqueIds, {
+        generate: () => ({ id: load("prefix") + crypto.randomUUID() }),
+      });`,
+    "node_modules/lazy/package.json": "{}",
+    "node_modules/lazy/index.js": "module.exports = (name) => require([__dirname, name].join('/'));",
+    "node_modules/lazy/prefix.js": 'module.exports = "id-";',
+  };
+  expect(await testOnce(createProject(files).path, "server.mjs")).toMatchObject({ code: exitCode.valid });
+});
+
 test("a handler reaches the files around its package, and copies them to its data directory", async () => {
   const server = `${ESM_HEADER} import fs from "node:fs";
     export const server = (node) => node.serve(uniqueIds, {

@@ -7,6 +7,7 @@
  * Loading a program takes over the thread's uncaught errors and its stack traces, so it needs a thread of its own.
  */
 import { AsyncResource } from "node:async_hooks";
+import { posix } from "node:path";
 import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import type { Recorder } from "../../record/recorder.ts";
@@ -135,6 +136,9 @@ class JavaScriptGuest implements Guest {
       getBuiltin: (name) => otherRuntime?.builtins.get(name) ?? builtins.get(name),
       otherRuntime,
       directory,
+      // A server's package may load a native addon or a computed path late, which Node's own loader can do.
+      onMissingFile:
+        machine && ((specifier) => unsupported.report(`the module ${posix.basename(specifier)}`)),
     });
   }
 

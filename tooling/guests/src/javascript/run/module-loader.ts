@@ -31,6 +31,8 @@ export interface ModuleScript {
 
 type LinkTable = "imports" | "requires";
 
+const PATH_SPECIFIER = /^([./]|file:)/;
+
 const COMMONJS_PARAMETERS = ["require", "module", "__filename", "__dirname"];
 
 /**
@@ -97,6 +99,8 @@ export interface LoaderHost {
   readonly otherRuntime?: RuntimeModules | undefined;
   /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
   readonly directory?: string | undefined;
+  /** Is called when code asks for a file by its path, and the build does not have it. */
+  readonly onMissingFile?: ((specifier: string) => void) | undefined;
 }
 
 export class ModuleLoader {
@@ -293,6 +297,7 @@ export class ModuleLoader {
     const script = this.#find(from, specifier, table);
     if (script !== undefined) return script;
     if (!from.isDependency) this.#host.otherRuntime?.noteMissing(specifier);
+    if (PATH_SPECIFIER.test(specifier)) this.#host.onMissingFile?.(specifier);
     const error = new this.#host.realm.global.Error(
       `Cannot find module '${specifier}' from ${from.path}. In virtual time, a module must be named by a string ` +
         "literal somewhere in the program, and be JavaScript, TypeScript or JSON. Otherwise, use --bin.",
@@ -302,7 +307,7 @@ export class ModuleLoader {
 
   /** Finds a module of the program by a path that was computed at run time. Returns -1 if there is none. */
   #findByPath(from: CompiledModule, specifier: string): number {
-    if (!/^([./]|file:)/.test(specifier)) return -1;
+    if (!PATH_SPECIFIER.test(specifier)) return -1;
     const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
     const path = posix.resolve(posix.dirname(this.#toFilename(from)), given);
     return this.#scripts.findIndex(({ module }) =>
