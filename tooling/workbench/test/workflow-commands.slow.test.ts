@@ -6,7 +6,7 @@ it.each([
   ["--log-stderr", ["--module", "program.mjs", "--log-stderr"]],
   ["a crash", ["--module", "exits.mjs"]],
   ["a build", ["--bin", "crash.mjs", "--build", "./crash.mjs"]],
-  ["a module's console", ["--module", "server.mjs"]],
+  ["a module's console", ["--module", "server.mjs", "--log-stderr"]],
 ])("%s gives no orders", (_, args) => {
   expectOnlyOurOrders(...args);
 });
