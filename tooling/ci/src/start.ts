@@ -14,6 +14,8 @@ What next?
   Learn in the browser    ./glomers play
   Run ours in real time   npx -y pnpm@12 start --real
   Run ours on Maelstrom   ./glomers maelstrom install && ./glomers maelstrom challenges
+
+If npm reports EACCES, add --prefix ~/.local to the install, and put ~/.local/bin on your PATH.
 `;
 
 const BIN = "tooling/glomers/dist/bin.js";
