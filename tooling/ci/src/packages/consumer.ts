@@ -88,7 +88,10 @@ export function listEntryPoints(
 }
 
 /** These are imported for their effect, and export nothing. */
-const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set(["@gossip-glomers/protocol/console-to-stderr"]);
+const SIDE_EFFECT_ENTRIES: ReadonlySet<string> = new Set([
+  "@gossip-glomers/protocol/console-to-stderr",
+  "glomers/console-to-stderr",
+]);
 
 /**
  * Returns a program that imports every entry point. It uses them, or the compiler could elide the imports.
