@@ -16,6 +16,8 @@ const FORMS = [
   "    at async Node.handle [as send] (FILE:31:14)",
   "    at new Node (FILE:31:14) {",
   "    at handle (FILE:31)",
+  "    at send (retry) (FILE:31:14)",
+  "    at Object.on(echo) [as echo] (FILE:31:14)",
   "    at FILE:31:14",
   "    at async FILE:31:14 {",
   "[n1]     at handle (FILE:31:14)",
@@ -32,9 +34,15 @@ test("turns a URL into its path", () => {
   expect(frame).toEqual({ file: "/a é (1)/node.js", line: 31 });
 });
 
+test.each(["/c#/node.js", "/why? é/node.js", "/a/part #2.ts"])("keeps all of %s in a URL of Deno", (file) => {
+  expect(parseStackFrame(`    at handle (file://${file}:31:14)`)).toEqual({ file, line: 31 });
+});
+
 test("omits the message, and frames without a line", () => {
   const stack = [
     "Error: no entry at key:1:2",
+    "  at 12:30",
+    "n1 stopped  at key:1:2",
     "    at Array.map (<anonymous>)",
     "    at handle (/a/node.js:31:14)",
     "    at async Promise.all (index 0)",
