@@ -29,6 +29,14 @@ test("the name is `glomers` if this program is on the PATH", () => {
   expect(detectCliName(at("clone/dist/bin.js"), at("home"), `/nowhere:${at("bin")}`)).toBe("glomers");
 });
 
+test("a clone's script and the command that npm links to the clone are the same program", () => {
+  write("clone/clone-bin.js");
+  write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');
+  link("bin/glomers", "clone/clone-bin.js");
+  expect(detectCliName(at("clone/dist/bin.js"), at("clone"), at("bin"))).toBe("glomers");
+  expect(detectCliName(at("clone/clone-bin.js"), at("clone"), "")).toBe("./glomers");
+});
+
 test("the name is `./glomers` in the root of a clone, although npx would find it too", () => {
   link("clone/node_modules/.bin/glomers", "clone/dist/bin.js");
   write("clone/glomers", '#!/bin/sh\nbin="$basedir/dist/bin.js"\n');

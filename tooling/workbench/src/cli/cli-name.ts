@@ -13,7 +13,7 @@
  */
 
 import { existsSync, readFileSync, realpathSync } from "node:fs";
-import { delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
+import { basename, delimiter, dirname, isAbsolute, join, relative, resolve } from "node:path";
 import { findRepeatSubcommand, shellQuote, splitShellWords } from "@gossip-glomers/engine/data";
 import { listAncestors } from "../files.ts";
 import type { Context } from "./context.ts";
@@ -106,14 +106,20 @@ function shortenPath(file: string, directory: string): string {
 
 /** Whether `bin` is a link to the script, or one of the shell shims that pnpm and Yarn write instead. */
 function resolvesTo(bin: string, entryPoint: string): boolean {
+  const isEntryPoint = (path: string) => skipCloneBin(realpathSync(path)) === skipCloneBin(entryPoint);
   try {
-    if (realpathSync(bin) === entryPoint) return true;
+    if (isEntryPoint(bin)) return true;
     const shim = /^# cmd-shim-target=(.+)$|"\$basedir\/([^"]+\.js)"/m.exec(readOrEmpty(bin));
     const target = shim?.[1] ?? shim?.[2];
-    return target !== undefined && realpathSync(resolve(dirname(bin), target)) === entryPoint;
+    return target !== undefined && isEntryPoint(resolve(dirname(bin), target));
   } catch {
     return false;
   }
+}
+
+/** npm links a clone's `clone-bin.js`, and the clone's script runs the build beside it. Both start the same copy. */
+function skipCloneBin(script: string): string {
+  return basename(script) === "clone-bin.js" ? join(dirname(script), "dist", "bin.js") : script;
 }
 
 /** npx installs into `_npx/<hash>`, and records the requested package in that folder's package.json. */
