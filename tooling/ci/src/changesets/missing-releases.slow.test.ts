@@ -107,15 +107,26 @@ test("only the root's script makes versions, and a break then reaches no user as
   }
 });
 
+/** @returns the changelog of echo */
+function makeVersionsIn(clone: string): string {
+  symlinkSync(join(root, "tooling/config/src"), join(clone, "tooling/config/src"));
+  const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
+  const options = { cwd: clone, env: { ...process.env, PATH }, timeout: HANG_TIMEOUT_MS };
+  execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
+  return readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8");
+}
+
+test("the root's script deepens a shallow checkout, so that the changelog names the commit", () => {
+  addChangeset("@gossip-glomers/echo");
+  const hash = execFileSync("git", ["rev-parse", "HEAD"], { cwd: copy, encoding: "utf8" }).slice(0, 7);
+  change("README.md");
+  runGit("clone", "--depth", "1", pathToFileURL(copy).href, "checkout");
+  expect(makeVersionsIn(join(copy, "checkout"))).toContain(`${hash}: Fix a bug.`);
+});
+
 test("the root's script makes versions in a clone of a shallow checkout, which cannot be deepened", () => {
   addChangeset("@gossip-glomers/echo");
   runGit("clone", "--depth", "1", pathToFileURL(copy).href, "checkout");
   runGit("clone", "checkout", "clone");
-  const clone = join(copy, "clone");
-  symlinkSync(join(root, "tooling/config/src"), join(clone, "tooling/config/src"));
-  const PATH = [join(root, "node_modules/.bin"), process.env.PATH].join(delimiter);
-  const options = { cwd: clone, env: { ...process.env, PATH }, timeout: HANG_TIMEOUT_MS };
-
-  execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
-  expect(readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
+  expect(makeVersionsIn(join(copy, "clone"))).toContain("Fix a bug.");
 });

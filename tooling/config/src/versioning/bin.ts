@@ -11,7 +11,7 @@ const PLANNING_COMMANDS = ["status", "version"];
 
 const args = process.argv.slice(2);
 const files = PLANNING_COMMANDS.includes(args[0] ?? "") ? await writeInheritedChangesets() : [];
-const env = args[0] === "version" ? hideShallowHistory(process.env) : process.env;
+const env = args[0] === "version" ? fetchOrHideHistory(process.env) : process.env;
 const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env });
 // Only a successful `version` has consumed them.
 for (const file of files) rmSync(file, { force: true });
@@ -20,13 +20,19 @@ process.exitCode = status ?? 1;
 
 /**
  * Changesets names the commit that added each changeset, and deepens a shallow clone until it has found them all. If the
- * clone's origin is shallow too, that never ends. Outside a repository, it names no commits.
+ * clone's origin is shallow too, that never ends. So we fetch only once. Outside a repository, it names no commits.
  */
-function hideShallowHistory(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  const { stdout } = spawnSync("git", ["rev-parse", "--is-shallow-repository"], { encoding: "utf8" });
-  if (stdout?.trim() !== "true") return env;
-  process.stderr.write("This clone is shallow, so the changelogs will name no commits.\n");
+function fetchOrHideHistory(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  if (!isShallowClone()) return env;
+  spawnSync("git", ["fetch", "--quiet", "--unshallow"], { stdio: "inherit" });
+  if (!isShallowClone()) return env;
+  process.stderr.write("This clone cannot get the whole history, so the changelogs will name no commits.\n");
   return { ...env, GIT_DIR: devNull };
+}
+
+function isShallowClone(): boolean {
+  const { stdout } = spawnSync("git", ["rev-parse", "--is-shallow-repository"], { encoding: "utf8" });
+  return stdout?.trim() === "true";
 }
 
 /** @returns the paths of the new files */
