@@ -14,18 +14,26 @@ const TOOLS = {
 interface Launch {
   readonly manager: "npm" | "pnpm";
   readonly script?: string;
-  readonly hasTools?: boolean;
+  /** The paths in `TOOLS` that only an install brings. */
+  readonly missing?: readonly string[];
   readonly install?: string;
 }
 
-function launch({ manager, script = "build", hasTools = true, install = "mv tools/node_modules ." }: Launch) {
+function launch({
+  manager,
+  script = "build",
+  missing = [],
+  install = "cp -Rp tools/node_modules .",
+}: Launch) {
   const folder = mkdtempSync(join(tmpdir(), "glomers-launcher-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   function writeScript(path: string, text: string): void {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), `#!/bin/sh\n${text}\n`, { mode: 0o755 });
   }
-  for (const [path, text] of Object.entries(TOOLS)) writeScript(hasTools ? path : join("tools", path), text);
+  for (const [path, text] of Object.entries(TOOLS)) {
+    writeScript(missing.includes(path) ? join("tools", path) : path, text);
+  }
   writeScript(".ci/pnpm", `echo "pinned pnpm $*"; ${install}`);
   const env = {
     PATH: `${folder}/node_modules/.bin:${process.env.PATH}`,
@@ -52,14 +60,20 @@ test("under npm, the workspace's pnpm first checks the install", async () => {
 test.each(["npm", "pnpm"] as const)(
   "under %s, it installs the tools if they are missing",
   async (manager) => {
-    const { output, stdout } = await launch({ manager, hasTools: false });
+    const { output, stdout } = await launch({ manager, missing: Object.keys(TOOLS) });
     expect(output).toContain("pinned pnpm install\n");
     expect(stdout).toContain("turbo 2 run a b\n");
   },
 );
 
+test("under npm, it completes an older install that has no pnpm", async () => {
+  const { output, stdout } = await launch({ manager: "npm", missing: ["node_modules/.bin/pnpm"] });
+  expect(output).toContain("pinned pnpm install\n");
+  expect(stdout).toContain("turbo 2 run a b\n");
+});
+
 test("it runs nothing after an install that has failed", async () => {
-  const result = await launch({ manager: "npm", hasTools: false, install: "exit 7" });
+  const result = await launch({ manager: "npm", missing: Object.keys(TOOLS), install: "exit 7" });
   expect(result).toMatchObject({ code: 7, stdout: "" });
 });
 
