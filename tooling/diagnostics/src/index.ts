@@ -9,7 +9,6 @@ export {
   listRegularities,
   type Regularity,
 } from "./conversation/conversation.ts";
-export { describeExitCause } from "./crashes/crash.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
@@ -47,26 +46,26 @@ export { diagnose, type Results } from "./results/diagnose.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { explainObjection, hasExecution, type Objection } from "./results/objection.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
+export { explainSetupFailure } from "./results/setup-failure.ts";
 export { describeRestart, describeSetupException, listFailedSetupSteps } from "./results/setup-steps.ts";
 export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
 export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
-export { adviseOnLaunch } from "./stored/launch-advice.ts";
+export { describeFailedAnalysis, summarizeException } from "./stored/jvm-exception.ts";
 export {
-  describeFailedAnalysis,
-  describeLastError,
   describeMaelstromCrash,
   explainMaelstromCrash,
   findSetupMistakes,
 } from "./stored/maelstrom-crash.ts";
+export { describeErrorsInLogs } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";
 export { explainServiceRequests } from "./triage/service-request.ts";
 export { listIndependentErrors, listNodeWarnings, triage } from "./triage/triage.ts";
 export { describeUnansweredRequests } from "./triage/unanswered-requests.ts";
-export { hasUncaughtError, showsException } from "./triage/uncaught-error.ts";
+export { showsException } from "./triage/uncaught-error.ts";
 export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-middle.ts";
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours, truncate } from "./wording/excerpts.ts";

@@ -16,6 +16,7 @@ export {
   Tagged,
 } from "./datum.ts";
 export { prettyEdn, printEdn } from "./edn/print.ts";
+export { readPrintedRecord } from "./edn/printed-record.ts";
 export { EdnSyntaxError, readEdn } from "./edn/read.ts";
 export {
   type ExactJson,
@@ -127,6 +128,7 @@ export { isAbortedRun, isRun, operationError, readStoredRun, type StoredRun } fr
 export { lacksPollResult } from "./run-store/restore-polls.ts";
 export { StoreError } from "./run-store/store-error.ts";
 export type { TestCrash } from "./run-store/test-crash.ts";
+export type { SetupFailure } from "./setup-failure.ts";
 export { parseFileAndLine, parseStack, parseStackFrame, type StackFrame } from "./stack-frame.ts";
 export { decodeText, excerpt } from "./text.ts";
 export { NS_PER_MS, NS_PER_SECOND } from "./time.ts";
@@ -164,6 +166,7 @@ export type {
   TraceEvent,
   TraceHeader,
   TraceSink,
+  UnquotedLine,
 } from "./trace/events.ts";
 export { createSendEvent } from "./trace/events.ts";
 export {

@@ -17,6 +17,7 @@ export {
 } from "./host/in-process/in-process-host.ts";
 export { type SimulatedGlobals, simulatedGlobals } from "./host/in-process/simulated-globals.ts";
 export { simulatedModules } from "./host/in-process/simulated-modules.ts";
+export { parseOutputLine } from "./host/node-output.ts";
 export { type BaselineSend, listBaselineSends } from "./network/baseline.ts";
 export type {
   Delays,

@@ -39,16 +39,20 @@ function edit(directory: string, file: string, change: (text: string) => string)
 const ON_EXIT = "maelstrom-crashed-on-exit";
 
 test.each<[name: string, code: number, headline: string | undefined, ...texts: string[]]>([
-  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "exited before it answered init"],
-  ["exit-after-init", 255, ON_EXIT, "exited before it answered echo", "keep reading stdin"],
+  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "not answered an init"],
+  ["exit-after-init", 255, ON_EXIT, "not answered an echo", "run until it is killed"],
   ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36", "Please echo 122"],
   ["no-shebang", 255, ON_EXIT, "first line names no interpreter"],
   ["crlf", 255, ON_EXIT, "Unix line endings"],
   ["typescript", 255, ON_EXIT, "cannot run TypeScript"],
   ["not-executable", 255, "maelstrom-could-not-start", "chmod +x"],
+  ["not-executable-java-25", 255, "maelstrom-could-not-start", "Permission denied. If that", "chmod +x"],
+  ["relative-path", 255, ON_EXIT, "Unable to access jarfile", "temporary directory, where nodes run"],
+  ["body-as-text", 255, "envelope-invalid", "/body must be object or null", "does not quote the line"],
+  ["null-src", 255, "envelope-invalid", "/src must be string", '"src":null'],
   ["no-such-program", 255, "maelstrom-could-not-start", "Check the path in --bin"],
   ["text-on-stdout", 255, "stdout-has-text", "Starting node...", "did not reply to init"],
-  ["indented-json", 255, "message-not-json", "on one line"],
+  ["indented-json", 255, "message-not-json", "on a single line"],
   ["wrong-envelope", 255, "envelope-invalid", '"dst":"c0"'],
   ["no-in-reply-to", 255, "in-reply-to-missing", "the msg_id of the request"],
   ["unknown-destination", 255, "destination-unknown", '"client"'],
@@ -63,11 +67,20 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: s
   ["killed-in-analysis", 0, undefined, "VALID", "breaks off during the analysis"],
   ["no-git", 255, "maelstrom-crashed", "needs git"],
   ["interrupted", 2, "run-interrupted", "Ctrl-C", "all 6 operations succeeded"],
-  ["checker-throws", 0, "ids-have-no-order", "VALID", "checker :workload failed with"],
+  [
+    "interrupted-extra-field",
+    2,
+    "malformed-reply-in-history",
+    "n0's answer",
+    '"message"',
+    '"type":"broadcast_ok"',
+  ],
+  ["checker-throws", 0, "ids-have-no-order", "VALID", 'checker "workload" failed with ClassCastException'],
 ])("%s exits with %i, and is explained by %s", async (name, code, headline, ...texts) => {
   const report = await check(RUNS, name);
   expect(report.code).toBe(code);
   for (const text of texts) expect(report.unwrapped).toContain(text);
+  expect(report.out).not.toMatch(/clojure|java\.|\{:|throw\+|:concurrency/);
   const { findings } = JSON.parse((await check(RUNS, name, true)).out);
   expect(findings[0]?.story.phrases.headline.id).toBe(headline);
 });
@@ -113,6 +126,35 @@ describe("an interrupted run", () => {
     expect(findings).toMatchObject([{ kind: "echo-mismatch" }, { kind: "interrupted" }]);
   });
 
+  const INVOCATION = 'INFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:echo\t"Please echo 7"\n';
+
+  function addBeforeInterrupt(directory: string, entries: string): void {
+    edit(directory, "jepsen.log", (log) => log.replace(/^.*shutdown hook/m, `${entries}$&`));
+  }
+
+  test("counts the operations that ended in an exception, and does not advise to wait", async () => {
+    const { unwrapped } = await check(RUNS, "interrupted-extra-field");
+    expect(unwrapped).toMatch(/\d succeeded, 0 failed, 4 with unknown outcome/);
+    expect(unwrapped).not.toContain("run to its end");
+  });
+
+  test("does not say that all operations succeeded while one is open", async () => {
+    const directory = createStore("interrupted");
+    addBeforeInterrupt(directory, INVOCATION);
+    expect((await check(directory, "store")).unwrapped).toContain("6 of 7 operations succeeded");
+  });
+
+  test("shows an error reply as JSON, although only its log has it", async () => {
+    const directory = createStore("interrupted");
+    const error =
+      '{:type :rpc-error, :code 13, :body {:type "error", :code 13, :text "oops", :in_reply_to 7}}';
+    const warning = `WARN\t[jepsen worker 0] jepsen.generator.interpreter: Process 0 crashed\nclojure.lang.ExceptionInfo: throw+: ${error}\n`;
+    addBeforeInterrupt(directory, INVOCATION + warning);
+    const { unwrapped } = await check(directory, "store");
+    expect(unwrapped).toMatch(/n0 answered an echo .*13.*oops/);
+    expect(unwrapped).not.toContain("{:");
+  });
+
   test("is read although its journal is cut off", async () => {
     const directory = createStore("interrupted");
     const stripe = readFileSync(join(RUNS, "exit-at-init/net-journal/0.fressian"));
@@ -122,6 +164,45 @@ describe("an interrupted run", () => {
     writeFileSync(join(directory, "store/echo/2/net-journal/0.fressian"), stripe.subarray(0, 50));
     expect(await check(directory, "store")).toMatchObject({ code: 2, err: "" });
   });
+});
+
+describe("the folder of another test of Jepsen", () => {
+  const OPERATIONS = [
+    "0\t:invoke\t:read\tnil",
+    "0\t:ok\t:read\t0",
+    "0\t:invoke\t:write\t1",
+    "0\t:ok\t:write\t1",
+  ];
+  const LOG = OPERATIONS.map((line) => `INFO\t[jepsen worker 0] jepsen.util: ${line}\n`).join("");
+  const logCore = (text: string) => `INFO\t[jepsen test runner] jepsen.core: ${text}\n`;
+
+  test.each<[string, Record<string, string>]>([
+    ["breaks off", { "run/jepsen.log": LOG }],
+    ["is interrupted", { "run/jepsen.log": `${LOG}INFO\t[Jepsen shutdown hook] jepsen.core: Downloading\n` }],
+    ["crashes", { "run/jepsen.log": logCore("Test crashed!\njava.lang.AssertionError: raise :concurrency") }],
+    [
+      "has no results",
+      { "run/jepsen.log": LOG + logCore("Analyzing"), "run/history.txt": OPERATIONS.join("\n") },
+    ],
+  ])("is not called Maelstrom's if it %s", async (_, files) => {
+    const { out, err } = await check(createProject(files), "run");
+    expect(err).toBe("");
+    expect(out).toMatch(/^(UNKNOWN|INVALID)/);
+    expect(out).not.toContain("Maelstrom");
+  });
+
+  test("names the remedy if its register seems to start at 0", async () => {
+    const directory = createProject({ "run/jepsen.log": LOG, "run/history.txt": OPERATIONS.join("\n") });
+    expect((await check(directory, "run")).unwrapped).toContain("use -w register");
+  });
+});
+
+test("an invalid run names the exception that a node has logged, with its line", async () => {
+  const directory = createStore("unknown-peer");
+  cpSync(join(RUNS, "exit-at-init/node-logs"), join(directory, "store/echo/2/node-logs"), {
+    recursive: true,
+  });
+  expect((await check(directory, "store")).unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
 });
 
 describe("a store with a finished run and a crashed one", () => {
@@ -205,7 +286,7 @@ test.each([
   ["text-on-stdout", "jepsen.log", "Starting node"],
   ["no-such-program", "jepsen.log", "/home/user/node/"],
   ["no-git", "jepsen.log", "java.io.IOException: "],
-  ["checker-throws", "results.edn", ':message "'],
+  ["no-gnuplot", "results.edn", "Error rendering"],
 ])("escape sequences and HTML in the %s run's %s stay text", async (name, file, place) => {
   const directory = createStore(name);
   const markup = "\u001b]0;title\u0007\u001b[2J</script><img src=x>";

@@ -16,9 +16,10 @@ import {
 } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
 import { nameNode } from "../evidence/operations.ts";
-import { abbreviateError } from "../wording/excerpts.ts";
+import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { ErrorReply } from "../wording/phrases/replies.ts";
-import { classifyMaelstromException } from "./maelstrom-text.ts";
+import { classifyMaelstromException, readQuotedReply } from "./maelstrom-text.ts";
 import { findSchemaViolation } from "./schema-violation.ts";
 
 export type Failure = "timeout" | "error-reply" | "malformed-reply" | "other";
@@ -50,8 +51,8 @@ const MAX_ERROR_WORDS = 7;
 
 /** Returns the error that the node replied with, or null if the trace shows none. */
 export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
-  const { reply } = findLastExchange(run, op);
-  if (reply === undefined || typeOf(reply) !== "error") return null;
+  const reply = findLastExchange(run, op).reply ?? { body: readQuotedReply(op.exception?.message ?? "") };
+  if (bodyField(reply, "type") !== "error") return null;
   const code = bodyField(reply, "code");
   if (code === undefined) return null;
   const registered = typeof code === "number" ? errorDefinition(code).name : "unknown";
@@ -65,4 +66,10 @@ export function findErrorReply(run: Run, op: Operation): ErrorReply | null {
   if (!addsInformation) return { ...identity, text: null, isAbridged: false };
   const quotation = abbreviateError(text, MAX_ERROR_WORDS);
   return { ...identity, text: quotation, isAbridged: quotation !== text.trim().replace(/\s+/g, " ") };
+}
+
+/** Quotes the reply that Maelstrom's exception has in Clojure's notation. Returns null if it has none. */
+export function quoteReplyInException({ exception }: Operation): Phrase | null {
+  const body = readQuotedReply(exception?.message ?? "");
+  return body && phrase("detail-returned-reply", { text: truncateLine(printExactJson(body)) });
 }

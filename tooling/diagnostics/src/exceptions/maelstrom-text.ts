@@ -5,13 +5,27 @@
  * it failed. It is part of Maelstrom's file format, and this is the only file that parses it. Our own clients
  * begin their messages with the same words, but the facts about their runs come from the trace.
  */
+import { type ExactRecord, isExactRecord, readPrintedRecord } from "@gossip-glomers/history";
 import type { MaelstromViolation } from "../wording/phrases/triage.ts";
 
-export type MaelstromException = "timeout" | "malformed-reply" | "other";
+export type MaelstromException = "timeout" | "error-reply" | "malformed-reply" | "other";
 
 export function classifyMaelstromException(message: string): MaelstromException {
   if (message.startsWith("Client read timeout")) return "timeout";
-  return message.startsWith("Malformed RPC response") ? "malformed-reply" : "other";
+  if (message.startsWith("Malformed RPC response")) return "malformed-reply";
+  return readQuotedReply(message) === null ? "other" : "error-reply";
+}
+
+const MALFORMED_REPLY = /\n\.\.\. but instead received\n\n([\s\S]*?)\n+This is malformed because/;
+const ERROR_REPLY = /^throw\+: (\{:type :rpc-error.*)/;
+
+/** Returns the body of the reply that made a client throw, or null if the text has none. */
+export function readQuotedReply(message: string): ExactRecord | null {
+  const malformed = MALFORMED_REPLY.exec(message)?.[1];
+  if (malformed !== undefined) return readPrintedRecord(malformed);
+  const error = ERROR_REPLY.exec(message)?.[1];
+  const body = error === undefined ? undefined : readPrintedRecord(error)?.body;
+  return isExactRecord(body) ? body : null;
 }
 
 /** The reason is printed by Clojure's schema library: `{:id missing-required-key}`, `{:value (not …)}`. */

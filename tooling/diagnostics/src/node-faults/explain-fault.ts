@@ -15,7 +15,9 @@ import {
   type NodeFaultEvent,
   type Run,
   typeOf,
+  type UnquotedLine,
 } from "@gossip-glomers/history";
+import { checkEnvelope } from "@gossip-glomers/protocol";
 import type { CaseDraft } from "../cases/build-case.ts";
 import { explainExit } from "../crashes/crash.ts";
 import { findPrecedingInput } from "../evidence/request-trail.ts";
@@ -43,6 +45,7 @@ export function explainFault(run: Run, event: NodeFaultEvent): CaseDraft {
     case "not-json":
       return explainNonJsonLine(run, event, fault.line, fault.reason);
     case "malformed-message": {
+      if ("unquoted" in fault) return explainUnquotedLine(run, event, fault.unquoted);
       if (isJsonLog(fault.line)) return explainLogLine(run, event, fault.line);
       const reason = capitalize(firstWords(fault.reason, MAX_ENVELOPE_ERROR_WORDS));
       return {
@@ -133,6 +136,27 @@ function explainNonJsonLine(run: Run, event: NodeFaultEvent, line: string, reaso
     headline: phrase("message-not-json", { node }),
     facts: [phrase("parse-error", { node, reason: capitalize(firstWords(reason, MAX_JSON_ERROR_WORDS)) })],
     advice: MUTED,
+  };
+}
+
+/** Says only what Maelstrom's log proves about a line that it lacks. */
+function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: UnquotedLine): CaseDraft {
+  const note = phrase("line-unquoted", { unquoted });
+  if (unquoted === "unknown") {
+    const since = Journal.of(run).sentBy(node).at(-1)?.at ?? at;
+    return { headline: phrase("fell-silent", { node, since }), facts: [note], steps: [] };
+  }
+  if (unquoted !== "body") {
+    const advice = [phrase("advice-log-to-stderr")];
+    return { headline: phrase("stdout-has-text", { node }), facts: [note], advice, steps: [] };
+  }
+  // Any body that is no object gets the same reason.
+  const { path = "", message = "" } = checkEnvelope({ src: node, dest: node, body: "" }) ?? {};
+  return {
+    headline: phrase("envelope-invalid", { node }),
+    facts: [phrase("parse-error", { node, reason: `${path} ${message}` }), note],
+    advice: MUTED,
+    steps: [],
   };
 }
 

@@ -30,7 +30,7 @@ const REPLY_IN_TIME = phrase("advice-answer-in-time");
 
 export function explainLateReply(run: Run, event: NodeFaultEvent, { client, line }: LateReply): CaseDraft {
   const { node } = event;
-  const details = [phrase("detail-output", { stream: "stdout", line })];
+  const details = line === "" ? [] : [phrase("detail-output", { stream: "stdout", line })];
   const replyType = findUnrequestedReplyType(run, event);
   if (replyType !== null) return { ...explainUnrequestedReply(run, event, client, replyType), details };
   const request = findLateRequest(run, event);

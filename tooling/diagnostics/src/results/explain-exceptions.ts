@@ -12,7 +12,13 @@ import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.t
 import { explainForwardedRefusal } from "../causes/service-updates.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
 import { findInvocation, operationMessageIds } from "../evidence/operations.ts";
-import { classifyFailure, findErrorReply, findReplier, isTimeout } from "../exceptions/client-failure.ts";
+import {
+  classifyFailure,
+  findErrorReply,
+  findReplier,
+  isTimeout,
+  quoteReplyInException,
+} from "../exceptions/client-failure.ts";
 import type { Finding } from "../finding/finding.ts";
 import { findReasonOfFailure } from "../replies/failed-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -67,7 +73,9 @@ function explainTimeout(run: Run, op: Operation, node: string): CaseDraft {
 
 function explainError(run: Run, op: Operation, node: string): CaseDraft {
   const { class: name = "", message = "" } = op.exception ?? {};
-  const details = [phrase("detail-exception", { name, text: truncateLine(message) })];
+  const details = [
+    quoteReplyInException(op) ?? phrase("detail-exception", { name, text: truncateLine(message) }),
+  ];
   const operations = [{ operation: op, reply: { isWrong: true } }];
   const common = { advice: describeConsequence(op), steps: listWitnessSteps(run, { operations }), details };
   const error = findErrorReply(run, op);
@@ -90,7 +98,7 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
     }),
     advice: (refusal ?? common).advice,
     headline: phrase("replied-with-unexpected-error", { node, type: op.f, error }),
-    quotes: error.isAbridged ? [quoteException(op)] : [],
+    quotes: error.isAbridged ? [quoteReplyInException(op) ?? quoteException(op)] : [],
   };
 }
 

@@ -21,7 +21,7 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindingsByNode, type FindingCase } from "../cases/build-findings.ts";
-import { findReplier } from "../exceptions/client-failure.ts";
+import { findReplier, quoteReplyInException } from "../exceptions/client-failure.ts";
 import { parseMaelstromViolation } from "../exceptions/maelstrom-text.ts";
 import { sketchReply } from "../exceptions/reply-shapes.ts";
 import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-violation.ts";
@@ -165,15 +165,13 @@ function adviseOnValue(value: ExactJson, sketch: string): readonly Phrase[] {
 function explainFromHistory(run: Run, op: Operation): FindingCase {
   const { reply } = findLastExchange(run, op);
   const node = findReplier(run, op);
-  const text = op.exception?.message ?? "";
-  const violation = parseMaelstromViolation(text);
+  const violation = parseMaelstromViolation(op.exception?.message ?? "");
+  const quote = reply === undefined ? quoteReplyInException(op) : quoteReply(reply);
   return {
     headline: phrase("malformed-reply-in-history", { node, type: op.f, violation }),
     because: [phrase("advice-reply-has-schema-fields"), UNUSABLE],
     steps: listWitnessSteps(run, { operations: [{ operation: op, reply: { isWrong: true } }] }),
-    details: [
-      reply === undefined ? phrase("detail-error-message", { text: truncateLine(text) }) : quoteReply(reply),
-    ],
+    details: quote === null ? [] : [quote],
     at: op.time,
     operations: [op.index],
   };

@@ -3,9 +3,8 @@ import { SetupError } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
 import { explainCrash, mayBeSlowStart } from "./crash-reason.ts";
 
-const error = new SetupError("n0", "did not reply to init within 10 s", ["Reply to it."], {
-  isInitTimeout: true,
-});
+const INIT_TIMEOUT = { node: "n0", problem: "timeout", type: "init", msgId: 1 } as const;
+const error = new SetupError(INIT_TIMEOUT, "did not reply to init within 10 s", []);
 
 const init = { type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0"] };
 const initRequest: readonly TraceEvent[] = [
@@ -20,25 +19,21 @@ test("an init_ok without in_reply_to is reported instead of the timeout", () => 
     { kind: "recv", at: 1_000_000, id: 1 },
   ]);
   expect(explainCrash(error, run)).toMatch(
-    /^n0 answered an init request without in_reply_to\. .*\nIt wrote nothing to stderr\.\nReply to it\.$/,
+    /^n0 answered an init request without in_reply_to\. .*\nIt wrote nothing to stderr\.\nReply to init with .*$/,
   );
 });
 
 test("a node that printed nothing is told that it must flush stdout", () => {
   expect(explainCrash(error, runOfEvents(initRequest))).toMatch(
-    /^n0 did not reply to init within 10 s\nIt printed nothing to stdout\. .* flush stdout after each line\.\nIt wrote/,
+    /^n0 did not reply to init within 10 s\nNo whole line came from its stdout\. .* newline, and flush stdout\.\nIt wrote/,
   );
 });
 
 test("a process whose log has an exception from our library gets no advice on its output", () => {
-  const timeout = new SetupError("n0", "did not reply to init within 10 s", [], {
-    isInitTimeout: true,
-    fallbackAdvice: "Reply, and flush it.",
-  });
   const explain = (line: string) =>
-    explainCrash(timeout, runOfEvents([...initRequest, { kind: "log", at: 1, node: "n0", line }]));
+    explainCrash(error, runOfEvents([...initRequest, { kind: "log", at: 1, node: "n0", line }]));
   expect(explain("ERROR Uncaught exception; the node keeps running: TypeError: no")).not.toContain("flush");
-  expect(explain("starting")).toContain("Reply, and flush it.");
+  expect(explain("starting")).toContain("and flush it.");
 });
 
 test("a request that a service ignored during init is shown with its JSON, in place of general advice", () => {
@@ -51,7 +46,7 @@ test("a request that a service ignored during init is shown with its JSON, in pl
   const reason = explainCrash(error, run);
   expect(reason).toMatch(/^n0 sent seq-kv a request of the unknown type "put"/);
   expect(reason).toContain('expected: {"type":"write","msg_id":1,"key":"sum","value":0}');
-  expect(reason).not.toContain("Reply to it.");
+  expect(reason).not.toContain("Reply to init");
   expect(mayBeSlowStart(error, run)).toBe(false);
 });
 
@@ -74,12 +69,41 @@ test("the node's protocol violations are followed by the tail of its stderr", ()
 });
 
 test("names only the missing newline, and does not blame the machine for it", () => {
-  const options = { isInitTimeout: true, hasUnfinishedLine: true };
-  const error = new SetupError("n0", "did not reply to init within 10 s", ["No newline."], options);
+  const unfinished = new SetupError({ ...INIT_TIMEOUT, hasUnfinishedLine: true }, "did not reply", [
+    "No newline.",
+  ]);
   const run = runOfEvents(initRequest);
-  expect(explainCrash(error, run)).not.toMatch(/printed nothing|flush/);
-  expect(mayBeSlowStart(error, run)).toBe(false);
-  expect(mayBeSlowStart(new SetupError("n0", "did not reply", [], { isInitTimeout: true }), run)).toBe(true);
+  expect(explainCrash(unfinished, run)).not.toMatch(/No whole line|flush/);
+  expect(mayBeSlowStart(unfinished, run)).toBe(false);
+  expect(mayBeSlowStart(error, run)).toBe(true);
+});
+
+test("a node that exits for no known reason is told where nodes run", () => {
+  const exit = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
+  expect(explainCrash(exit, runOfEvents([]))).toContain("temporary directory, where nodes run");
+});
+
+test("a reply of the wrong type is told the right one, and nothing about in_reply_to", () => {
+  const wrongType = new SetupError(
+    { ...INIT_TIMEOUT, problem: "wrong-type", type: "topology" },
+    "failed",
+    [],
+  );
+  const reason = explainCrash(wrongType, runOfEvents([]));
+  expect(reason).toContain("a reply of the type topology_ok");
+  expect(reason).not.toContain("in_reply_to");
+});
+
+test("an exception that has left the node running is named in place of advice on its output", () => {
+  const stderr = [
+    "Traceback (most recent call last):",
+    '  File "/me/node.py", line 4, in handle',
+    "KeyError: 3",
+  ];
+  const logs = stderr.map((line) => ({ kind: "log", at: 1, node: "n0", line }) as const);
+  const reason = explainCrash(error, runOfEvents([...initRequest, ...logs]));
+  expect(reason).toMatch(/n0 logged .*KeyError: 3.*node\.py:4/);
+  expect(reason).not.toContain("flush");
 });
 
 test("names the author's frame of a crash at startup, and does not blame the machine for it", () => {
@@ -90,7 +114,7 @@ test("names the author's frame of a crash at startup, and does not blame the mac
   ];
   const fault = { fault: "exited", code: 1, signal: null, stdout: [], stderr } as const;
   const run = runOfEvents([{ kind: "fault", at: 0, node: "n0", fault }]);
-  const error = new SetupError("n0", "exited", []);
+  const error = new SetupError({ node: "n0", problem: "exit" }, "exited", []);
   expect(explainCrash(error, run)).toContain('"KeyError: 3". The error arose at node.py:4.');
   expect(mayBeSlowStart(error, run)).toBe(false);
 });

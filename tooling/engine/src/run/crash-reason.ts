@@ -1,19 +1,17 @@
 /** Explains why a test could not be run to its end. */
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
-  adviseOnLaunch,
-  describeExitCause,
   describeLoggedErrors,
   describeRestart,
   describeSetupException,
   explainDuplicateReplies,
   explainServiceRequests,
+  explainSetupFailure,
   explainUnmatchedReplies,
   explainVerdict,
   type Finding,
   findCallBlockingInit,
   findLoggedError,
-  hasUncaughtError,
   omitBacktraces,
   phrase,
   removeColours,
@@ -28,12 +26,6 @@ const STDERR_TAIL_LINES = 32;
 
 /** On one screen, stderr gets few lines beside a known cause. Otherwise it is all the evidence there is. */
 const BRIEF_STDERR_LINES = { besideCause: 4, alone: 18 };
-
-const NO_OUTPUT_ADVICE =
-  "It printed nothing to stdout. Output in a buffer does not count, so a node must flush stdout after each line.";
-
-/** Beside a log, which may well have the cause, the buffer is only mentioned. */
-const NO_OUTPUT_NOTE = "It printed nothing to stdout, or did not flush it.";
 
 interface CrashWording {
   readonly isBrief?: boolean;
@@ -64,41 +56,39 @@ export function explainCrash(
     return [firstLine, ...locateThrownError(run, firstLine), ...unmatchedReplies, ...hints].join("\n");
   }
 
-  const mutingReply = mutesNodes && thrown.isTimeout ? findMutingReply(run, thrown.node) : undefined;
+  const { node, problem } = thrown.failure;
+  const isTimeout = problem === "timeout";
+  const mutingReply = mutesNodes && isTimeout ? findMutingReply(run, node) : undefined;
   if (mutingReply !== undefined) return [...formatWithQuotes(mutingReply), firstLine].join("\n");
 
-  const ownUnmatched = explainUnmatchedReplies(run).find(({ node }) => node === thrown.node);
+  const ownUnmatched = explainUnmatchedReplies(run).find((finding) => finding.node === node);
   const lines =
-    thrown.isTimeout && ownUnmatched !== undefined
-      ? [ownUnmatched.summary]
-      : [firstLine, ...unmatchedReplies];
-  const restart = describeRestart(run, thrown.node);
+    isTimeout && ownUnmatched !== undefined ? [ownUnmatched.summary] : [firstLine, ...unmatchedReplies];
+  const restart = describeRestart(run, node);
   lines.push(...restart.map((line) => render(line)));
   const serviceRequests = explainServiceRequests(run);
   lines.unshift(...serviceRequests.flatMap(formatWithQuotes));
-  const blockingCall = thrown.isInitTimeout ? findCallBlockingInit(run, thrown.node) : null;
-  if (blockingCall !== null) lines.push(render(blockingCall));
-  const findings = listFaults(run, thrown.node, blockingCall?.params.callee);
+  const blockingCall = isInitTimeout(thrown) ? findCallBlockingInit(run, node) : null;
+  const findings = listFaults(run, node, blockingCall?.params.callee);
   const deadlock = findings.find(({ kind }) => kind === "deadlock");
   if (deadlock !== undefined) lines.unshift(deadlock.story.headline, deadlock.story.because);
-  const faults = findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary);
-  const stderr = readStderrTail(run, thrown.node);
-  const launchAdvice = adviseOnLaunch([...faults, ...stderr]);
-  if (launchAdvice !== null) lines.push(render(launchAdvice));
-  else if (wasSilentAtInit(thrown, run)) lines.push(stderr.length === 0 ? NO_OUTPUT_ADVICE : NO_OUTPUT_NOTE);
+  const { facts, advice } = explainSetupFailure(run, thrown.failure);
+  if (facts.length > 0) lines.push(render(facts));
+  lines.push(...findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
 
-  const exitCause = describeExitCause(run, thrown.node);
-  lines.push(...faults);
-  if (exitCause.length > 0) lines.push(render(exitCause));
+  const stderr = readStderrTail(run, node);
   lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "It wrote to stderr, last:");
-  const isCauseKnown = findings.length > 0 || exitCause.length > 0 || serviceRequests.length > 0;
+  const isExitExplained = facts.some(({ id }) => id === "crashed" || id === "exited-without-handler");
+  const isCauseKnown = findings.length > 0 || isExitExplained || serviceRequests.length > 0;
   const briefLines = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;
   lines.push(...(isBrief ? stderr.slice(-briefLines) : stderr).map((line) => `  ${line}`));
   // The hints are guesses about a node that is silent for no known reason.
   if (hasDeadlock(run) || serviceRequests.length > 0 || restart.length > 0) return lines.join("\n");
-  const isSilenceExplained = thrown.isTimeout && hasUncaughtError(run, thrown.node);
-  const isAdviceNeedless = (exitCause.length > 0 || isSilenceExplained) && thrown.fallbackAdvice !== null;
-  return [...lines, ...(isAdviceNeedless ? hints.slice(0, -1) : hints)].join("\n");
+  return [...lines, ...hints, ...advice.map((sentence) => render(sentence))].join("\n");
+}
+
+function isInitTimeout({ failure }: SetupError): boolean {
+  return failure.problem === "timeout" && failure.type === "init";
 }
 
 /** Inserts the errors that the nodes logged after the first line of a reason, unless that line is such an error. */
@@ -116,10 +106,10 @@ export function addLoggedErrors(reason: string, run: Run): string {
 export function identifyCrash(thrown: unknown, run: Run): string {
   if (!(thrown instanceof SetupError)) return thrown instanceof Error ? thrown.name : "error";
   const findings = explainVerdict(run, checkNodeFaults(run, { maelstromCompat: false }));
-  const finding = findings.find(({ node, severity }) => node === thrown.node && severity === "error");
+  const finding = findings.find(({ node, severity }) => node === thrown.failure.node && severity === "error");
   if (finding !== undefined) return finding.signature ?? finding.kind;
-  if (thrown.isInitTimeout) return "no reply to init";
-  return thrown.isTimeout ? "no reply in the setup" : "wrong reply in the setup";
+  if (isInitTimeout(thrown)) return "no reply to init";
+  return thrown.failure.problem === "timeout" ? "no reply in the setup" : "wrong reply in the setup";
 }
 
 /** Whether a slow machine can explain the error. It cannot make a node exit, or print something wrong. */
@@ -127,11 +117,10 @@ export function mayBeSlowStart(thrown: unknown, run: Run): boolean {
   if (!(thrown instanceof SetupError)) return true;
   if (explainServiceRequests(run).length > 0) return false;
   const hasFault = run.nodeFaults.some(
-    ({ node, fault }) => node === thrown.node && fault.fault !== "late-reply",
+    ({ node, fault }) => node === thrown.failure.node && fault.fault !== "late-reply",
   );
-  return (
-    !hasFault && !hasDeadlock(run) && !thrown.hasUnfinishedLine && explainUnmatchedReplies(run).length === 0
-  );
+  const hasUnfinishedLine = thrown.failure.problem !== "exit" && thrown.failure.hasUnfinishedLine === true;
+  return !hasFault && !hasDeadlock(run) && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0;
 }
 
 /** Finds a second reply after which the node was ignored, so that its silence is not its own. */
@@ -142,16 +131,6 @@ function findMutingReply(run: Run, node: string): Finding | undefined {
   return hasLateReply
     ? explainDuplicateReplies(run, true).find((finding) => finding.node === node)
     : undefined;
-}
-
-function wasSilentAtInit(
-  { node, isInitTimeout, hasUnfinishedLine, usesLibrary }: SetupError,
-  run: Run,
-): boolean {
-  if (usesLibrary || hasUncaughtError(run, node)) return false;
-  return (
-    isInitTimeout && !hasUnfinishedLine && explainUnmatchedReplies(run).length === 0 && !hasPrinted(run, node)
-  );
 }
 
 function formatWithQuotes({ story }: Finding): readonly string[] {
@@ -190,12 +169,4 @@ function readStderrTail(run: Run, node: string): readonly string[] {
     event.kind === "log" && event.node === node ? [event.line] : [],
   );
   return omitBacktraces(lines.map(removeColours)).slice(-STDERR_TAIL_LINES);
-}
-
-function hasPrinted(run: Run, node: string): boolean {
-  if (run.nodeFaults.some((event) => event.node === node)) return true;
-  for (const { src } of run.messages.values()) {
-    if (src === node) return true;
-  }
-  return false;
 }

@@ -1,9 +1,9 @@
 /**
- * Explains a run of which Maelstrom stored no history: it crashed, or was stopped, before its last operation.
- * Such a run has no verdict, but its logs and its journal usually show why it ended.
+ * Explains a run of which Maelstrom, or another test of Jepsen, stored no history: it crashed, or was stopped, before
+ * its last operation. Such a run has no verdict, but its logs and its journal usually show why it ended.
  */
 import {
-  describeLastError,
+  describeErrorsInLogs,
   type Finding,
   findSetupMistakes,
   getTraits,
@@ -11,9 +11,8 @@ import {
   phrase,
 } from "@gossip-glomers/diagnostics";
 import {
-  HistorySyntaxError,
-  type Operation,
-  parseHistory,
+  type DatumRecord,
+  type NodeFaultEvent,
   type Run,
   runOfEvents,
   runOfHistory,
@@ -22,12 +21,15 @@ import {
 import type { RunLog } from "@gossip-glomers/maelstrom";
 import { judgeRun, withReplies } from "../run/judge-run.ts";
 import type { CheckConfig } from "./check-config.ts";
+import { insertFaults, listLoggedFaults, listLoggedOperations } from "./log-events.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import { createCrash, stoppedEarly, type Unfinished } from "./unfinished.ts";
 import { findStructuralProblem, findWorkloadProblem } from "./validate-history.ts";
 
 export interface AbortedRun {
   readonly run: Run;
+  /** The `stats` of results.edn. They count every operation that was invoked, although `run` may have fewer. */
+  readonly stats: DatumRecord;
   readonly unfinished: Unfinished;
   readonly findings: readonly Finding[];
 }
@@ -35,64 +37,82 @@ export interface AbortedRun {
 /** @param log - null if jepsen.log is missing */
 export function explainAbortedRun(stored: StoredRun, log: RunLog | null, config: CheckConfig): AbortedRun {
   const crash = log?.crash ?? null;
-  const faults = log?.faults ?? [];
-  const history = recoverHistory(log, config);
+  const faults = listLoggedFaults(log);
+  const operations = recoverOperations(log, faults, config);
   // Maelstrom flushes its journal only at teardown. In a part of one, any reply may be missing.
-  const journal = crash !== null && history.length === 0 ? (stored.journal ?? []) : [];
-  const events = [...reconstructTrace([], journal), ...faults].sort((a, b) => a.at - b.at);
-  const run: Run =
-    history.length === 0
-      ? runOfEvents(events)
-      : { ...runOfHistory(history), nodeFaults: faults, isUntimed: true };
-  const mistakes = history.length === 0 ? findSetupMistakes(run) : findWrongAnswers(run, config);
+  const journal = crash === null ? [] : (stored.journal ?? []);
+  const run = operations ?? runOfEvents(insertFaults(reconstructTrace([], journal), faults));
+  const mistakes = operations === null ? findSetupMistakes(run) : findMistakes(run, config);
+  const errors = mistakes.filter(({ severity }) => severity === "error");
+  const warnings = mistakes.filter(({ severity }) => severity === "warning");
   // An exit is a bug of its own. A timeout is only the effect of the mistakes.
-  const isEffect = mistakes.length > 0 && crash?.kind !== "node-exited";
-  const unfinished = crash === null ? explainStop(stored, log) : createCrash(crash, stored, run, isEffect);
-  const findings = isEffect ? [...mistakes, ...unfinished.findings] : [...unfinished.findings, ...mistakes];
-  return { run, unfinished, findings };
+  const isEffect = errors.length > 0 && crash?.kind !== "node-exited";
+  const unfinished =
+    crash === null
+      ? explainStop(stored, log, mistakes.length > 0)
+      : createCrash(crash, stored, run, isEffect);
+  const leading = isEffect ? [...errors, ...unfinished.findings] : [...unfinished.findings, ...errors];
+  return { run, stats: countOperations(log), unfinished, findings: [...leading, ...warnings] };
 }
 
-/** Returns the operations that the log has, or none if they do not form a history of the workload. */
-function recoverHistory(log: RunLog | null, { definition }: CheckConfig): readonly Operation[] {
-  if (log === null || log.operations.length === 0 || definition === null) return [];
-  try {
-    const { history } = parseHistory(new TextEncoder().encode(log.operations.join("\n")));
-    const problem = findStructuralProblem(history) ?? findWorkloadProblem(history, definition);
-    // The parser takes a counter's last reads for final ones, but this run never came to those.
-    return problem === null ? history.map(({ final: _final, ...operation }) => operation) : [];
-  } catch (error) {
-    if (error instanceof HistorySyntaxError) return [];
-    throw error;
-  }
+/** The outcome of an operation that was still open is unknown. */
+function countOperations(log: RunLog | null): DatumRecord {
+  const { invoke = 0, ok = 0, fail = 0 } = log?.operationCounts ?? {};
+  return { count: invoke, "ok-count": ok, "fail-count": fail, "info-count": invoke - ok - fail };
 }
 
-/** Returns the errors that no continuation of the run could have excused. */
-function findWrongAnswers(run: Run, config: CheckConfig): readonly Finding[] {
+/** Returns null unless the log has operations that form a history of the workload. */
+function recoverOperations(
+  log: RunLog | null,
+  nodeFaults: readonly NodeFaultEvent[],
+  { definition }: CheckConfig,
+): Run | null {
+  if (log === null || definition === null) return null;
+  const events = listLoggedOperations(log);
+  const history = events.map(({ op }) => op);
+  if (history.length === 0) return null;
+  if ((findStructuralProblem(history) ?? findWorkloadProblem(history, definition)) !== null) return null;
+  // The run has no events, because a trace without messages would say that the nodes sent none.
+  const operationEvents = new Map(events.map((event) => [event.op.index, event]));
+  return {
+    ...runOfHistory(history),
+    operationEvents,
+    nodeFaults,
+    ...(log.startedAt === null && { isUntimed: true }),
+  };
+}
+
+/** These say how an operation failed, which stays true whether or not a later one succeeds. */
+const FAILED_OPERATION_KINDS: readonly Finding["kind"][] = [
+  "malformed-reply",
+  "unexpected-exception",
+  "late-reply",
+];
+
+/** Returns the findings that no continuation of the run could have excused. */
+function findMistakes(run: Run, config: CheckConfig): readonly Finding[] {
   const { definition } = config;
   if (definition === null) return [];
   const { findings } = judgeRun(withReplies(run, definition), definition, { ...config, isCutShort: true });
-  return findings.filter((finding) => finding.severity === "error" && getTraits(finding).absence === null);
+  return findings.filter(
+    (finding) =>
+      FAILED_OPERATION_KINDS.includes(finding.kind) ||
+      (finding.severity === "error" && getTraits(finding).absence === null),
+  );
 }
 
 /** People press Ctrl-C because nothing happens, and often a node has died by then. */
-function explainStop({ nodeLogs }: StoredRun, log: RunLog | null): Unfinished {
-  const error = [...nodeLogs.keys()]
-    .map((node) => describeLastError(node, nodeLogs))
-    .find((found) => found !== null);
+function explainStop({ nodeLogs }: StoredRun, log: RunLog | null, hasMistakes: boolean): Unfinished {
+  const errors = describeErrorsInLogs(nodeLogs);
   const facts: Phrase[] = log?.stage === "initialising" ? [phrase("stopped-during-init")] : [];
-  facts.push(...(error?.facts ?? []));
-  const details = error?.quotes ?? [];
+  facts.push(...errors);
   if (log?.isInterrupted === true) {
     const text = "interrupted by a signal, such as Ctrl-C";
-    const because = error === undefined ? [...facts, phrase("advice-let-run-finish")] : facts;
-    return stoppedEarly(`it was ${text}`, {
-      headline: phrase("run-interrupted", { text }),
-      because,
-      details,
-    });
+    if (errors.length === 0 && !hasMistakes) facts.push(phrase("advice-let-run-finish"));
+    return stoppedEarly(`it was ${text}`, { headline: phrase("run-interrupted", { text }), because: facts });
   }
   const because = [explainMissingHistory(log), ...facts];
-  return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because, details });
+  return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because });
 }
 
 function explainMissingHistory(log: RunLog | null): Phrase {

@@ -58,6 +58,16 @@ describe("a history whose registers seem to start at 0", () => {
 
 test.each([
   ["another value than 0", [call("read", "nil", "3"), call("write", "1")]],
+  ["0, and nil from another register", [call("read", "[1 nil]", "[1 0]"), call("read", "[2 nil]"), call("write", "[2 1]")]],
+  ["another value than 0 in a transaction", [call("txn", "[[:r 1 nil] [:w 1 5]]", "[[:r 1 3] [:w 1 5]]")]],
+])("a history that begins by reading %s is invalid, and the report names the remedy", (_, lines) => {
+  const checked = check(lines);
+  expect(checked.valid).toBe(false);
+  const hint = checked.findings.find(({ kind }) => kind === "initial-value");
+  expect(hint?.story.phrases.because).toMatchObject([{ id: "advice-write-initial-value" }]);
+});
+
+test.each([
   ["0 after reading nil", [call("read", "nil"), call("read", "nil", "0"), call("write", "1")]],
   ["0 after a write", [call("write", "1"), call("read", "nil", "0")]],
 ])("a history that reads %s, which no client wrote, is plainly invalid", (_, lines) => {

@@ -66,6 +66,7 @@ import {
 import { noteDefaultModel } from "./configure-workload.ts";
 import { explainFailedAnalysis } from "./failed-analysis.ts";
 import { checkAlternativeStart } from "./initial-value.ts";
+import { insertFaults, listLoggedFaults } from "./log-events.ts";
 import { reconstructTrace } from "./maelstrom-events.ts";
 import {
   findWorkloadFile,
@@ -178,9 +179,9 @@ export function checkRun(
   }
   const recheck = (history: StoredRun["history"]): Validity =>
     judgeRun(runOfHistory(history), workload, options).valid;
-  const mayStartElsewhere = isBareHistory && !config.maelstromCompat && judged.valid === false;
+  const mayStartElsewhere = !hasKnownStart(stored, log) && !config.maelstromCompat && judged.valid === false;
   const start = mayStartElsewhere ? checkAlternativeStart(stored.history, config.workload, recheck) : null;
-  const dependsOnStart = start !== null && start.valid !== false;
+  const dependsOnStart = isBareHistory && start?.isLikely === true && start.valid !== false;
   const hasVerdict = unfinished === null && !dependsOnStart;
   const valid = hasVerdict ? judged.valid : "unknown";
   const datum = hasVerdict ? judged.datum : withUnknownVerdict(judged.datum);
@@ -265,7 +266,7 @@ function checkAbortedRun(
   files: Files,
 ): CheckedRun {
   const config = resolveAbortedConfig(stored, overrides);
-  const { run, unfinished, findings } = explainAbortedRun(stored, log, config);
+  const { run, stats, unfinished, findings } = explainAbortedRun(stored, log, config);
   return {
     directory: stored.directory,
     isBareHistory: false,
@@ -274,7 +275,7 @@ function checkAbortedRun(
     config: { ...config, assumed: [] },
     valid: "unknown",
     status: decideStoredStatus("unknown", run, unfinished),
-    results: { stats: checkStats(run).result, "valid?": keyword("unknown") },
+    results: { stats, "valid?": keyword("unknown") },
     findings,
     run,
     ...readOrigin(stored, files),
@@ -357,6 +358,11 @@ function withUnknownVerdict(results: DatumRecord): DatumRecord {
   return Object.defineProperties({}, { ...Object.getOwnPropertyDescriptors(results), "valid?": valid });
 }
 
+/** Registers start empty in our runs and in Maelstrom's. Any other test of Jepsen decides that for itself. */
+function hasKnownStart({ trace, journal, results }: StoredRun, log: RunLog | null): boolean {
+  return trace !== null || journal !== null || results?.net !== undefined || (log?.nodes.length ?? 0) > 0;
+}
+
 function isBare({ trace, results, journal, arguments: argv, nodeLogs }: StoredRun): boolean {
   return trace === null && results === null && journal === null && argv === null && nodeLogs.size === 0;
 }
@@ -388,11 +394,11 @@ function findFaultyNodes({ nodeFaults }: Run, crash: TestCrash | null): Readonly
  */
 function buildRun({ trace, history, journal, timed }: StoredRun, log: RunLog | null): Run {
   if (trace !== null) return runOfEvents(trace.events);
-  const faults = log?.faults ?? [];
+  const faults = listLoggedFaults(log);
   // A run without events gets no message counts, which is better than counts of zero.
   if (journal === null)
     return { ...runOfHistory(history), nodeFaults: faults, ...(!timed && { isUntimed: true }) };
-  return runOfEvents([...reconstructTrace(history, journal), ...faults]);
+  return runOfEvents(insertFaults(reconstructTrace(history, journal), faults));
 }
 
 function explainExpectedDifference({ field, ours, stored, reason }: ExpectedDifference): Finding {

@@ -16,7 +16,7 @@ export function explainFailedAnalysis({ results, trace }: StoredRun, log: RunLog
 }
 
 interface CheckerFailure {
-  /** The checker's path in results.edn, such as `:perf :rate-graph`. Null stands for the whole analysis. */
+  /** The checker's path in results.edn, such as `perf rate-graph`. Null stands for the whole analysis. */
   readonly checker: string | null;
   readonly exception: string;
 }
@@ -27,7 +27,7 @@ function findThrowingChecker(result: Datum | undefined, path: readonly string[])
   const exception = readException(result.error);
   if (exception !== null) return { checker: path.length === 0 ? null : path.join(" "), exception };
   for (const [name, part] of Object.entries(result)) {
-    const failure = findThrowingChecker(part, [...path, `:${name}`]);
+    const failure = findThrowingChecker(part, [...path, name]);
     if (failure !== null) return failure;
   }
   return null;

@@ -2,8 +2,9 @@
  * Our registers start at nil, but a history file does not say where its own started. Many Jepsen tests start
  * them at 0, and their correct histories would be judged invalid.
  *
- * So an invalid history is checked again if it reads 0 (or "") where it could have read nil, and never reads
- * nil. Any other value that no client wrote stays an anomaly, as it is for Knossos and Elle.
+ * So an invalid history is checked again if it reads a value that nobody had written, where it could have read nil,
+ * and the report names the remedy. Only 0 and "" are likely enough as a start to cast doubt on the verdict, and only if
+ * nil is never read. Any other such value stays an anomaly, as it is for Knossos and Elle.
  */
 import { type Identity, identityOf, type Validity } from "@gossip-glomers/checkers";
 import { type Finding, historyValue, phrase, plainFinding } from "@gossip-glomers/diagnostics";
@@ -15,6 +16,7 @@ const COMMON_INITIAL_VALUES: readonly Datum[] = [0, ""];
 /** Another reading of a history, in which the registers do not start at nil. */
 interface AlternativeStart {
   readonly initialValue: Datum;
+  readonly isLikely: boolean;
   /** A history with a nil start that is valid if and only if that reading is. */
   readonly history: readonly Operation[];
 }
@@ -24,7 +26,7 @@ export function checkAlternativeStart(
   history: readonly Operation[],
   workload: string,
   check: (history: readonly Operation[]) => Validity,
-): { readonly valid: Validity; readonly finding: Finding } | null {
+): { readonly valid: Validity; readonly isLikely: boolean; readonly finding: Finding } | null {
   const alternative = findAlternativeStart(history, workload);
   if (alternative === null) return null;
   const valid = check(alternative.history);
@@ -38,7 +40,7 @@ export function checkAlternativeStart(
         : phrase("advice-write-initial-value", { initialValue }),
     ],
   });
-  return { valid, finding };
+  return { valid, isLikely: alternative.isLikely, finding };
 }
 
 function findAlternativeStart(history: readonly Operation[], workload: string): AlternativeStart | null {
@@ -52,7 +54,11 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
   const writtenKeys = new Set<Identity>();
   /** The processes whose current operation started before any write of its key had completed. */
   const earlyProcesses = new Set<Operation["process"]>();
-  let initialValue: Datum | undefined;
+  /** The values of the writes that have begun, and the keys that were read as nil. */
+  const knownValues = new Set<Identity>();
+  const emptyKeys = new Set<Identity>();
+  let commonValue: Datum | undefined;
+  let unwrittenValue: Datum | undefined;
   for (const { process, type, f, value } of history) {
     if (process === "nemesis" || type === "fail" || type === "info") continue;
     const [key = null, argument = null] = isKeyed && isVector(value) ? value : [null, value];
@@ -61,14 +67,20 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
     if (type === "invoke") {
       if (writtenKeys.has(keyId)) earlyProcesses.delete(process);
       else earlyProcesses.add(process);
+      const written = f === "cas" ? (itemsOf(argument)?.[1] ?? null) : argument;
+      if (f !== "read") knownValues.add(identityOf([key, written]));
       continue;
     }
     if (f !== "read") writtenKeys.add(keyId);
     if (f === "write") continue;
     const observed = f === "cas" ? (itemsOf(argument)?.[0] ?? null) : argument;
-    if (observed === null) return null;
-    if (earlyProcesses.has(process) && COMMON_INITIAL_VALUES.includes(observed)) initialValue ??= observed;
+    if (observed === null) emptyKeys.add(keyId);
+    if (!earlyProcesses.has(process) || emptyKeys.has(keyId)) continue;
+    if (COMMON_INITIAL_VALUES.includes(observed)) commonValue ??= observed;
+    if (!knownValues.has(identityOf([key, observed]))) unwrittenValue ??= observed;
   }
+  const isLikely = commonValue !== undefined && emptyKeys.size === 0;
+  const initialValue = isLikely ? commonValue : unwrittenValue;
   if (initialValue === undefined) return null;
 
   const initialWrites: Operation[] = [];
@@ -77,7 +89,11 @@ function findRegisterStart(history: readonly Operation[]): AlternativeStart | nu
     const invocation: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "write", value };
     initialWrites.push(invocation, { ...invocation, type: "ok" });
   }
-  return { initialValue, history: [...initialWrites, ...history].map((op, index) => ({ ...op, index })) };
+  return {
+    initialValue,
+    isLikely,
+    history: [...initialWrites, ...history].map((op, index) => ({ ...op, index })),
+  };
 }
 
 /** Transactions write each value at most once per key, so an initial value can simply be renamed to nil. */
@@ -92,9 +108,9 @@ function findTxnStart(history: readonly Operation[]): AlternativeStart | null {
       else if (type === "ok") readValues.add(argument);
     }
   }
-  const initialValue = COMMON_INITIAL_VALUES.find(
-    (value) => readValues.has(value) && !writtenValues.has(value),
-  );
+  const unwritten = [...readValues].filter((value) => typeof value !== "object" && !writtenValues.has(value));
+  const commonValue = COMMON_INITIAL_VALUES.find((value) => unwritten.includes(value));
+  const initialValue = commonValue ?? unwritten[0];
   if (initialValue === undefined || readValues.has(null)) return null;
 
   function renameToNil(microOp: Datum): Datum {
@@ -102,5 +118,5 @@ function findTxnStart(history: readonly Operation[]): AlternativeStart | null {
     return argument === initialValue ? [f, key, null] : microOp;
   }
   const renamed = history.map((op) => ({ ...op, value: itemsOf(op.value)?.map(renameToNil) ?? op.value }));
-  return { initialValue, history: renamed };
+  return { initialValue, isLikely: commonValue !== undefined, history: renamed };
 }

@@ -10,6 +10,7 @@ import {
   phrase,
   plainFinding,
   render,
+  summarizeException,
 } from "@gossip-glomers/diagnostics";
 import { lazily, type Run, type StoredRun, type TestCrash } from "@gossip-glomers/history";
 
@@ -75,7 +76,6 @@ export function createCrash(crash: TestCrash, stored: StoredRun, run: Run, isCau
   };
 }
 
-const EXCEPTION_CLASS = /^clojure\.lang\.ExceptionInfo: |^(\w+\.)+/;
 const MAX_SUMMARY_CHARS = 60;
 
 function summarizeCrash(crash: TestCrash): string {
@@ -87,7 +87,7 @@ function summarizeCrash(crash: TestCrash): string {
     case "not-started":
       return "the program could not be started";
     case "other":
-      return crash.reason.replace(EXCEPTION_CLASS, "").slice(0, MAX_SUMMARY_CHARS);
+      return summarizeException(crash.reason).slice(0, MAX_SUMMARY_CHARS);
   }
 }
 

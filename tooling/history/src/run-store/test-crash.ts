@@ -21,6 +21,8 @@ interface InitFailed {
 interface NotStarted {
   readonly kind: "not-started";
   readonly program: string;
+  /** The system's number for the error, and its words for it. */
+  readonly errno: number | null;
   readonly reason: string;
 }
 

@@ -133,6 +133,7 @@ export type ThrownException = {
 export type NodeFault =
   | { readonly fault: "not-json"; readonly line: string; readonly reason: string }
   | { readonly fault: "malformed-message"; readonly line: string; readonly reason: string }
+  | { readonly fault: "malformed-message"; readonly unquoted: UnquotedLine }
   | {
       readonly fault: "unknown-address";
       readonly line: string;
@@ -142,6 +143,7 @@ export type NodeFault =
     }
   | {
       readonly fault: "late-reply";
+      /** Empty if Maelstrom's log lacks it. */
       readonly line: string;
       readonly client: string;
       readonly request: number | null;
@@ -185,6 +187,12 @@ export type NodeFault =
     }
   | ConcurrencyFault
   | { readonly fault: "repeated"; readonly of: string; readonly count: number };
+
+/**
+ * All that Maelstrom's log shows of a line which it does not quote: that its `body` was no object, that the line
+ * itself was none, that it was empty or an empty value, or nothing.
+ */
+export type UnquotedLine = "body" | "no-object" | "empty" | "unknown";
 
 /** The call that has set a timer. */
 export type TimerOrigin = {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { parseEntryStart, parseLog, summarizeLog } from "./log.ts";
+import { summarizeLog } from "./log.ts";
+import { parseEntryStart, parseLog } from "./log-entries.ts";
 
 describe("parseEntryStart", () => {
   const at = Date.UTC(2023, 1, 25, 21, 15, 31, 337);
@@ -76,66 +77,82 @@ function summarize(...parts: readonly string[]) {
 }
 
 describe("a node's fault", () => {
-  it.each([
+  it.each<[string, string, object]>([
     [
       "a line that is not JSON",
       "clojure.lang.ExceptionInfo: Node n1 printed a line to STDOUT which was not well-formed JSON:\ngot an echo\nDid you mean to encode this line as JSON? Or was this line intended for STDERR? See doc/protocol.md for more guidance.",
-      { fault: "not-json", line: "got an echo" },
+      { line: "got an echo" },
+    ],
+    ...["12:00:00.123 [main] INFO com.example.Node - started", "\tat Node.main(Node.java:3)", start].map(
+      (line): [string, string, object] => [
+        `the line ${JSON.stringify(line)}, which could be the log's own`,
+        `clojure.lang.ExceptionInfo: Node n1 printed a line to STDOUT which was not well-formed JSON:\n${line}\nDid you mean`,
+        { line },
+      ],
+    ),
+    [
+      "an empty line",
+      "clojure.lang.ExceptionInfo: Malformed network message. Node n1 tried to send the following message via STDOUT:\n\n{:body {}}\n\nThis is malformed because:\n\n{:src missing-required-key}",
+      { fault: { unquoted: "empty" } },
+    ],
+    [
+      "a number",
+      "java.lang.IllegalArgumentException: Don't know how to create ISeq from: java.lang.Integer\n\tat maelstrom.process$keywordize_keys_1.invokeStatic(process.clj:30)",
+      { fault: { unquoted: "no-object" } },
+    ],
+    [
+      "a message whose field names Maelstrom prints ambiguously",
+      'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 7, :src "n1", :dest "n9", :body {:a b 1}}',
+      { fault: { unquoted: "unknown" } },
     ],
     [
       "a message that breaks the schema",
       'clojure.lang.ExceptionInfo: Malformed network message. Node n1 tried to send the following message via STDOUT:\n\n{:src "n1", :time 3,\n :dest "c2"}\n\nThis is malformed because:\n\n{:time disallowed-key}\n\nSee doc/protocol.md for more guidance.',
-      {
-        fault: "malformed-message",
-        line: '{"src":"n1","time":3,"dest":"c2"}',
-        reason: "{:time disallowed-key}",
-      },
+      { line: '{"src":"n1","time":3,"dest":"c2"}' },
     ],
     [
       "a reply to a client that has left",
       'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 71, :src "n1", :dest "c10", :body {:in_reply_to 1, :type "echo_ok"}}\n(get queues (:dest m))',
       {
-        fault: "late-reply",
-        client: "c10",
-        line: '{"src":"n1","dest":"c10","body":{"in_reply_to":1,"type":"echo_ok"}}',
+        fault: {
+          fault: "late-reply",
+          client: "c10",
+          line: '{"src":"n1","dest":"c10","body":{"in_reply_to":1,"type":"echo_ok"}}',
+        },
       },
     ],
     [
       "a message to an unknown address",
       'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 7, :src "n1", :dest "n9", :body {:type "gossip"}}\n(get queues (:dest m))',
-      { fault: "unknown-address", address: "n9" },
+      { fault: { fault: "unknown-address", address: "n9" } },
     ],
     [
       "a message from an unknown address",
       'java.lang.AssertionError: Assert failed: Invalid source for message #maelstrom.net.message.Message{:id 7, :src "n77", :dest "c1", :body {:in_reply_to 1}}\n(get queues (:src m))',
-      { fault: "unknown-address", address: "n77" },
+      { fault: { fault: "unknown-address", address: "n77" } },
     ],
     [
       "a reply to a client that leaves at that moment",
       'clojure.lang.ExceptionInfo: No such node in network: "c1"',
-      { fault: "late-reply", client: "c1" },
+      { fault: { fault: "late-reply", client: "c1" } },
     ],
-    [
-      "an unrecognised exception",
-      "java.lang.NullPointerException: null",
-      { reason: "java.lang.NullPointerException: null" },
-    ],
-  ])("is reported for %s", (_, exception, fault) => {
-    const { faults, crash } = summarize(start, readerFailure(exception), end);
-    expect(faults).toMatchObject([{ kind: "fault", node: "n1", at: 1.5e9, fault }]);
+    ["an unrecognised exception", "java.lang.NullPointerException: null", { fault: { unquoted: "unknown" } }],
+  ])("is reported for %s", (_, exception, output) => {
+    const { rejections, crash } = summarize(start, readerFailure(exception), end);
+    expect(rejections).toMatchObject([{ node: "n1", at: 1.5e9, output }]);
     expect(crash).toBeNull();
   });
 
   it("is ignored during teardown", () => {
-    expect(summarize(start, end, readerFailure("java.lang.AssertionError: Assert failed")).faults).toEqual(
-      [],
-    );
+    expect(
+      summarize(start, end, readerFailure("java.lang.AssertionError: Assert failed")).rejections,
+    ).toEqual([]);
   });
 
   it("is not reported for a client's warning", () => {
     const other =
       "2023-02-25 21:15:31,500{GMT}\tWARN\t[jepsen worker 1] jepsen.generator.interpreter: Process 1 crashed";
-    expect(summarize(start, other, end).faults).toEqual([]);
+    expect(summarize(start, other, end).rejections).toEqual([]);
   });
 });
 
@@ -168,14 +185,20 @@ describe("a crashed test", () => {
     });
   });
 
-  it("reports a program that could not be started", () => {
-    const text =
-      'java.io.IOException: Cannot run program "/home/me/echo" (in directory "/tmp"): error=2, No such file or directory';
-    expect(summarize(crashed(text)).crash).toEqual({
+  it.each([
+    ["17", "error=2, No such file or directory"],
+    ["25", "Exec failed, error: 2 (No such file or directory) "],
+  ])("reports a program that Java %s could not start", (_, error) => {
+    const launch = "INFO\t[jepsen node n0] maelstrom.process: launching echo []";
+    const text = `java.io.IOException: Cannot run program "/home/me/echo" (in directory "/tmp"): ${error}`;
+    expect(summarize(launch, crashed(text)).crash).toEqual({
       kind: "not-started",
       program: "/home/me/echo",
-      reason: "error=2, No such file or directory",
+      errno: 2,
+      reason: "No such file or directory",
     });
+    // Another test of Jepsen has no nodes of Maelstrom's.
+    expect(summarize(crashed(text)).crash?.kind).toBe("other");
   });
 
   it("reports the first line of any other exception", () => {
@@ -187,4 +210,17 @@ describe("a crashed test", () => {
       details: [],
     });
   });
+});
+
+it("counts the operations beyond those that it keeps", () => {
+  const logOperation = (text: string) => `INFO\t[jepsen worker 0] jepsen.util: 0\t${text}`;
+  const value = `"${"x".repeat(2 ** 19)}"`;
+  const call = [logOperation(`:invoke\t:echo\t${value}`), logOperation(`:ok\t:echo\t${value}`)];
+  const failure = [logOperation(":invoke\t:echo\t1"), logOperation(":fail\t:echo\t1")];
+  const { operations, operationCounts } = summarize(
+    ...Array.from({ length: 6 }, () => call).flat(),
+    ...failure,
+  );
+  expect(operations).toHaveLength(8);
+  expect(operationCounts).toEqual({ invoke: 7, ok: 6, fail: 1, info: 0 });
 });

@@ -1,5 +1,5 @@
 /** Tracks the progress of a test from Maelstrom's console output. */
-import { parseEntryStart } from "../run-store/log.ts";
+import { parseEntryStart } from "../run-store/log-entries.ts";
 import type { Duration } from "./command-line.ts";
 
 export type Stage =

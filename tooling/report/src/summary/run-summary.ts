@@ -1,7 +1,7 @@
 /** One-sentence summaries of a run: its settings, its operations, and what a valid run achieved. */
 import type { JudgedRun } from "@gossip-glomers/engine/data";
 import { lookupNumber, type Path, type TestOptions } from "@gossip-glomers/engine/data";
-import type { DatumRecord, TraceHeader } from "@gossip-glomers/history";
+import type { DatumRecord, Operation, TraceHeader } from "@gossip-glomers/history";
 import { formatMs, formatSignificant, groupDigits, MS_PER_SECOND, pluralize } from "../format.ts";
 import type { Headline } from "../page-data.ts";
 
@@ -72,9 +72,14 @@ export function countDeclaredErrors(results: DatumRecord): number {
   return Math.max(0, Math.round(availableFraction * total) - ok);
 }
 
-/** `all 50 operations succeeded` */
-export function describeOperations(results: DatumRecord): string {
-  const { total, ok } = countOperations(results);
+/**
+ * `all 50 operations succeeded`
+ *
+ * @param history - may have operations that never completed, which the results do not count
+ */
+export function describeOperations(results: DatumRecord, history: readonly Operation[] = []): string {
+  const { total: completed, ok } = countOperations(results);
+  const total = Math.max(completed, countInvocations(history));
   if (total === 0) return "there were no operations";
   // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much. With declared errors
   // it would claim too little, because those are correct replies.
@@ -83,6 +88,14 @@ export function describeOperations(results: DatumRecord): string {
   if (total === 1 && ok === 1) return `the only operation ${verb}`;
   const share = ok === total ? "all" : `${ok} of`;
   return `${share} ${pluralize(total, "operation")} ${verb}`;
+}
+
+function countInvocations(history: readonly Operation[]): number {
+  let count = 0;
+  for (const op of history) {
+    if (op.type === "invoke" && op.process !== "nemesis" && op.f !== "crash") count++;
+  }
+  return count;
 }
 
 interface RunShape {

@@ -1,7 +1,13 @@
 /** Renders the output of `glomers check`: one run in full, several runs as a table, or JSON. */
 
 import type { Validity } from "@gossip-glomers/checkers";
-import { type Finding, preferWholeRun, render } from "@gossip-glomers/diagnostics";
+import {
+  describeErrorsInLogs,
+  type Finding,
+  type Phrase,
+  preferWholeRun,
+  render,
+} from "@gossip-glomers/diagnostics";
 import { collectRunMetrics } from "@gossip-glomers/engine/data";
 import type { CheckedRun, Difference, StoredPart } from "@gossip-glomers/engine/stored";
 import {
@@ -26,6 +32,7 @@ import { escapeControls } from "./escape.ts";
 import {
   formatValidity,
   leadsWithError,
+  renderBeneathLead,
   renderEvidence,
   renderLead,
   renderOverload,
@@ -72,7 +79,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
       ? preferWholeRun(checked.run, checked.findings, "full-report")
       : [objection, ...checked.findings.filter(({ kind }) => kind !== objection.kind)];
   const latencies = checked.latencies();
-  const summary = `${checked.config.workload} in ${name}: ${describeOperations(results)}`;
+  const summary = `${checked.config.workload} in ${name}: ${describeOperations(results, checked.run.history)}`;
 
   // Without a header we do not know the run's settings, so it cannot be matched to a challenge.
   const isGraded = header !== null && !checked.isAborted && options.omitsGrade !== true;
@@ -111,7 +118,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     );
 
   return joinParagraphs([
-    [...overload, verdict],
+    [...overload, verdict, ...listLoggedErrors(checked).map((error) => renderBeneathLead(error, style))],
     ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
       (paragraph) => [paragraph],
     ),
@@ -121,6 +128,12 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
     challenge.flatMap((line) => wrapText(line, columns)),
     isBareHistory ? [] : [hangLines("Stored", FIELD_LABEL_WIDTH, storedLines)],
   ]);
+}
+
+/** The findings of our own runs, and of those that Maelstrom did not finish, have read the nodes' logs already. */
+function listLoggedErrors({ valid, config, unfinished, nodeLogs, findings }: CheckedRun): readonly Phrase[] {
+  if (valid === true || !config.isForeignRun || unfinished !== null) return [];
+  return describeErrorsInLogs(nodeLogs, findings[0]);
 }
 
 function describePart(part: StoredPart): string {
@@ -145,8 +158,8 @@ function compareWithStored(checked: CheckedRun, palette: Palette): readonly stri
     if (checked.isAborted) return ["no history, so there is no verdict to compare"];
     const reason =
       unfinished?.crashed === true
-        ? "because Maelstrom crashed"
-        : "so the run was interrupted, or Maelstrom crashed, for example because a node exited";
+        ? "because the test crashed"
+        : "so the test was interrupted, or it crashed";
     return [`no verdict: there is no results.edn, ${reason}`];
   }
   const storedValid = readValidity(stored);

@@ -40,8 +40,8 @@ test("an error reply to init is quoted, and every node is killed", async () => {
   );
   expect(error.message.split("\n")).toEqual([
     'n1 replied to init with {"type":"error","code":13,"text":"cannot start","in_reply_to":1}',
-    "The test can start only after a reply of the type init_ok.",
   ]);
+  expect(error.failure).toMatchObject({ node: "n1", problem: "wrong-type", type: "init" });
   expect(host.killed.sort()).toEqual(["n0", "n1", "n2"]);
 });
 
@@ -65,7 +65,8 @@ test("accepts an extra key in init_ok", async () => {
 
 test("a node has 10 s to reply to init", async () => {
   const { error } = await expectSetupError(() => {});
-  expect(error.message).toContain("n0 did not reply to init within 10 s\nReply to init with");
+  expect(error.message).toContain("n0 did not reply to init within 10 s");
+  expect(error.failure).toMatchObject({ problem: "timeout", type: "init", msgId: 1 });
 
   const late = await runScenario({
     behaviour: (request, self) => self.after(9_900, () => echoNode(request, self)),
@@ -79,8 +80,7 @@ test("an exit before init_ok fails the setup without waiting for the timeout", a
     self.exit(1);
   });
   expect(error.message).toContain("n0 exited with code 1 before it replied to init");
-  // A wrapper script with a relative path works by hand, but not in the nodes' working directory.
-  expect(error.message).toMatch(/run it by hand in the system's temporary directory/);
+  expect(error.failure).toEqual({ node: "n0", problem: "exit" });
 });
 
 test("the setup error includes the warning about the node's program", async () => {
@@ -94,7 +94,7 @@ test("the setup error includes the warning about the node's program", async () =
     programWarning,
   });
   await expect(runSimulation({ ...config, host: { start } })).rejects.toThrow(
-    `before it replied to init\n${programWarning}\nA node must run until it is killed`,
+    `before it replied to init\n${programWarning}`,
   );
 });
 
@@ -190,8 +190,7 @@ test("an error reply during the workload's setup fails the run", async () => {
   const rejectsTopology = afterInit((_, self) => self.reply({ type: "error", code: 10, text: "topology?" }));
   const { error } = await expectSetupError(rejectsTopology, {}, withTopology);
   expect(error.message).toContain("n0 could not be set up for echo: not-supported (10): topology?");
-  expect(error.message).toContain("a reply of the type topology_ok");
-  expect(error.message).not.toContain("in_reply_to");
+  expect(error.failure).toMatchObject({ problem: "wrong-type", type: "topology" });
 });
 
 test("a timeout of the workload's setup has no advice on slow operations", async () => {
@@ -200,7 +199,7 @@ test("a timeout of the workload's setup has no advice on slow operations", async
     {},
     withTopology,
   );
-  expect(error.isTimeout).toBe(true);
+  expect(error.failure).toMatchObject({ problem: "timeout", type: "topology" });
   expect(error.message.split("\n")[0]).toBe(
     "n0 could not be set up for echo: topology got no reply within 5000 ms",
   );
@@ -221,7 +220,7 @@ test("if the reply to the workload's setup lacks its newline, the error blames o
     unfinishedLine: '{"src":"n0"}',
   });
   await expect(runSimulation({ ...config, host: { start } })).rejects.toMatchObject({
-    hasUnfinishedLine: true,
+    failure: { hasUnfinishedLine: true },
     message: expect.stringMatching(/could not be set up .*\nIts last output has no newline, [^\n]*$/),
   });
 });

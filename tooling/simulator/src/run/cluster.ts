@@ -6,6 +6,7 @@ import {
   type CrashPoint,
   type Nanoseconds,
   printExactJson,
+  type SetupFailure,
 } from "@gossip-glomers/history";
 import { MalformedReply } from "../client/call.ts";
 import { RpcTimeout } from "../client/network-client.ts";
@@ -19,57 +20,21 @@ type ClusterContext = ClientContext & { readonly clock: { now(): Nanoseconds } }
 
 const INIT_TIMEOUT_NS = seconds(10);
 
-const INIT_ADVICE =
-  'Reply to init with exactly {"type":"init_ok","in_reply_to":1} in the body, ' +
-  "on one line of stdout, and flush it.";
-
 const LIBRARY_INIT_ADVICE = "The library replies to init once every onInit hook has finished.";
 
 const LIBRARY_SETUP_ADVICE = "The library replies to a request once its handler has finished.";
-
-const SCHEMA_ADVICE = "A reply has exactly the fields of its schema.";
-
-const EXIT_ADVICE =
-  "A node must run until it is killed. " +
-  "To find out why it exits, run it by hand in the system's temporary directory, where nodes run.";
 
 const MAX_EXCERPT_CHARS = 200;
 
 /** A node failed to initialise or to complete the workload's setup, so the run cannot proceed. */
 export class SetupError extends Error {
   override readonly name: string = "SetupError";
-  readonly node: string;
-  /** Whether the failure is that `init` got no reply in time. */
-  readonly isInitTimeout: boolean;
-  /** Whether the failure is that any request, `init` included, got no reply in time. */
-  readonly isTimeout: boolean;
-  /** Whether the node's last output lacks its newline, so that it was never read. */
-  readonly hasUnfinishedLine: boolean;
-  /** Whether the node is known to run on our library, so that its author writes no output. */
-  readonly usesLibrary: boolean;
-  /** The last line of the message, if it is advice that is needless once the cause is known. */
-  readonly fallbackAdvice: string | null;
+  readonly failure: SetupFailure;
 
-  /** @param hints - possible causes and advice, as whole sentences */
-  constructor(
-    node: string,
-    problem: string,
-    hints: readonly string[],
-    {
-      isInitTimeout = false,
-      isTimeout = isInitTimeout,
-      hasUnfinishedLine = false,
-      usesLibrary = false,
-      fallbackAdvice = null,
-    }: Partial<Omit<SetupError, keyof Error | "node">> = {},
-  ) {
-    super([`${node} ${problem}`, ...hints, ...(fallbackAdvice === null ? [] : [fallbackAdvice])].join("\n"));
-    this.node = node;
-    this.isInitTimeout = isInitTimeout;
-    this.isTimeout = isTimeout;
-    this.hasUnfinishedLine = hasUnfinishedLine;
-    this.usesLibrary = usesLibrary;
-    this.fallbackAdvice = fallbackAdvice;
+  /** @param hints - what only the host knows, as whole sentences */
+  constructor(failure: SetupFailure, description: string, hints: readonly string[]) {
+    super([`${failure.node} ${description}`, ...hints].join("\n"));
+    this.failure = failure;
   }
 }
 
@@ -314,46 +279,29 @@ export class Cluster {
     this.#clients.delete(client);
     client.close();
     if (reply?.type === "init_ok") return;
-    const problem =
+    const description =
       reply === null
         ? `did not reply to init within ${INIT_TIMEOUT_NS / 1e9} s`
         : `replied to init with ${printExactJson(reply)}`;
     const hints = await this.#collectHints(node);
-    const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
-    const hasUnfinishedLine = unfinishedLine !== undefined;
-    // A missing newline explains the failure, and advice on the reply's format would distract from it.
-    const needsAdvice = !hasUnfinishedLine && !usesLibrary;
-    if (needsAdvice && reply !== null) hints.push(describeExpectedType("init"));
-    if (usesLibrary && reply === null) hints.push(LIBRARY_INIT_ADVICE);
-    throw new SetupError(node, problem, hints, {
-      isInitTimeout: reply === null,
-      hasUnfinishedLine,
-      usesLibrary,
-      fallbackAdvice: needsAdvice && reply === null ? INIT_ADVICE : null,
-    });
+    const output = await this.#describeOutput(node);
+    if (output.usesLibrary && reply === null) hints.push(LIBRARY_INIT_ADVICE);
+    const problem = reply === null ? "timeout" : "wrong-type";
+    throw new SetupError({ node, problem, type: "init", msgId: 1, ...output }, description, hints);
   }
 
   async #setUp({ node, network, workload }: OpenClient): Promise<void> {
     const setup = workload.setup?.().catch(async (error: unknown) => {
       const { type, msg_id } = network.lastRequest;
       const reason = describeSetupFailure(String(type), error);
-      const problem = `could not be set up for ${this.#context.workload.name}: ${reason}`;
-      const advice = `Reply to ${type} with "type":"${type}_ok" and "in_reply_to":${msg_id} in the body.`;
+      const description = `could not be set up for ${this.#context.workload.name}: ${reason}`;
       const hints = await this.#collectHints(node);
-      const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
-      const hasUnfinishedLine = unfinishedLine !== undefined;
-      const isTimeout = error instanceof RpcTimeout;
-      const needsAdvice = !hasUnfinishedLine && !usesLibrary;
-      if (error instanceof MalformedReply)
-        hints.push(`Its reply was ${printExactJson(error.reply)}`, SCHEMA_ADVICE);
-      else if (needsAdvice && !isTimeout) hints.push(describeExpectedType(String(type)));
-      if (usesLibrary && isTimeout) hints.push(LIBRARY_SETUP_ADVICE);
-      throw new SetupError(node, problem, hints, {
-        isTimeout,
-        hasUnfinishedLine,
-        usesLibrary,
-        fallbackAdvice: needsAdvice && isTimeout ? advice : null,
-      });
+      const output = await this.#describeOutput(node);
+      const problem = classifySetupError(error);
+      if (error instanceof MalformedReply) hints.push(`Its reply was ${printExactJson(error.reply)}`);
+      if (output.usesLibrary && problem === "timeout") hints.push(LIBRARY_SETUP_ADVICE);
+      const request = { type: String(type), msgId: Number(msg_id) };
+      throw new SetupError({ node, problem, ...request, ...output }, description, hints);
     });
     await this.#failOnExit(node, "while its client was set up", setup);
   }
@@ -368,9 +316,14 @@ export class Cluster {
   #failOnExit<T>(node: string, when: string, work: T | Promise<T>): Promise<T> {
     const exit = this.#recorder.waitForExit(node).then(async (fault): Promise<never> => {
       const hints = await this.#collectHints(node);
-      throw new SetupError(node, `${describeExit(fault)} ${when}`, hints, { fallbackAdvice: EXIT_ADVICE });
+      throw new SetupError({ node, problem: "exit" }, `${describeExit(fault)} ${when}`, hints);
     });
     return Promise.race([work, exit]);
+  }
+
+  async #describeOutput(node: string): Promise<{ hasUnfinishedLine: boolean; usesLibrary: boolean }> {
+    const { unfinishedLine, usesLibrary = false } = await this.#getInstance(node);
+    return { hasUnfinishedLine: unfinishedLine !== undefined, usesLibrary };
   }
 
   /** Collects hints about why a node failed to start, beyond what the trace shows. */
@@ -389,9 +342,9 @@ export class Cluster {
   }
 }
 
-/** A reply that has arrived was flushed, and had the right `in_reply_to`. Only its type can be wrong. */
-function describeExpectedType(requestType: string): string {
-  return `The test can start only after a reply of the type ${requestType}_ok.`;
+function classifySetupError(error: unknown): Exclude<SetupFailure["problem"], "exit"> {
+  if (error instanceof RpcTimeout) return "timeout";
+  return error instanceof MalformedReply ? "malformed-reply" : "wrong-type";
 }
 
 function timeoutToNull(error: unknown): null {

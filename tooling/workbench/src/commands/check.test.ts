@@ -98,7 +98,7 @@ describe("checking one run", () => {
       /^UNKNOWN {2}Maelstrom crashed before it reached a verdict, because n1 exited with status 3/,
     );
     expect(out).toContain("stderr: bye");
-    expect(out).toMatch(/Stored {6}no verdict: there is no results.edn, because Maelstrom crashed/);
+    expect(out).toMatch(/Stored {6}no verdict: there is no results.edn, because the test crashed/);
   });
 
   describe("that glomers did not finish", () => {
@@ -195,7 +195,7 @@ describe("checking one run", () => {
       '{"arguments":["test","-w","unique-ids","--nemesis","partition"]}',
     );
     expect((await check(["run"], {}, false, store)).out).toContain(
-      "warning  The run was started with partitions, but the history has none. Maelstrom starts the first",
+      "warning  The run was started with partitions, but the history has none. The first one starts with",
     );
     expect((await check(["unique-ids/004"])).out).not.toContain("started with partitions");
   });

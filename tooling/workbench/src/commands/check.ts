@@ -145,7 +145,7 @@ export async function checkCommand(
     const name = displayPath(path, directory);
     const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
     if (json && isIncidental) {
-      addNote("left out, because Maelstrom stored no history; to see why, omit --json");
+      addNote("left out, because the test stored no history; to see why, omit --json");
       continue;
     }
     const sizeError = findSizeError(path);

@@ -1,6 +1,6 @@
 /** Wording of what the engine finds when it reads a stored run: how it ended, and what had to be assumed. */
 
-import type { Nanoseconds } from "@gossip-glomers/history";
+import type { Nanoseconds, UnquotedLine } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
 import type { HistoryValue, Renderer } from "../phrase.ts";
 import { formatTime } from "../time.ts";
@@ -16,6 +16,14 @@ interface InferredTotal {
   readonly isBeforeTransfers: boolean;
 }
 
+const UNQUOTED_LINES: Readonly<Record<UnquotedLine, string>> = {
+  body: "Maelstrom's log does not quote the line.",
+  "no-object":
+    "Maelstrom's log does not quote the line, which began with a number, a string, a boolean or a list.",
+  empty: "Maelstrom's log does not quote the line, which was empty, or had only {}, [] or null.",
+  unknown: "Maelstrom failed on its next line, and stopped reading it. For details, see jepsen.log.",
+};
+
 export const STORED_RUN_WORDING = {
   "run-incomplete": "The run is incomplete.",
   "no-results-file": "There is no results.edn, so it was killed or is still in progress.",
@@ -25,24 +33,25 @@ export const STORED_RUN_WORDING = {
   "test-crashed": "The test crashed, so there is no verdict.",
   "test-crash-reason": (p: { text: string }): string => `${p.text}.`,
 
-  "maelstrom-crashed": "Maelstrom crashed before it reached a verdict.",
+  // A node has kept one of our tests from starting, or one of Maelstrom's.
+  "advice-run-until-killed":
+    "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
+  "no-line-on-stdout":
+    "No whole line came from its stdout. Output in a buffer does not count, so a node must end each message with a newline, and flush stdout.",
+  "replied-after-timeout": "Its reply came after the client had given up.",
+  "advice-reply-to-setup": (p: { type: string; msgId: number }): string =>
+    `Reply to ${p.type} with exactly {"type":"${p.type}_ok","in_reply_to":${p.msgId}} in the body, on one line of stdout, and flush it.`,
+  "advice-setup-reply-type": (p: { type: string }): string =>
+    `The test can start only after a reply of the type ${p.type}_ok.`,
+
+  // A sentence that names Maelstrom must not be possible for another test of Jepsen.
+  "maelstrom-crashed": "The test crashed before it reached a verdict.",
   "advice-see-jepsen-log": (p: { text: string }): string =>
     `${p.text}; for details, see the end of jepsen.log.`,
   "maelstrom-crashed-on-exit": (p: { node: string; status: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} exited with status ${p.status}.`,
-  "exited-before-reply": (p: { type: string; client: string }): string =>
-    `The node exited before it answered ${p.type} from ${p.client}.`,
-  "advice-run-until-killed": "A node must keep reading stdin until it is killed.",
   "maelstrom-crashed-on-init": (p: { node: string }): string =>
     `Maelstrom crashed before it reached a verdict, because ${p.node} did not reply to init within 10 s.`,
-  "no-line-on-stdout": (p: { node: string }): string =>
-    `${p.node} was still running, but Maelstrom had not read a whole line from its stdout.`,
-  "advice-flush-lines": "Print init_ok there, end it with a newline, and flush stdout after each message.",
-  "replied-after-timeout": "Its reply came after the client had given up.",
-  "advice-reply-at-once": (p: { type: string }): string =>
-    `Reply to ${p.type} at once, before anything else.`,
-  "advice-reply-to-request": (p: { type: string }): string =>
-    `Reply with the type "${p.type}_ok", and with the request's msg_id in in_reply_to.`,
   "maelstrom-could-not-start": (p: { program: string }): string =>
     `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
   "advice-make-executable":
@@ -58,26 +67,28 @@ export const STORED_RUN_WORDING = {
     `The program's #! line names ${p.interpreter}, which is not on the PATH. Install it, or change that line.`,
   "advice-run-typescript":
     "This version of Node.js cannot run TypeScript. Use 22.18 or newer, or compile the program with tsc.",
+  "too-few-clients": "It has too few clients for its workload.",
   "advice-double-concurrency":
     "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
 
   "stopped-during-init": "Maelstrom was still waiting for the nodes to answer init.",
   "advice-let-run-finish":
-    "Maelstrom stores its history only after the last operation, so let it run to its end.",
+    "The history is stored only after the last operation, so let the test run to its end.",
   "log-breaks-off":
-    "There is no history, and jepsen.log breaks off, so Maelstrom was killed or is still running.",
-  "history-removed": "Maelstrom stored a history, but this folder lacks its history.edn.",
+    "There is no history, and jepsen.log breaks off, so the test was killed or is still running.",
+  "history-removed": "The test stored a history, but this folder lacks its history.edn.",
   "no-history-or-log": "There is no history, and no jepsen.log that would say why.",
 
   /** `checker` is a path in results.edn, or null for the whole analysis. */
   "analysis-threw": (p: { checker: string | null; text: string }): string =>
-    `Maelstrom's ${p.checker === null ? "analysis" : `checker ${p.checker}`} failed with ${p.text}.`,
+    `The test's own ${p.checker === null ? "analysis" : `checker "${p.checker}"`} failed with ${p.text}.`,
   "analysis-breaks-off":
-    "jepsen.log breaks off during the analysis. Unless Maelstrom is still running, it was interrupted or killed, perhaps for lack of memory.",
+    "jepsen.log breaks off during the analysis. Unless the test is still running, it was interrupted or killed, perhaps for lack of memory.",
   "advice-enlarge-heap":
     "Send smaller messages, lower --rate or --time-limit, or give Java more memory, as with JAVA_TOOL_OPTIONS=-Xmx4g.",
-  "advice-install-tool": (p: { tool: string }): string => `Maelstrom itself needs ${p.tool}: install it.`,
+  "advice-install-tool": (p: { tool: string }): string => `The test itself needs ${p.tool}: install it.`,
 
+  "line-unquoted": (p: { unquoted: UnquotedLine }): string => UNQUOTED_LINES[p.unquoted],
   "fell-silent": ({ node, since }: { node: string; since: Nanoseconds | null }): string =>
     `${node} sent ${since === null ? "nothing at all" : `nothing more after ${formatTime(since)}`}.`,
   "requests-after-silence": (p: { count: number }): string =>
@@ -87,7 +98,7 @@ export const STORED_RUN_WORDING = {
 
   "no-partition-started": "The run was started with partitions, but the history has none.",
   "advice-partition-starts-with-first-operation":
-    "Maelstrom starts the first one with the first operation, so the run ended immediately or its history is incomplete. Run it again.",
+    "The first one starts with the first operation, so the run ended immediately or its history is incomplete. Run it again.",
   "no-nodes-separated": "No partition separated any two nodes.",
   "advice-use-more-nodes":
     "With so few nodes, some kinds of partitions have no effect. Run it again, or use more nodes.",
@@ -133,13 +144,13 @@ export const STORED_RUN_WORDING = {
   "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
     `ours ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
   "excuse-no-graphs":
-    "The stored verdict is unknown only because Maelstrom could not draw its graphs (gnuplot was missing or failed).",
+    "The stored verdict is unknown only because the test could not draw its graphs (gnuplot was missing or failed).",
   "excuse-gave-up":
-    "Maelstrom ran out of time or memory on this history and reached no verdict. glomers did.",
+    "The test's own checker ran out of time or memory on this history and reached no verdict. glomers did.",
   "excuse-older-elle":
     "These results are from a Jepsen test with an older version of Elle, which knows fewer kinds of anomalies. glomers also found everything that it found.",
   "excuse-elle-timeout":
-    "The stored verdict is valid but lists violated models, because Elle ran out of time and Maelstrom dropped only part of the result.",
+    "The stored verdict is valid but lists violated models, because Elle ran out of time and the test dropped only part of the result.",
   "excuse-kind-timeout":
     "Elle gives up on a group of transactions after one second, so what it then names depends on the speed of the machine. Our search is bounded by work, not by time, and gets to the end.",
   "excuse-kind-search-order":

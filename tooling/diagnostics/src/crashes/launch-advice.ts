@@ -1,11 +1,13 @@
-/** Recognises the errors of a shell, a runtime or the JVM that come from how a test was started, and not from a node's logic. */
+/** Recognises the errors of the system, a shell or a runtime that come from how a test was started, and not from a node's logic. */
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
-/** Advises on the error with which Java failed to execute the program. */
-export function adviseOnStartError(reason: string): Phrase {
-  if (/\b(13|Permission denied)\b/.test(reason)) return phrase("advice-make-executable");
-  if (/\b(2|No such file)\b/.test(reason)) return phrase("advice-correct-bin-path");
-  return phrase("advice-run-doctor");
+const ENOENT = 2;
+const EACCES = 13;
+
+/** Advises on the system's error for a program that could not be executed. */
+export function adviseOnStartError(errno: number | null): Phrase {
+  if (errno === EACCES) return phrase("advice-make-executable");
+  return phrase(errno === ENOENT ? "advice-correct-bin-path" : "advice-run-doctor");
 }
 
 /** `env: 'python3\r': No such file or directory`. Some systems print the character itself, which ends the line. */
@@ -27,16 +29,5 @@ export function adviseOnLaunch(stderr: readonly string[]): Phrase | null {
   if (SHELL_ERROR_IN_OTHER_LANGUAGE.test(text)) return phrase("advice-add-shebang");
   if (UNKNOWN_TYPESCRIPT.test(text) || TYPESCRIPT_ON_OLD_NODE.test(text))
     return phrase("advice-run-typescript");
-  return null;
-}
-
-const MISSING_TOOL = /Cannot run program "(git|dot)"/;
-
-/** Advises on an exception in Maelstrom's own code, or returns null if it is none of the common ones. */
-export function adviseOnException(exception: string): Phrase | null {
-  if (exception.includes("OutOfMemoryError")) return phrase("advice-enlarge-heap");
-  const tool = /gnuplot/i.test(exception) ? "gnuplot" : MISSING_TOOL.exec(exception)?.[1];
-  if (tool !== undefined) return phrase("advice-install-tool", { tool: tool === "dot" ? "Graphviz" : tool });
-  if (/:concurrency/.test(exception)) return phrase("advice-double-concurrency");
   return null;
 }

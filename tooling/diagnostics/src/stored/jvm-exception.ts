@@ -1,0 +1,43 @@
+/** Words an exception in Jepsen's or Maelstrom's own code. Its readers need not know Clojure, so none is quoted. */
+import { firstWords } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+
+const MAX_REASON_WORDS = 20;
+
+/** Jepsen runs its checkers as futures, which wrap what they throw. */
+const WRAPPERS = /^(java\.util\.concurrent\.ExecutionException: )+/;
+const CLASS_AND_MESSAGE = /^(?:[\w$]+\.)*([\w$]*)(?:: (?:Assert failed: )?)?(.*)/;
+/** A name of Clojure's, a keyword, or a function with its namespace. */
+const CLOJURE = /clojure|throw\+|(^|[\s([{]):\w|^\(|\bjepsen\.[\w.-]+\//;
+/** Each version of Java has its own words for the system's error. */
+const START_ERROR = /^(Cannot run program "[^"]*").*/;
+
+/** Returns the exception's message, or the name of its class if the message is for those who know Jepsen's code. */
+export function summarizeException(exception: string): string {
+  const [firstLine = ""] = exception.trim().split("\n", 1);
+  const [, name = "", text = ""] = CLASS_AND_MESSAGE.exec(firstLine.replace(WRAPPERS, "")) ?? [];
+  const message = firstWords(text.replace(START_ERROR, "$1").replace(/\.$/, ""), MAX_REASON_WORDS);
+  if (message === "" || CLOJURE.test(text)) return name;
+  return name === "ExceptionInfo" ? message : `${name}: ${message}`;
+}
+
+const MISSING_TOOL = /Cannot run program "(git|dot)"/;
+
+/** Returns null unless the exception is one of the common ones. */
+export function adviseOnException(exception: string): Phrase | null {
+  if (exception.includes("OutOfMemoryError")) return phrase("advice-enlarge-heap");
+  const tool = /gnuplot/i.test(exception) ? "gnuplot" : MISSING_TOOL.exec(exception)?.[1];
+  if (tool === undefined) return null;
+  return phrase("advice-install-tool", { tool: tool === "dot" ? "Graphviz" : tool });
+}
+
+/**
+ * Says which exception ended the analysis of a stored run, and what to do about it.
+ *
+ * @param checker - its path in results.edn, or null if the whole analysis failed
+ */
+export function describeFailedAnalysis(checker: string | null, exception: string): readonly Phrase[] {
+  const failure = phrase("analysis-threw", { checker, text: summarizeException(exception) });
+  const advice = adviseOnException(exception.trim().split("\n", 1).join(""));
+  return advice === null ? [failure] : [failure, advice];
+}

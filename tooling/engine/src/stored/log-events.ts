@@ -1,0 +1,74 @@
+/** Turns what Maelstrom's log has into the events that one of our runs would have recorded. */
+import {
+  HistorySyntaxError,
+  isDefaultNodeName,
+  type NodeFault,
+  type NodeFaultEvent,
+  type Operation,
+  type OperationEvent,
+  parseHistory,
+  type TraceEvent,
+} from "@gossip-glomers/history";
+import type { RunLog } from "@gossip-glomers/maelstrom";
+import { parseOutputLine } from "@gossip-glomers/simulator";
+import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
+
+export function listLoggedFaults(log: RunLog | null): readonly NodeFaultEvent[] {
+  return (log?.rejections ?? []).map(({ at, node, output }) => ({
+    kind: "fault",
+    at,
+    node,
+    fault: "fault" in output ? output.fault : classifyLine(output.line),
+  }));
+}
+
+function classifyLine(line: string): NodeFault {
+  const output = parseOutputLine(line);
+  return "fault" in output ? output.fault : { fault: "malformed-message", unquoted: "unknown" };
+}
+
+/** Puts each fault at its time, so that it follows the input which led to it. */
+export function insertFaults(
+  events: readonly TraceEvent[],
+  faults: readonly NodeFaultEvent[],
+): readonly TraceEvent[] {
+  return faults.length === 0 ? events : [...events, ...faults].sort((a, b) => a.at - b.at);
+}
+
+/** Returns the operations that the log has, or none if one cannot be read. The log does not show their messages. */
+export function listLoggedOperations(log: RunLog): readonly OperationEvent[] {
+  const nodes = listNodesInOrder(log);
+  const events: OperationEvent[] = [];
+  let at = 0;
+  // The parser takes a counter's last reads for final ones, but this run never came to those.
+  for (const [index, { final: _final, ...parsed }] of parseOperations(log).entries()) {
+    const { at: loggedAt = null, worker = null, exception } = log.operations[index] ?? {};
+    // Threads may log in another order than they read the clock.
+    if (loggedAt !== null && log.startedAt !== null)
+      at = Math.max(at, milliseconds(loggedAt - log.startedAt));
+    const op: Operation = {
+      ...parsed,
+      time: log.startedAt === null ? index : at,
+      ...(exception && { exception }),
+    };
+    const node = worker === null ? undefined : nodes[worker % nodes.length];
+    events.push({ kind: "op", at: op.time, op, ...(node !== undefined && { node }) });
+  }
+  return events;
+}
+
+function parseOperations({ operations }: RunLog): readonly Operation[] {
+  if (operations.length === 0) return [];
+  try {
+    return parseHistory(new TextEncoder().encode(operations.map(({ line }) => line).join("\n"))).history;
+  } catch (error) {
+    if (error instanceof HistorySyntaxError) return [];
+    throw error;
+  }
+}
+
+/** Nodes start in any order, so their order in the test is known only from their default names. */
+function listNodesInOrder({ nodes }: RunLog): readonly string[] {
+  if (!nodes.every(isDefaultNodeName)) return [];
+  return nodes.toSorted((a, b) => a.localeCompare(b, "en", { numeric: true }));
+}

@@ -1,0 +1,14 @@
+/** How a node has kept a test from starting, in one of our runs or in Maelstrom's. */
+export type SetupFailure = { readonly node: string; readonly problem: "exit" } | FailedSetupRequest;
+
+/** `init`, or a request of the workload's setup such as `topology`, got no usable reply. */
+interface FailedSetupRequest {
+  readonly node: string;
+  readonly problem: "timeout" | "wrong-type" | "malformed-reply";
+  readonly type: string;
+  readonly msgId: number;
+  /** Set if the node's last output is known to lack its newline, so that it was never read. */
+  readonly hasUnfinishedLine?: boolean;
+  /** Set if the node is known to run on our library, so that its author writes no output. */
+  readonly usesLibrary?: boolean;
+}
