@@ -148,6 +148,23 @@ test("for a while after a loss on one link, the next batch repairs a loss on ano
   expect(node("n0").testNode.sent.at(-1)?.body).not.toHaveProperty("redundant");
 });
 
+test("a packet that was only overtaken makes no later one redundant", async () => {
+  let latencyMs = 10;
+  const { node, advance } = await createLogCluster(3, OPTIONS, () => latencyMs);
+  await advance(3_200);
+  latencyMs = 50;
+  node("n1").log.append(1);
+  await advance(1);
+  latencyMs = 10;
+  node("n1").log.append(2);
+  await advance(200);
+
+  node("n0").log.append(3);
+  await advance(110);
+  expect(node("n2").values).toEqual([1, 2, 3]);
+  expect(node("n0").testNode.sent.filter(({ body }) => "redundant" in body)).toEqual([]);
+});
+
 test.each([
   { fault: "cut off", isDropped: ({ src, dest }: SentMessage) => src === "n2" || dest === "n2" },
   { fault: "deaf", isDropped: ({ dest }: SentMessage) => dest === "n2" },
@@ -307,30 +324,33 @@ test("an entry is delivered even if a restarted node has repeated its timestamp"
   expect(node("n2").values).toEqual([1, 2]);
 });
 
-test("replies do not multiply on a network that duplicates and reorders messages", async () => {
-  const dice = new TestRuntime({ seed: 1 });
-  const drawLatency = (): number => 50 + 600 * dice.random();
-  const options = { intervalMs: 50, fullMesh: true };
-  const { node, advance, dropMessages } = await createLogCluster(3, options, drawLatency);
-  const entryCount = 150;
-  // Each of the six links has a flush in every round, and each flush may cause a few replies.
-  const maxMessages = 6 * entryCount * 4;
-  let sentCount = 0;
-  dropMessages(({ src, dest, body }) => {
-    sentCount += 1;
-    if (sentCount > maxMessages) return true;
-    const { testNode } = node(dest);
-    testNode.world.clock.setTimer(drawLatency(), () => testNode.deliver(src, body));
-    return false;
-  });
-  for (let value = 0; value < entryCount; value++) {
-    node(`n${value % 3}`).log.append(value);
-    await advance(options.intervalMs);
-  }
-  await advance(5_000);
-  expect(sentCount).toBeLessThan(maxMessages);
-  for (const id of ["n0", "n1", "n2"]) expect(node(id).values, id).toHaveLength(entryCount);
-});
+test.each([false, true])(
+  "if eager is %s, duplicated and reordered messages do not multiply",
+  async (eager) => {
+    const dice = new TestRuntime({ seed: 1 });
+    const drawLatency = (): number => 50 + 600 * dice.random();
+    const options = { intervalMs: 50, fullMesh: true, eager };
+    const { node, advance, dropMessages } = await createLogCluster(3, options, drawLatency);
+    const entryCount = 150;
+    // Each of the six links has a flush in every round, and each flush may cause a few replies.
+    const maxMessages = 6 * entryCount * 4;
+    let sentCount = 0;
+    dropMessages(({ src, dest, body }) => {
+      sentCount += 1;
+      if (sentCount > maxMessages) return true;
+      const { testNode } = node(dest);
+      testNode.world.clock.setTimer(drawLatency(), () => testNode.deliver(src, body));
+      return false;
+    });
+    for (let value = 0; value < entryCount; value++) {
+      node(`n${value % 3}`).log.append(value);
+      await advance(options.intervalMs);
+    }
+    await advance(5_000);
+    expect(sentCount).toBeLessThan(maxMessages);
+    for (const id of ["n0", "n1", "n2"]) expect(node(id).values, id).toHaveLength(entryCount);
+  },
+);
 
 test("countAcks does not count an unreachable peer after a failover", async () => {
   const { node, advance, isolate, dropMessages } = await createLogCluster(3, {
@@ -345,6 +365,43 @@ test("countAcks does not count an unreachable peer after a failover", async () =
   node("n1").log.append(2);
   await advance(2_000);
   expect(node("n1").log.countAcks(timestamp)).toBe(1);
+});
+
+test.each(["n0", "n1"])(
+  "in an eager mesh, the entries of %s take one round trip to each peer",
+  async (id) => {
+    const { node, advance, recordGossip } = await createLogCluster(3, {
+      intervalMs: 1_000,
+      fullMesh: true,
+      eager: true,
+    });
+    await advance(5_200);
+    const { log, testNode } = node(id);
+    log.append(7);
+    const isAcked = log.waitForAcks(log.append(8), 2, 21);
+    const { peers } = testNode.node;
+    const pushes = peers.map((peer) => `${id}>${peer}`);
+    const acks = peers.map((peer) => `${peer}>${id}`);
+    expect(await recordGossip(100)).toEqual([...pushes, ...acks]);
+    expect(await isAcked).toBe(true);
+  },
+);
+
+test("waitForAcks gives up at its timeout if one acknowledgement is missing", async () => {
+  const { node, advance, isolate } = await createLogCluster(4, { intervalMs: 100, fullMesh: true });
+  isolate("n3");
+  const { log } = node("n1");
+  const timestamp = log.append(7);
+  const results = new Map<number, boolean>();
+  for (const peerCount of [0, 2, 3]) {
+    void log.waitForAcks(timestamp, peerCount, 1_000).then((isAcked) => results.set(peerCount, isAcked));
+  }
+  await advance(0);
+  expect(Object.fromEntries(results)).toEqual({ 0: true });
+  await advance(999);
+  expect(Object.fromEntries(results)).toEqual({ 0: true, 2: true });
+  await advance(1);
+  expect(results.get(3)).toBe(false);
 });
 
 test.each([0, -1, Number.NaN])("an interval of %d ms is rejected", async (intervalMs) => {

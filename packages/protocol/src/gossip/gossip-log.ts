@@ -17,6 +17,7 @@
  * - `version-vector.ts`  a summary of what a replica holds
  * - `anti-entropy.ts`    computing and merging the difference between two replicas
  * - `link.ts`            sending each entry once, and again after a loss
+ * - `recent-losses.ts`   telling a lost packet from a late one
  * - `peer.ts`            acknowledgements, timeouts and round-trip times
  * - `hub-failover.ts`    replacing a hub that is unreachable
  */
@@ -25,9 +26,11 @@ import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
 import { computeDeltaEnd, type Delta, Replica, type StateMachine } from "./anti-entropy.ts";
 import { Clock } from "./clock.ts";
+import { Conditions } from "./conditions.ts";
 import { type BatchDelays, HubFailover } from "./hub-failover.ts";
 import { Link, type Packet } from "./link.ts";
 import { type Header, Peer } from "./peer.ts";
+import { RecentLosses } from "./recent-losses.ts";
 import { scheduleRounds } from "./rounds.ts";
 import { createWriterId, isBehind, type VersionVector } from "./version-vector.ts";
 
@@ -46,6 +49,11 @@ export interface GossipLogOptions {
   readonly batchDelayMs?: number | undefined;
   /** Makes each node gossip with all others, not only with the hub. `countAcks` needs this. */
   readonly fullMesh?: boolean | undefined;
+  /**
+   * Makes a node send its own entries, and acknowledge those of others, without waiting for a round or a batch.
+   * With `fullMesh`, `waitForAcks` then takes one round trip, and an entry costs two messages per peer.
+   */
+  readonly eager?: boolean | undefined;
 }
 
 type Gossip<T> = Omit<Header, "known"> & Packet<T>;
@@ -59,12 +67,6 @@ const DEFAULT_BATCH_DELAY_IN_ROUNDS = 1 / 8;
  * one by one, the hub would tell all others of each.
  */
 const START_DELAY_PER_NODE_MS = 100;
-
-/**
- * For this long after it has seen a loss, a node sends redundant packets on all links. A value is late if any
- * node misses it, so a hub cannot wait for each link to lose a packet of its own.
- */
-const LOSSY_FOR_MS = 2_000;
 
 const MICROSECONDS_PER_MS = 1_000;
 
@@ -85,9 +87,10 @@ export class GossipLog<T extends Json> {
   readonly #gossip = message<Gossip<T>>("gossip");
   readonly #options: GossipLogOptions;
   readonly #failover: HubFailover;
+  readonly #losses = new RecentLosses();
+  readonly #conditions: Conditions;
   #hasStarted = false;
   #isFlushScheduled = false;
-  #lastLossAt = Number.NEGATIVE_INFINITY;
 
   /**
    * Create the log in `node.onInit`, when the node knows its peers.
@@ -109,6 +112,7 @@ export class GossipLog<T extends Json> {
     this.peers = node.peers.map((id) => new Peer(id, options.intervalMs, now, new Link(incarnation)));
     this.#options = options;
     this.#failover = new HubFailover(node, chooseBatchDelays(options));
+    this.#conditions = new Conditions(node);
     node.on(this.#gossip, (gossip, { src }) => this.#receive(src, gossip));
     node.after(START_DELAY_PER_NODE_MS * node.nodeIds.length, () => this.start());
   }
@@ -127,7 +131,9 @@ export class GossipLog<T extends Json> {
   append(value: T): number {
     this.start();
     const timestamp = this.replica.append(value);
-    if (this.#options.batchDelayMs !== undefined) this.scheduleFlush();
+    // A microtask lets one request's entries share a message. A timer would too, but takes a millisecond.
+    if (this.#options.eager) void Promise.resolve().then(() => this.#flush());
+    else if (this.#options.batchDelayMs !== undefined) this.scheduleFlush();
     return timestamp;
   }
 
@@ -135,6 +141,11 @@ export class GossipLog<T extends Json> {
   countAcks(timestamp: number): number {
     const { writer } = this.replica;
     return this.peers.filter((peer) => (peer.reportedVersion[writer] ?? 0) >= timestamp).length;
+  }
+
+  /** Resolves to true as soon as `countAcks(timestamp)` reaches `peerCount`, or to false after `timeoutMs`. */
+  waitForAcks(timestamp: number, peerCount: number, timeoutMs: number): Promise<boolean> {
+    return this.#conditions.waitUntil(() => this.countAcks(timestamp) >= peerCount, timeoutMs);
   }
 
   /** Runs once, when the log starts. */
@@ -200,7 +211,7 @@ export class GossipLog<T extends Json> {
   #sendDelta(peer: Peer, { wantsAck }: { readonly wantsAck: boolean }, now: number): void {
     const { version } = this.replica;
     if (peer.isLossSuspected(version, now)) peer.link.suspectLoss("timeout");
-    const isLossy = now - this.#lastLossAt < LOSSY_FOR_MS;
+    const isLossy = this.#losses.isLossy(now);
     const packet = peer.link.createPacket(this.replica, peer.presumedVersion, { isLossy });
     this.node.send(peer.id, this.#gossip, { ...packet, ...peer.takeTimestamps(now), wantsAnswer: wantsAck });
     peer.recordSent(version, wantsAck, now);
@@ -215,7 +226,8 @@ export class GossipLog<T extends Json> {
     const now = this.node.runtime.now();
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
-    if (sender.link.showsSingleLoss(gossip.seq)) this.#lastLossAt = now;
+    if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
+    this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
     const delta = sender.link.receive(gossip);
@@ -226,9 +238,11 @@ export class GossipLog<T extends Json> {
     // A reply may cause another one. If duplicate and overtaken messages did too, replies would multiply.
     if (!isNewest) return;
 
-    // An ack normally travels with the next flush, but not if entries are held up, or the peer may time out.
+    // An ack normally travels with the next flush, but not if entries or their clients are held up, or the peer
+    // may time out. No client waits for the ack of a push without entries.
     const awaitsAck = gossip.wantsAnswer && sender.isOwedAck;
-    if (sender.link.isReplyDue || (awaitsAck && mayHaveRestarted)) {
+    const isUrgent = mayHaveRestarted || (this.#options.eager === true && gossip.entries !== undefined);
+    if (sender.link.isReplyDue || (awaitsAck && isUrgent)) {
       const lacksEntries = isBehind(sender.presumedVersion, this.replica.version);
       this.#sendDelta(sender, { wantsAck: lacksEntries }, now);
     } else if (awaitsAck && this.#mayTimeOutOnUs(sender)) {
@@ -241,6 +255,7 @@ export class GossipLog<T extends Json> {
     if (this.#failover.isHub && sender.isUnreachable(now)) this.scheduleFlush();
     sender.recordReceived(gossip, now);
     const hasNews = this.merge(gossip);
+    this.#conditions.recheck();
     if (hasNews && (this.#failover.isHub || this.#isHubInDoubt(now))) this.scheduleFlush();
 
     const isRejected = !hasNews && isBehind(this.replica.version, computeDeltaEnd(gossip));
