@@ -83,6 +83,21 @@ test("a longer batch interval costs fewer messages", async () => {
   expect(rare.length).toBeLessThan(frequent.length / 2);
 });
 
+test.each(["n0", "n1"])(
+  "with eager acks, a write on %s takes one message to each peer and back",
+  async (id) => {
+    const { node, advance, send, listGossip } = await setUp({ acks: 2, eager: true, batchInterval: 1_000 });
+    await send(id, "k");
+    await advance(5_200);
+    const { world } = node(id);
+    const startedAt = world.now;
+    const startCount = listGossip().length;
+    await node(id).request("c1", kafka.commit_offsets, { offsets: { a: 1, b: 2, c: 3 } });
+    expect(world.now - startedAt).toBe(20);
+    expect(listGossip().slice(startCount)).toHaveLength(4);
+  },
+);
+
 test("without acks, all gossip goes through the hub", async () => {
   const gossip = await gossipUnderLoad({ acks: 0 });
   expect(gossip.filter(({ src, dest }) => src !== "n0" && dest !== "n0")).toEqual([]);

@@ -15,6 +15,7 @@
  *
  * Invariant: with `acks`, no client learns of an offset, by a send or a poll, before that many other nodes
  * have its message. An offset that is lost in a crash, and assigned again, has therefore never been seen.
+ * With `eager` too, that wait is one round trip, and not a gossip round in each direction.
  *
  * A restarted node serves no client until it has recovered from all others: see `recovery.ts`, next to
  * `watermark.ts`. A new node need not wait: see `first-start.ts`.
@@ -31,7 +32,7 @@ import type { KafkaOptions } from "./options.ts";
 type Command =
   readonly [type: "send", key: string, msg: Json] | readonly [type: "commit", key: string, offset: number];
 
-/** How often a request checks whether recovery has ended, or its acknowledgements have arrived. */
+/** How often a request checks whether recovery has ended. */
 const CHECK_INTERVAL_MS = 10;
 
 /** Stands for "nothing committed". It is below every real offset. */
@@ -47,7 +48,7 @@ export class GossipLogs implements Logs {
   readonly #committedOffsets = new Map<string, number>();
 
   /** @throws {RangeError} if there are too few nodes for any write to get `acks` acknowledgements */
-  constructor(node: Node, { batchInterval, acks, pollLimit }: KafkaOptions) {
+  constructor(node: Node, { batchInterval, acks, eager, pollLimit }: KafkaOptions) {
     const nodeCount = node.nodeIds.length;
     if (acks >= nodeCount) {
       throw new RangeError(`acks is ${acks}, but must be less than the number of nodes, ${nodeCount}`);
@@ -62,6 +63,7 @@ export class GossipLogs implements Logs {
         isFirstStart: () => registerStart(node),
         // A node can count only the acknowledgements that it receives directly.
         fullMesh: acks > 0,
+        eager,
       },
       { apply: (command, timestamp, writer) => this.#apply(command, timestamp, writer) },
     );
@@ -104,14 +106,10 @@ export class GossipLogs implements Logs {
     const deadline = new Deadline(this.#node.runtime);
     await this.#waitForRecovery();
     const timestamp = this.#replicatedLog.append(command);
-    while (this.#replicatedLog.countAcks(timestamp) < this.#requiredAcks) {
-      if (deadline.leftMs === 0) {
-        // A timeout is an indefinite error, as it must be: the entry stays in the log and may still spread.
-        throw RpcError.timeout(`fewer than ${this.#requiredAcks} other nodes acknowledged the write in time`);
-      }
-      await this.#node.sleep(CHECK_INTERVAL_MS);
-    }
-    return timestamp;
+    const isAcked = await this.#replicatedLog.waitForAcks(timestamp, this.#requiredAcks, deadline.leftMs);
+    if (isAcked) return timestamp;
+    // A timeout is an indefinite error, as it must be: the entry stays in the log and may still spread.
+    throw RpcError.timeout(`fewer than ${this.#requiredAcks} other nodes acknowledged the write in time`);
   }
 
   /** @throws {RpcError} a definite error, if recovery would outlast the client's request */

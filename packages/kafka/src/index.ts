@@ -11,8 +11,10 @@ export const options: Options = { part: partOption, ...serverOptions, ...depreca
 
 type Values = ValuesOf<typeof options>;
 
-/** A value for each option. Without `part`, they describe the final solution. */
-export type KafkaOptions = Omit<Values, "part"> & Partial<Pick<Values, "part">>;
+type OptionalName = "part" | "eager";
+
+/** A value for each option, though `eager` may be left out. Without `part`, they describe the final solution. */
+export type KafkaOptions = Omit<Values, OptionalName> & Partial<Pick<Values, OptionalName>>;
 
 /**
  * Returns a function that registers the Kafka handlers on a node.

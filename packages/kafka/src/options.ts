@@ -24,6 +24,12 @@ export const serverOptions = {
     description:
       "gossip: how many other nodes must have a message or a commit before it is acknowledged or polled.",
   },
+  eager: {
+    type: "boolean",
+    default: false,
+    description:
+      "gossip: replicate each write at once, not in the next round. With acks, a write then takes one round trip.",
+  },
   pollLimit: {
     type: "number",
     integer: true,

@@ -65,6 +65,7 @@ export function drawKafkaScenario(strategy: KafkaOptions["strategy"]): fc.Arbitr
       acks: mix.hasDeafNode
         ? fc.constant(peerCount)
         : fc.oneof(fc.nat(peerCount), fc.constantFrom(0, 0, peerCount)),
+      eager: fc.boolean(),
       pollLimit: fc.constantFrom(1, 3, 1_000, 1_000),
     });
     const scenario = drawScenario<Request>({

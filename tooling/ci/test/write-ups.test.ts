@@ -38,8 +38,9 @@ test.each(Object.keys(PARTS_BY_PACKAGE))("the write-up of %s needs no file that 
 
 // `figures-in-documents.test.ts` measures the table of designs.
 test.each([
-  { choice: "`lin-kv`", design: "final, `--strategy lin-kv`" },
-  { choice: "`gossip`, the default", design: "final" },
+  { choice: "`--strategy lin-kv`", design: "final, `--strategy lin-kv`" },
+  { choice: "`--acks 1 --eager`", design: "final, `--acks 1 --eager`" },
+  { choice: "the default", design: "final" },
 ])("the top of kafka's write-up gives $choice the figure of its design", ({ choice, design }) => {
   const lines = readFileSync(join(root, "packages/kafka/README.md"), "utf8").split("\n");
   const readFigure = (row: string): string | undefined =>

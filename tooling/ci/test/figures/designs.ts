@@ -82,6 +82,7 @@ export const COMPARISONS: readonly Comparison[] = [
       { name: "a leader, `--part 5c`", server: createKafka({ part: "5c" }) },
       { name: "final, `--strategy lin-kv`", server: createKafka({ strategy: "lin-kv" }) },
       { name: "final, `--acks 1`", server: createKafka({ acks: 1 }) },
+      { name: "final, `--acks 1 --eager`", server: createKafka({ acks: 1, eager: true }) },
       { name: "final", server: createKafka() },
     ],
     listOwnCells: (run) => [

@@ -34,6 +34,7 @@ function expectNothingLost(run: SimulatedRun, nodeCount: number): void {
 test.each([
   { setting: "acks 0", overrides: {}, nodeCounts: [2, 3], maxDown: 1 },
   { setting: "acks 1", overrides: { acks: 1 }, nodeCounts: [2, 3], maxDown: 1 },
+  { setting: "eager acks 1", overrides: { acks: 1, eager: true }, nodeCounts: [2, 4], maxDown: 1 },
   { setting: "acks 2", overrides: { acks: 2 }, nodeCounts: [3, 4], maxDown: 2 },
   { setting: "lin-kv", overrides: { strategy: "lin-kv" }, nodeCounts: [2, 3], maxDown: 3 },
 ] as const)(

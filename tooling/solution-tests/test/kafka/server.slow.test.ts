@@ -29,6 +29,17 @@ test("gossip: an operation costs at most 0.06 messages, and polls lag by at most
   });
 });
 
+test("eager acks: the full load is served, at under 1.3 messages per operation and 1 ms per send", async () => {
+  const load = { workload: "kafka", nodes: 2, latency: 0.2, rate: 1_000, timeLimit: 2, seeds: 1 } as const;
+  await simulate(createServer({ acks: 1, eager: true }), { ...load, options: "--concurrency 2n" }, (run) => {
+    const sends = run.operations.filter(({ f }) => f === "send");
+    const durationsMs = sends.map(({ startedAt, endedAt }) => endedAt - startedAt).toSorted((a, b) => a - b);
+    expect(run.operations.length).toBeGreaterThan(1_900);
+    expect(run.messagesPerOperation).toBeLessThan(1.3);
+    expect(durationsMs[Math.floor(sends.length / 2)]).toBeLessThan(1);
+  });
+});
+
 test.each([500, 1_000])("gossip with acks: sends succeed at a latency of %d ms", async (latency) => {
   await simulate(createServer({ acks: 1 }), {
     workload: "kafka",
