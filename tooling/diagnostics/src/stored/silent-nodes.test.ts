@@ -1,6 +1,6 @@
 /** Uses real Maelstrom runs in which a node was muted, exited or hung, and healthy ones as controls. */
 import { join } from "node:path";
-import type { JournalEvent } from "@gossip-glomers/history";
+import { type JournalEvent, runOfEvents } from "@gossip-glomers/history";
 import { readStoredRun } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { findSilentNodes } from "./silent-nodes.ts";
@@ -39,6 +39,22 @@ describe("in a journal", () => {
   const silent = (...journal: JournalEvent[]) => {
     return findSilentNodes({ journal, nodeLogs: new Map() }, NO_NODES).map(({ node }) => node);
   };
+
+  test("a silence has the time of the report's clock, and the error that the node logged", () => {
+    const journal = [
+      event("send", 3, "n0", "c1"),
+      event("recv", 4, "c1", "n0"),
+      event("send", 9, "c1", "n0"),
+    ];
+    const { messages } = runOfEvents([{ kind: "send", at: 1e9, id: 3, src: "n0", dest: "c1", body: {} }]);
+    const log = [
+      "Traceback (most recent call last):",
+      '  File "/me/node.py", line 4, in handle',
+      "KeyError: 3",
+    ];
+    const [finding] = findSilentNodes({ journal, nodeLogs: new Map([["n0", log]]) }, NO_NODES, messages);
+    expect(finding?.summary).toMatch(/^n0 sent nothing more after 1\.000 s\. .*KeyError: 3.*node\.py:4/);
+  });
 
   test("a request in the last second does not count as unanswered", () => {
     const answered = [

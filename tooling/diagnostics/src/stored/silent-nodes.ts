@@ -5,9 +5,16 @@
  * which, and in Maelstrom's results it looks like slow operations. If `jepsen.log` names the cause, the node
  * already has a finding, and is skipped here.
  */
-import { isClient, type JournalEvent, type Nanoseconds, type StoredRun } from "@gossip-glomers/history";
+import {
+  isClient,
+  type JournalEvent,
+  type Nanoseconds,
+  type Run,
+  type StoredRun,
+} from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
+import { describeErrorsInLogs } from "./node-logs.ts";
 
 /** A request only counts as unanswered if the journal continues this long. A healthy node replies sooner. */
 const MIN_SILENCE_NS = 1e9;
@@ -21,15 +28,19 @@ interface Silence {
   readonly unanswered: JournalEvent[];
 }
 
-/** @param faultyNodes - the nodes whose silence is already explained */
+/**
+ * @param faultyNodes - the nodes whose silence is already explained
+ * @param messages - have the times that the report shows. The journal's clock starts earlier.
+ */
 export function findSilentNodes(
   { journal, nodeLogs }: Pick<StoredRun, "journal" | "nodeLogs">,
   faultyNodes: ReadonlySet<string>,
+  messages?: Run["messages"],
 ): readonly Finding[] {
   if (journal === null) return [];
   const endTime = journal.reduce((latest, { time }) => Math.max(latest, time), 0);
   const findings: Finding[] = [];
-  for (const [node, silence] of findFinalSilences(journal)) {
+  for (const [node, silence] of findFinalSilences(journal, messages)) {
     const [firstRequest] = silence.unanswered;
     const isSilent = firstRequest !== undefined && endTime - firstRequest.time >= MIN_SILENCE_NS;
     if (isSilent && !faultyNodes.has(node)) {
@@ -39,12 +50,15 @@ export function findSilentNodes(
   return findings;
 }
 
-function findFinalSilences(journal: readonly JournalEvent[]): ReadonlyMap<string, Silence> {
+function findFinalSilences(
+  journal: readonly JournalEvent[],
+  messages: Run["messages"] | undefined,
+): ReadonlyMap<string, Silence> {
   const silences = new Map<string, Silence>();
   for (const event of journal) {
-    const { src, dest } = event.message;
+    const { id, src, dest } = event.message;
     if (event.type === "send" && !isClient(src)) {
-      silences.set(src, { since: event.time, unanswered: [] });
+      silences.set(src, { since: messages?.get(id)?.at ?? event.time, unanswered: [] });
     } else if (event.type === "recv" && isClient(src)) {
       const silence = silences.get(dest) ?? { since: null, unanswered: [] };
       silence.unanswered.push(event);
@@ -55,11 +69,13 @@ function findFinalSilences(journal: readonly JournalEvent[]): ReadonlyMap<string
 }
 
 function explainSilence(node: string, { since, unanswered }: Silence, log: readonly string[]): Finding {
+  // Maelstrom's log names only one of the nodes that exited.
+  const [error] = describeErrorsInLogs(new Map([[node, log]]));
   return plainFinding("silent-node", "warning", {
     headline: phrase("fell-silent", { node, since }),
     because: [
       phrase("requests-after-silence", { count: unanswered.length }),
-      phrase("advice-see-maelstrom-logs"),
+      error ?? phrase("advice-see-maelstrom-logs"),
     ],
     node,
     messages: unanswered.slice(0, MAX_SHOWN_REQUESTS).map(({ message }) => message.id),

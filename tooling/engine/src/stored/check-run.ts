@@ -194,7 +194,8 @@ export function checkRun(
     results === null
       ? null
       : compareResults(compared, results, { workload: config.workload, timed: stored.timed });
-  const silent = stored.trace === null ? findSilentNodes(stored, findFaultyNodes(run, crash)) : [];
+  const silent =
+    stored.trace === null ? findSilentNodes(stored, findFaultyNodes(run, crash), run.messages) : [];
   // A silent-node finding replaces the generic one, because Maelstrom may have stopped reading the node.
   const isSuperseded = ({ kind, node }: Finding): boolean =>
     kind === "unresponsive" && silent.some((finding) => finding.node === node);
