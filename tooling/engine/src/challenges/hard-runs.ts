@@ -250,7 +250,10 @@ function mustToleratePartitions(official: TestOptions, part: Part): boolean {
   return hasPartitions(official) || hasDemand(part, "partition tolerance");
 }
 
-/** Of three nodes, Maelstrom's ring is the only partition that does more than to cut off one. Of two, it cuts nothing. */
+/**
+ * On three nodes, Maelstrom's ring is the only partition that does more than to cut off one node. On two nodes,
+ * it cuts nothing.
+ */
 function hasOneWayRing({ nodes }: TestOptions): boolean {
   return nodes.length === 3;
 }

@@ -86,8 +86,8 @@ async function planConfirmation(
 
 /** Returns the folder of `pip install --user`, as Python's `site` derives it from the home. */
 function findUserBase(version: string, { HOME = homedir() }: PythonProgram["environment"]): string {
-  const ofMacFramework = join(HOME, "Library", "Python", version.split(".", 2).join("."));
-  return existsSync(ofMacFramework) ? ofMacFramework : join(HOME, ".local");
+  const macFrameworkBase = join(HOME, "Library", "Python", version.split(".", 2).join("."));
+  return existsSync(macFrameworkBase) ? macFrameworkBase : join(HOME, ".local");
 }
 
 async function build({ subject, path }: LocatedGuest, options: BuildOptions): Promise<PythonProgram> {
