@@ -47,24 +47,27 @@ export function findSchemaViolation(run: Run, request: SendEvent, reply: SendEve
     const expected = run.replies.get(type);
     return expected === undefined ? null : checkReply(expected, type, reply);
   }
-  const results = inferWorkloads(run).map((workload) => {
-    const shape = REPLY_SHAPES[workload][type] ?? {};
+  const workloads = inferWorkloads(run);
+  const results = workloads.map((workload) => {
+    const ownShape = REPLY_SHAPES[workload][type] ?? {};
+    const shape = workloads.length === 1 ? ownShape : omitEntries(ownShape);
     return checkReply({ shape, check: findDefinition(workload, type)?.checkReply ?? null }, type, reply);
   });
   // A run with nothing but reads fits several workloads, and one of them may accept the reply.
   return results.includes(null) ? null : (results[0] ?? null);
 }
 
+/** Workloads with the same requests differ in the entries of their replies. */
+function omitEntries(shape: ReplyShape): ReplyShape {
+  return Object.fromEntries(Object.entries(shape).map(([field, { sketch }]) => [field, { sketch }]));
+}
+
 /** A run does not name its workload. These are the workloads whose contract accepts all its requests. */
 const inferWorkloads = perRun((run: Run): readonly WorkloadName[] => {
-  const firstByType = new Map<string, SendEvent>();
-  for (const { request } of clientRequests(run)) {
-    if (!firstByType.has(typeOf(request))) firstByType.set(typeOf(request), request);
-  }
-  firstByType.delete("init");
+  const requests = clientRequests(run).filter(({ request }) => typeOf(request) !== "init");
   return Object.keys(workloadContracts)
     .filter((name): name is WorkloadName => name in REPLY_SHAPES)
-    .filter((workload) => [...firstByType.values()].every((request) => acceptsRequest(workload, request)));
+    .filter((workload) => requests.every(({ request }) => acceptsRequest(workload, request)));
 });
 
 function findDefinition(workload: WorkloadName, type: string) {

@@ -44,6 +44,20 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
   expect(explain(run)).toContain(expected);
 });
 
+test.each([
+  [["w", 1, 2], 'Each entry must be ["r", key, value] or ["w", key, value].'],
+  [["append", 1, 2], 'Each entry must be ["r", key, list] or ["append", key, value].'],
+  [["r", 1, null], "It must be [[op, key, value], …]."],
+])("names only the micro-operations of the run's workload, if a later one is %j", (later, advice) => {
+  const run = new RunBuilder();
+  run.replyMalformed(run.call("n0", { type: "txn", txn: [["r", 1, null]] }), {
+    type: "txn_ok",
+    txn: [["r", 1]],
+  });
+  run.call("n0", { type: "txn", txn: [later] });
+  expect(explain(run)).toContain(advice);
+});
+
 test("finds a malformed reply to an operation's follow-up request", () => {
   const run = new RunBuilder();
   const poll = run.call("n0", POLL);
