@@ -26,7 +26,7 @@ export {
 } from "./finding/story.ts";
 export { findSubject, type Subject } from "./finding/subject.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
-export { toLoggedError } from "./logs/entries.ts";
+export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";

@@ -13,20 +13,33 @@ import { phrase } from "../wording/phrase.ts";
 
 type Crash = ReturnType<typeof listCrashes>[number];
 
-/** Returns undefined unless `node` was killed between a confirmed write and a reply that lacks it. */
+/**
+ * Returns undefined unless `node` was killed between a confirmed write and a reply that lacks it. A node may get the
+ * write back from its peers after a kill. So one of several kills is blamed only if it left no peer running.
+ */
 export function explainRestart(
   run: Run,
   node: string,
   confirmedAt: Nanoseconds,
   repliedAt: Nanoseconds,
 ): CauseWithFaults | undefined {
-  const crash = listCrashes(run, node).find(({ from }) => confirmedAt <= from && from <= repliedAt);
-  if (crash === undefined) return undefined;
+  const crashes = listCrashes(run, node).filter(({ from }) => confirmedAt <= from && from <= repliedAt);
+  if (crashes.length === 0) return undefined;
+  const crash = crashes.length === 1 ? crashes[0] : crashes.find((each) => isTotalOutage(run, each));
+  if (crash === undefined) {
+    const times = crashes.map(({ from }) => from);
+    // The shrinker must recognise the same cause in a run with a single kill.
+    return { facts: [phrase("killed-repeatedly", { node, times })], signature: "killed-in-between" };
+  }
   const others = listCrashesOfAllOthers(run, crash);
   return {
     facts: [phrase("killed-in-between", { node, at: crash.from, others: others.map((other) => other.node) })],
     faultSteps: faultSteps(run, confirmedAt, repliedAt, [crash, ...others]),
   };
+}
+
+function isTotalOutage(run: Run, crash: Crash): boolean {
+  return findNodes(run.messages.values()).length === 1 || listCrashesOfAllOthers(run, crash).length > 0;
 }
 
 /** Empty unless the whole cluster was down at some moment of `crash`. Then no copy in memory has survived. */

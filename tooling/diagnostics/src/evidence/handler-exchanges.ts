@@ -88,14 +88,21 @@ export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   let reaction = call;
   for (;;) {
-    const since = journal.positionAt(reaction.at - REACTION_NS);
-    const [input, ...rivals] = journal.deliveriesBetween(call.src, since, journal.sendPosition(reaction));
-    if (input === undefined || rivals.length > 0) return undefined;
-    const earlierCall = journal.requestOf(input.message);
-    if (earlierCall === undefined) return input.message;
+    const input = findOnlyInput(run, reaction);
+    if (input === undefined) return undefined;
+    const earlierCall = journal.requestOf(input);
+    if (earlierCall === undefined) return input;
     if (earlierCall.id >= reaction.id) return undefined;
     reaction = earlierCall;
   }
+}
+
+/** Returns the message that a node received just before it sent another, unless it received several. */
+export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
+  const journal = Journal.of(run);
+  const since = journal.positionAt(sent.at - REACTION_NS);
+  const [input, ...rivals] = journal.deliveriesBetween(sent.src, since, journal.sendPosition(sent));
+  return rivals.length === 0 ? input?.message : undefined;
 }
 
 function listOwnExchanges(run: Run, handler: Handler, subject: Subject): readonly HandlerExchange[] {

@@ -126,6 +126,8 @@ export type StoryStep = {
   readonly isGuilty?: boolean;
   /** Set on a guilty step whose message is the last related one that its receiver handled before a silence. */
   readonly precedesSilence?: boolean;
+  /** Set if the message is shown only because it arrived between a read with a lost value and one without. */
+  readonly mayHaveErased?: boolean;
 };
 
 export type StepFields = Omit<StoryStep, "sentence">;

@@ -1,6 +1,7 @@
 /** The subject of a failure. Its story, its quotes of the log and its listing of code all follow this. */
 import { type ClientRequest, clientRequests, type Run } from "@gossip-glomers/history";
 import type { HeadlinePhrase } from "../wording/headline.ts";
+import type { Absence } from "../wording/phrases/set-full.ts";
 import type { StepFields } from "./story.ts";
 
 /** It has no field if the subject is the marked message itself, such as a malformed one. */
@@ -10,19 +11,25 @@ export interface Subject {
   readonly value?: string | undefined;
   /** The request whose reply did not come in time. */
   readonly waiting?: ClientRequest | undefined;
+  /** Whether the node of the wrong reply had returned the lost value before. */
+  readonly wasRead?: boolean;
 }
+
+const FORGOTTEN: readonly Absence[] = ["forgotten", "partly-forgotten"];
 
 export function findSubject(run: Run, headline: HeadlinePhrase, steps: readonly StepFields[]): Subject {
   const { params }: { readonly params: unknown } = headline;
   // A headline about all keys has a story about one.
   const key = getText(params, "key") ?? findPolledKey(steps);
-  const silentNode = steps.find(({ isWrong, role }) => isWrong && role === "silence")?.node;
+  const isLate = headline.id === "reply-late";
+  const silentNode = steps.find(({ isWrong, role }) => isWrong && (isLate || role === "silence"))?.node;
   const isWaiting = ({ node, reply, request }: ClientRequest): boolean =>
     node === silentNode && reply === undefined && steps.some(({ message }) => message === request.id);
   return {
     key,
     value: headline.id === "value-missing" ? headline.params.value : undefined,
     waiting: silentNode === undefined ? undefined : clientRequests(run).find(isWaiting),
+    ...(headline.id === "value-missing" && { wasRead: FORGOTTEN.includes(headline.params.absence) }),
   };
 }
 

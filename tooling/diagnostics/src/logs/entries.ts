@@ -10,6 +10,7 @@ import {
   perRun,
   printExactJson,
   type Run,
+  type SourceLocation,
   type ThrownException,
   type TracePosition,
 } from "@gossip-glomers/history";
@@ -71,6 +72,11 @@ export function listOwnExceptions(entries: readonly LogEntry[]): readonly Logged
 }
 
 /** Returns the entries of a node. Only the lines that did not come as data are searched for stack traces. */
+/** Returns the lines of the author's code at which a node's logged exceptions arose. */
+export function listThrowingLines(run: Run, node: string): readonly SourceLocation[] {
+  return listEntries(run, node).flatMap(({ exception }) => exception?.frame ?? []);
+}
+
 function toEntries(lines: readonly LogEntry[]): readonly LogEntry[] {
   const entries = [...joinTraces(lines.filter(({ thrown }) => thrown === undefined))];
   for (const line of lines) {

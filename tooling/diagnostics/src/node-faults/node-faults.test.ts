@@ -181,6 +181,24 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on,
     ]);
   });
 
+  test("a late reply shows the lost call that followed an answered one, and no other request's message", () => {
+    const script = new Script();
+    script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });
+    const timeout = script.events.splice(-1);
+    script.message(1_002, "n1", "n0", { type: "copy", msg_id: 1 });
+    script.message(1_010, "n0", "n1", { type: "copy_ok", in_reply_to: 1 });
+    const arrivedAt = (script.events.at(-1)?.at ?? 0) / 1e6;
+    const lost = script.lost(arrivedAt, "n1", "n2", { type: "copy", msg_id: 2 });
+    script.drop(1_020, lost);
+    script.events.push(...timeout);
+    script.message(7_000, "n3", "n1", { type: "copy", text: "b", msg_id: 1 });
+    const line = '{"src":"n1","dest":"c4","body":{"type":"echo_ok","in_reply_to":1}}';
+    script.fault(7_100, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
+    const story = check(script).findings[0]?.story;
+    expect(story?.because).toContain('n1 had sent "copy" to n2, but the question was lost');
+    expect(story?.steps.map(({ role }) => role)).toEqual(["request", "lost", "answer"]);
+  });
+
   test("a late reply shows the request's wait in the network, if the node itself was in time", () => {
     const script = new Script();
     script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });

@@ -34,6 +34,7 @@ import {
 import type { CaseDraft } from "../cases/build-case.ts";
 import { locateErrorReply } from "../crashes/crash.ts";
 import { listReactions } from "../evidence/handler-activity.ts";
+import { findOnlyInput } from "../evidence/handler-exchanges.ts";
 import { operationMessageIds } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
@@ -164,14 +165,20 @@ export function describeErrorOutcome(run: Run, completion: Operation): Phrase | 
 
 /**
  * Finds the first call that a node made for a request and that had not returned by `until`. A call belongs to the
- * request only if the node sent it before it received anything else. It must have a `msg_id`: a node that is cut
- * off receives nothing, so each of its heartbeats would pass for a call.
+ * request only if the node sent it before it received anything else, or in reaction to the reply to such a call. It
+ * must have a `msg_id`: a node that is cut off receives nothing, so each of its heartbeats would pass for a call.
  */
 export function findUnansweredCall(run: Run, request: SendEvent, until: Nanoseconds): UnansweredCall | null {
-  for (const call of listReactions(run, request)) {
-    if (call.at > until || call.dest === request.dest || !Journal.of(run).isRequest(call)) continue;
+  const journal = Journal.of(run);
+  const calls = [...listReactions(run, request)];
+  // The loop also visits the calls that it appends.
+  for (const call of calls) {
+    if (call.at > until || call.dest === request.dest || !journal.isRequest(call)) continue;
     const outcome = findOutcome(run, call, until);
     if (!hasReturned(outcome)) return describeUnansweredCall(call, outcome);
+    const reply = journal.replyTo(call);
+    const next = reply === undefined ? [] : listReactions(run, reply);
+    calls.push(...next.filter((later) => later.id > call.id && findOnlyInput(run, later) === reply));
   }
   return null;
 }

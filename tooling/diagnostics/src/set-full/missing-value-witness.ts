@@ -61,7 +61,7 @@ export function buildMissingValueWitness(
   operations: readonly WitnessOperation[],
 ): Witness {
   const { flow, value } = missing;
-  const { read, omission, messages = [] } = cause;
+  const { read, omission, messages = [], suspects = [] } = cause;
   const drops: WitnessOperation[] = [];
   if (read !== undefined) {
     const drop = describeRead(flow.run, read, value, false);
@@ -71,15 +71,18 @@ export function buildMissingValueWitness(
   const cited = (cause.cited ?? []).filter(
     ({ id }) => !missing.lackingNodes.some((node) => isReadAt(missing, node, id)),
   );
+  const route = listRoute(missing, cause.node);
+  function viewMessage(message: SendEvent): MessageView {
+    if (message === omission) return { focus: { on: "spread", spread: missing.spread } };
+    if (suspects.includes(message) && !route.includes(message)) return { mayHaveErased: true };
+    return describeCarrier(missing, message);
+  }
   return {
     operations: [...drops, ...operations],
     cause: { ...cause, cited },
     rootCause: cause.rootCause,
-    messages: [...messages, ...listRoute(missing, cause.node), ...listContext(missing, cause, operations)],
-    viewMessage: (message) =>
-      message === omission
-        ? { focus: { on: "spread", spread: missing.spread } }
-        : describeCarrier(missing, message),
+    messages: [...messages, ...route, ...suspects, ...listContext(missing, cause, operations)],
+    viewMessage,
   };
 }
 

@@ -94,12 +94,12 @@ function quoteCausalPast(
   // The steps of goroutines, and a step that is blamed, are a cause in themselves.
   if (ownSteps.some(({ isGuilty, isWrong, visit }) => (isGuilty && !isWrong) || visit !== undefined))
     return [];
+  // A late reply has the right content. What its node received meanwhile was for other requests.
+  if (wrong?.role === "answer" && subject.waiting !== undefined) return [];
   const drawn = [...ownSteps, ...handlerSteps];
   if (hasCause && (wrong === undefined || drawn.some(({ to }) => to === wrong.node))) return [];
   // Any input since the read that still had the value may have erased it, and the last is no likelier than another.
-  const hadValue = ({ node, operation = -1, isWrong }: Step): boolean =>
-    node === wrong?.node && isWrong !== true && run.operationEvents.get(operation)?.op.f === "read";
-  if (hasCause && subject.value !== undefined && ownSteps.some(hadValue)) return [];
+  if (subject.wasRead === true) return [];
   const limit = hasCause ? MAX_PAST_STEPS.withCause : MAX_PAST_STEPS.withoutCause;
   const past: Step[] = [];
   for (const message of walkCausalPast(run, ownSteps, subject)) {

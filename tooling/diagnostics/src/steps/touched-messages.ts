@@ -74,8 +74,10 @@ export function quoteTouchedMessages(
 ): readonly Phrase[] {
   const undrawn = listUndrawn(run, faults, steps, span);
   // Beside the loss that did the harm, it goes without saying that a partition loses others.
-  const isFollowedBySilence = steps.some(({ precedesSilence }) => precedesSilence);
-  const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && (isGuilty || isFollowedBySilence));
+  const isFollowedByWait = steps.some(
+    (step) => step.precedesSilence || step.phrase.id === "step-answers-late",
+  );
+  const blamesLoss = steps.some(({ role, isGuilty }) => role === "lost" && (isGuilty || isFollowedByWait));
   const quotes: Phrase[] = [];
   for (const [kind, messages] of groupBy(undrawn, (message) => findDisturbance(run, message)?.kind)) {
     if (kind === undefined || (kind === "lost" && blamesLoss)) continue;

@@ -30,7 +30,7 @@ export interface WitnessOperation {
   readonly reply?: StepMarks;
 }
 
-export interface MessageView extends Pick<Step, "gives"> {
+export interface MessageView extends Pick<Step, "gives" | "mayHaveErased"> {
   readonly focus?: Focus;
 }
 

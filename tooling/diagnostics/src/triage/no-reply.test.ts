@@ -64,7 +64,7 @@ describe("the story of an unanswered request", () => {
     const { because, marked } = explainAdd((run) => {
       forward = run.send("n0", "n1", { type: "forward", msg_id: 1 });
     });
-    expect(because).toBe('n0 had first sent "forward" to n1, which did not answer in time.');
+    expect(because).toBe('n0 had sent "forward" to n1, which did not answer in time.');
     expect(marked).toBe(forward);
   });
 

@@ -52,9 +52,7 @@ describe("a node that falls silent", () => {
     const call = script.message(203, "n1", "n0", { type: "relay", msg_id: 1 });
     script.operation(3_000, 1, "n1", "echo", "b", { at: 8_000, ...unanswered });
     const [finding] = check(script);
-    expect(finding?.story.because).toContain(
-      'n1 had first sent "relay" to n0, which did not answer in time.',
-    );
+    expect(finding?.story.because).toContain('n1 had sent "relay" to n0, which did not answer in time.');
     expect(finding?.story.steps.map(({ message }) => message)).toContain(call);
     expect(finding?.details).toEqual([]);
   });

@@ -29,7 +29,13 @@ test("says that the whole cluster was down, and draws no later kill", () => {
 });
 
 test("names only the reader if another node stayed up", () => {
-  expect(explainLoss(9, ["n0"])?.because).toMatch(/^n0 went down in between, at [\d.]+ s\.$/);
+  expect(explainLoss(9, [])?.because).toMatch(/^n0 went down in between, at [\d.]+ s\.$/);
+});
+
+test("marks none of several kills, after each of which the node may have caught up", () => {
+  const story = explainLoss(9, ["n0"]);
+  expect(story?.because).toMatch(/^n0 went down 2 times in between, from [\d.]+ s to [\d.]+ s\.$/);
+  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("answer");
 });
 
 test("blames no kill for a record that a service may hold", () => {

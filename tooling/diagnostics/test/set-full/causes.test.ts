@@ -106,6 +106,54 @@ test.each([
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
+test("blames the kills that destroyed both copies, and not one from which the node recovered", () => {
+  const run = new RunBuilder();
+  function share(from: string, to: string, value: number): void {
+    run.send(from, to, { type: "share", values: [value] });
+  }
+  function restart(node: string): void {
+    run.wait(1000).kill(node);
+    run.start(node);
+  }
+  for (const value of VALUES) {
+    run.reply(run.callBroadcast("n1", value), { type: "broadcast_ok" });
+    share("n1", "n0", value);
+    readSet(run, "n0", VALUES.slice(0, VALUES.indexOf(value) + 1));
+  }
+  run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });
+  share("n1", "n0", 5);
+  restart("n1");
+  share("n0", "n1", 5);
+  restart("n1");
+  restart("n0");
+  for (const node of ["n0", "n1"]) readSet(run.wait(5000), node, VALUES);
+  const story = diagnoseEvents(run.events)[0]?.story;
+  const kills = story?.steps.filter(({ role }) => role === "killed") ?? [];
+  const [second, third] = kills.slice(-2);
+  expect(story?.phrases.because.slice(1)).toMatchObject([
+    { id: "killed-in-between", params: { node: "n1", at: second?.at } },
+    { id: "holders-killed", params: { nodes: ["n0"], lastAt: third?.at } },
+  ]);
+  expect(kills.filter(({ isGuilty }) => isGuilty)).toEqual([second]);
+});
+
+test.each([
+  { count: 2, drawn: 2 },
+  { count: 20, drawn: 0 },
+])(
+  "draws $drawn of $count messages that arrived between a read with a value and one without",
+  ({ count, drawn }) => {
+    const run = new RunBuilder();
+    run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
+    run.send("n1", "n0", { type: "early" });
+    readSet(run, "n0", [5]);
+    const ids = Array.from({ length: count }, () => run.send("n1", "n0", { type: "reset" }));
+    readSet(run.wait(5000), "n0", []);
+    const steps = diagnoseEvents(run.events)[0]?.story.steps.filter(({ role }) => role === "told");
+    expect(steps).toMatchObject(ids.slice(0, drawn).map((message) => ({ message, mayHaveErased: true })));
+  },
+);
+
 test("says that a value was late if it arrived after the last read", () => {
   const run = new RunBuilder();
   run.reply(run.callBroadcast("n1", 5), { type: "broadcast_ok" });

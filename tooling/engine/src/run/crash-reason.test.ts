@@ -137,7 +137,7 @@ test("leads with the deadlock of the peer for which a node waits, in place of ge
     ),
     expect.any(String),
     "n0 did not reply to init within 10 s",
-    'n0 had first sent "join" to n1, which did not answer in time.',
+    'n0 had sent "join" to n1, which did not answer in time.',
     "It wrote nothing to stderr.",
   ]);
 });

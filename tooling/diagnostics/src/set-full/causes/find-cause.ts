@@ -2,12 +2,17 @@
  * Says why a node's last read lacks a value, from the fates of the value at the lacking nodes. They are tried
  * backwards from the read to the client, since a node that drops a value also fails to pass it on.
  */
-import { isClient, type Nanoseconds, typeOf } from "@gossip-glomers/history";
+import { isClient, type SendEvent, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
-import { explainRestart } from "../../causes/restart.ts";
-import { joinCauses } from "../../finding/cause.ts";
+import { MAX_STEPS } from "../../steps/arrange.ts";
 import { phrase } from "../../wording/phrase.ts";
-import { findFirstReadWithout, findLastReadWith, type MissingValue } from "../missing-value.ts";
+import {
+  findFirstReadWithout,
+  findLastReadWith,
+  type MissingValue,
+  type TracedRead,
+} from "../missing-value.ts";
+import { addKills } from "./lost-copies.ts";
 import { explainLostMessages } from "./lost-messages.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 import { explainNeverSent } from "./never-sent.ts";
@@ -31,11 +36,24 @@ function explainForgotten(missing: MissingValue): MissingValueCause | undefined 
   const node = lastReadWith.request.dest;
   const read = findFirstReadWithout(missing, node);
   const at = lastReadWith.completion.time;
-  return addRestart(missing, at, {
-    node,
-    read,
-    facts: [phrase("value-read-then-lost", { node, value: missing.value, at })],
-  });
+  const facts = [phrase("value-read-then-lost", { node, value: missing.value, at })];
+  const cause = addKills(missing, at, { node, read, facts });
+  if (read === undefined || cause.facts.length > facts.length) return cause;
+  return { ...cause, suspects: listInputsBetween(missing, lastReadWith, read) };
+}
+
+/** Any input between two reads may have erased a value. To show only some would be a guess, so it is all or none. */
+function listInputsBetween(
+  { flow }: MissingValue,
+  first: TracedRead,
+  second: TracedRead,
+): readonly SendEvent[] {
+  const inputs = flow.journal
+    .deliveriesBetween(first.request.dest, first.requestPosition, second.replyPosition)
+    .map(({ message }) => message)
+    .filter((message) => message !== first.request && message !== second.request);
+  // The add, the two reads and the value's route need the other half of a story.
+  return inputs.length <= MAX_STEPS / 2 ? inputs : [];
 }
 
 /** The first lacking node that received the value may have kept it from the others. */
@@ -55,18 +73,7 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
     node,
     read: findFirstReadWithout(missing, node),
   };
-  return addRestart(missing, flow.run.deliveries.get(carrier.id) ?? carrier.at, cause);
-}
-
-/** A kill is the cause if the node lacked the value only afterwards. */
-function addRestart(
-  { flow }: MissingValue,
-  heldAt: Nanoseconds,
-  cause: MissingValueCause,
-): MissingValueCause {
-  const restart = cause.read && explainRestart(flow.run, cause.node, heldAt, cause.read.completion.time);
-  if (restart === undefined) return cause;
-  return { ...cause, ...restart, ...joinCauses(cause, restart) };
+  return addKills(missing, flow.run.deliveries.get(carrier.id) ?? carrier.at, cause);
 }
 
 function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {

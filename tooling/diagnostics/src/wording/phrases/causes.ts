@@ -126,6 +126,10 @@ export const CAUSE_WORDING = {
   // Restarts and isolation
   "killed-in-between": (p: { node: string; at: Nanoseconds; others: readonly string[] }): string =>
     `${p.node} went down in between, at ${formatTime(p.at)}${p.others.length === 0 ? "" : `, along with ${listNodes(p.others)}`}.`,
+  "killed-repeatedly": (p: { node: string; times: readonly Nanoseconds[] }): string =>
+    `${p.node} went down ${p.times.length} times in between, from ${formatTime(p.times[0] ?? 0)} to ${formatTime(p.times.at(-1) ?? 0)}.`,
+  "holders-killed": (p: { nodes: readonly string[]; lastAt: Nanoseconds }): string =>
+    `${listNodes(p.nodes)} had it too, and went down ${p.nodes.length === 1 ? "at" : "by"} ${formatTime(p.lastAt)}.`,
 
   // The fate of a write
   /** An origin that passed the write on is no more to blame than the nodes that it told, and is not named. */

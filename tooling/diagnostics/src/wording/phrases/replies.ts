@@ -59,7 +59,7 @@ export const REPLY_WORDING = {
   "first-to-fail": (p: { type: string; node?: string }): string =>
     `The first to fail is ${withArticle(p.type)}${p.node === undefined ? "" : ` at ${p.node}`}.`,
   "call-unanswered": (p: UnansweredCall): string =>
-    `${p.node} had first sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
+    `${p.node} had sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
   "was-paused": (p: { node: string; at: Nanoseconds }): string =>
     `The test had paused ${p.node} at ${formatTime(p.at)}.`,
