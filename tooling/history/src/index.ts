@@ -180,7 +180,6 @@ export {
   type LineAction,
   type LineFact,
   type LineRole,
-  listLateReplies,
   NO_PLACE,
   type RunCode,
   type SourceFile,

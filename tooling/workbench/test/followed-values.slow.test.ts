@@ -225,6 +225,42 @@ test("the handler that erased a value is the only one listed, and its message is
   expect(out).not.toContain("[7]");
 });
 
+test("a store that overwrites a value through a local variable is listed, and the read is not", async () => {
+  const source = `import { answer, on } from "./wire.mjs";
+    const logs = { n0: [] };
+    on.broadcast = (request) => {
+      const log = logs[request.dest];
+      log[0] = request.body.message;
+      logs[request.dest] = log;
+      answer(request);
+    };
+    on.read = (request) => answer(request, { messages: Object.values(logs).flat() });`;
+  const lines = ["1s n0 broadcast 5", "2s n0 read", "3s n0 broadcast 6"];
+  const { out } = await runFixture("merges.mjs", script("broadcast", 1, ...lines), () => source);
+  expect(out).toMatch(toPattern('broadcast {"message":6}', "log[0] = request.body.message"));
+  expect(out.match(/handles message.*: \w+/g), out).toEqual([expect.stringMatching(/broadcast$/)]);
+});
+
+test("a late reply shows the call that it waited for, and is noted at the line that sent it", async () => {
+  const source = `import { answer, ask, on, self } from "./wire.mjs";
+    on.copy = (request) => answer(request);
+    on.broadcast = async (request) => {
+      for (const peer of self.peers) {
+        await ask(peer, { type: "copy" }).catch(() => new Promise((resolve) => setTimeout(resolve, 4000)));
+      }
+      setTimeout(() => {
+        self.isIdle = true;
+      }, 100);
+      answer(request);
+    };
+    on.read = (request) => answer(request, { messages: [5] });`;
+  // The first client leaves when the read begins.
+  const args = script("broadcast", 4, "0-9s cut n2", "1s n0 broadcast 5", "6.5s n0 read");
+  const { out } = await runFixture("merges.mjs", args, () => source);
+  expect(out).toMatch(toPattern("┄", "✕", 'peer = "n2"'));
+  expect(/merges\.mjs:10 .*\n +▲ (.*)/.exec(out)?.[1], out).toBe(describeFact({ kind: "late-reply" }));
+});
+
 test("an add that stores another amount is listed, and the read is not", async () => {
   const source = `import { answer, ask, on } from "./wire.mjs";
     const load = async () => (await ask("lin-kv", { type: "read", key: "sum" })).body.value ?? 0;

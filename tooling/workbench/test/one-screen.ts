@@ -8,7 +8,7 @@ import { fixture, glomers } from "./glomers.ts";
 export const MAX_ROWS = 32;
 
 export function omitListing(out: string): string {
-  return out.replace(/^ {2}n\d+ (handles message|runs at) .*\n(.+\n)*/m, "");
+  return out.replace(/^( {2}In .*:\n)? {2}n\d+ (handles message|runs at) .*\n(.+\n)*/m, "");
 }
 
 export async function run(command: string, program: string, ...programArgs: readonly string[]) {

@@ -82,6 +82,7 @@ export interface Draft {
   omittedLineCount: number;
   isIncomplete?: true;
   crashedAt: Nanoseconds | null;
+  lateReplyOrder?: number;
   /** The goroutines that have run for it, and have neither ended nor gone back to reading. */
   readonly running: Set<number>;
 }
@@ -168,9 +169,10 @@ export function hasSubject({ draft, values }: DraftLine, { cited, value }: RunRe
 
 /** Tells whether a store's target held the missing value before the store, and whether it did afterwards. */
 export function findEffect(
-  { before, values }: DraftLine,
+  store: DraftLine,
   { value, isValueMissing }: RunRecords,
 ): "keeps" | "erases" | undefined {
+  const { before, values } = store;
   if (value === undefined || isValueMissing !== true) return undefined;
   // A counter may equal the value by chance, so only a collection counts.
   const holdsValue = (text: string): boolean => /[[{]/.test(text) && text.split(/[^\w.-]+/).includes(value);
@@ -179,5 +181,21 @@ export function findEffect(
   if (holdsValue(after)) return "keeps";
   // A long collection is abbreviated, and may hold it further on.
   if (after.includes("…")) return isSameText(after, before.text) ? undefined : "keeps";
-  return holdsValue(before.text) ? "erases" : undefined;
+  // After `log := logs[key]` and `log[0] = 5`, the target of `logs[key] = log` has changed already.
+  const isWriteBack = /[[{]/.test(after) && isSameText(after, before.text);
+  const earlierTexts = isWriteBack ? listLoadedTexts(store) : [before.text];
+  return earlierTexts.some(holdsValue) ? "erases" : undefined;
+}
+
+/** Returns the values that a store's thread had taken from the same state into its own variables. */
+function listLoadedTexts({ draft, thread, order, statement: { writes } }: DraftLine): string[] {
+  const loads = draft.lines.filter(
+    (line) =>
+      line.order < order &&
+      line.thread === thread &&
+      (line.statement.action === "copy" || line.statement.action === "compute") &&
+      line.statement.writes.length === 0 &&
+      line.statement.reads.some((name) => writes.includes(name)),
+  );
+  return loads.flatMap(({ values }) => values.map(({ text }) => text));
 }

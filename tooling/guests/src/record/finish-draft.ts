@@ -79,6 +79,7 @@ export function finishDraft(draft: Draft, run: RunRecords): Execution {
     omittedLineCount,
     crashedAt,
     hasEnded: draft.running.size === 0,
+    ...(draft.lateReplyOrder !== undefined && { lateReplyOrder: draft.lateReplyOrder }),
     ...(draft.isIncomplete && { isIncomplete: true }),
   };
 }

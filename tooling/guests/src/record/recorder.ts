@@ -102,6 +102,10 @@ export class Recorder {
       if (draft !== undefined) draft.crashedAt = event.at;
       this.#logs.get(event.node)?.waits.noteExit();
     }
+    if (event.kind === "fault" && event.fault.fault === "late-reply") {
+      const draft = this.#processes.get(event.node)?.latestDraft;
+      if (draft !== undefined) draft.lateReplyOrder ??= this.#records.lineCount;
+    }
     if (event.kind === "log") this.#processes.get(event.node)?.noteLog?.(event.line);
     if (event.kind !== "send") return;
     if (typeOf(event) === "init_ok") this.#logs.get(event.src)?.waits.noteInitialized();

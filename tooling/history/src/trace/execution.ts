@@ -32,6 +32,8 @@ export type Execution = {
   readonly hasEnded: boolean;
   /** When the node exited, if this execution was the last to run. */
   readonly crashedAt: Nanoseconds | null;
+  /** The latest `order` when it replied to a client that had left. Such a reply is no message, so no line has it. */
+  readonly lateReplyOrder?: number;
   /** Whether it received a message that the finding cites. */
   readonly isWitness?: boolean;
   /** Whether that message is known to have brought the value that the story follows. */
@@ -110,28 +112,6 @@ export type ExecutedLine = SourceLocation & {
 
 /** A reply to a line's request. The send and the arrival have an `order`, as lines do. */
 export type Arrival = { readonly id: number; readonly sentOrder: number; readonly order: number };
-
-/** A reply that arrived only after further lines had begun. */
-export type LateReply = {
-  readonly id: number;
-  readonly sender: ExecutedLine;
-  /** The last line to begin before it arrived. */
-  readonly after: ExecutedLine;
-};
-
-/** @param lines - some of an execution's, in the order of time */
-export function listLateReplies(lines: readonly ExecutedLine[]): LateReply[] {
-  const replies = lines.flatMap((sender) =>
-    (sender.arrivals ?? []).map((arrival) => ({ ...arrival, sender })),
-  );
-  const late: LateReply[] = [];
-  for (const reply of replies.sort((a, b) => a.order - b.order)) {
-    const { id, sender } = reply;
-    const after = lines.findLast(({ order = 0 }) => reply.sentOrder < order && order < reply.order);
-    if (after !== undefined && after !== sender) late.push({ id, sender, after });
-  }
-  return late;
-}
 
 /** Returns the id of the reply that arrived right before a line began, as it does before a callback. */
 export function findPrecedingReply({ lines }: Execution, line: ExecutedLine): number | undefined {

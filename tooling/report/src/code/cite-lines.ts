@@ -28,9 +28,7 @@ export function citeExecutedLines(
   code: RunCode | null,
   run: Run,
 ): readonly StoryStep[] {
-  // Only the recording knows which message has erased a value.
-  const eraser = findErasure(code?.executions ?? [])?.execution.message ?? null;
-  const steps = withdrawGuess(eraser === null ? told : addMessageStep(run, told, eraser), code);
+  const steps = withdrawGuess(showEraser(told, code, run), code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {
@@ -46,6 +44,14 @@ export function citeExecutedLines(
     const isGuess = source !== undefined && guesses.has(formatSource(source));
     return corrected.get(step) ?? (isGuess ? withoutSource : step);
   });
+}
+
+/** Only the recording knows which message has erased a value. It replaces those that might have. */
+function showEraser(steps: readonly StoryStep[], code: RunCode | null, run: Run): readonly StoryStep[] {
+  const eraser = findErasure(code?.executions ?? [])?.execution.message;
+  if (eraser === undefined) return steps;
+  const kept = steps.filter(({ mayHaveErased, message }) => mayHaveErased !== true || message === eraser);
+  return eraser === null ? kept : addMessageStep(run, kept, eraser);
 }
 
 /** The last message before a silence is a bystander if the node stalled in the work for another. The silence is then marked. */

@@ -24,6 +24,20 @@ export function quoteSource(code: RunCode, { file, line }: SourceLocation): stri
   return listSourceLines(code, file)[line - 1]?.trim() ?? "";
 }
 
+/**
+ * Returns how deeply each line is nested, relative to the others of its file. Only the order of their indentations
+ * counts, because tabs and wide indentations would take the room of the code.
+ */
+export function measureDepths(code: RunCode, lines: readonly SourceLocation[]): number[] {
+  const measure = ({ file, line }: SourceLocation): number =>
+    (listSourceLines(code, file)[line - 1] ?? "").search(/\S|$/);
+  const indents = lines.map((line) => ({ file: line.file, width: measure(line) }));
+  return indents.map(({ file, width }) => {
+    const outer = indents.filter((other) => other.file === file && other.width < width);
+    return new Set(outer.map((other) => other.width)).size;
+  });
+}
+
 export function formatPlace(line: ExecutedLine): string {
   return hasPlace(line) ? formatSource(line) : "(line unknown)";
 }

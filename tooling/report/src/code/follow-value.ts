@@ -96,7 +96,10 @@ export function findRetry(
   if (retry === undefined) return undefined;
   for (const execution of executions) {
     const anchor = listStatements(execution).find(({ order }) => order === retry);
-    if (anchor !== undefined) return { execution, anchor };
+    if (anchor === undefined) continue;
+    // The code that starts a node reads much of its state, but only once.
+    const mayRepeat = anchor.action === "loop" || execution.lines.some(({ waited }) => waited !== undefined);
+    return execution.at > 0 || mayRepeat ? { execution, anchor } : undefined;
   }
   return undefined;
 }
@@ -109,7 +112,7 @@ export function findCulprits(
   sender: Execution,
   source: Source | undefined,
   run: Run,
-  { value }: Subject,
+  { value, wasRead }: Subject,
 ): Execution[] {
   const isRead = getType(sender, run) === "read";
   const isRelay = isRead && relaysService(sender, run);
@@ -126,6 +129,8 @@ export function findCulprits(
   if (!isRead) return removesValue(anchor, value) ? [execution] : [sender];
   const wasGiven = value !== undefined && execution.wasGivenValue === true && execution.node === sender.node;
   if (!wasGiven) return [execution, sender];
+  // A read that has returned the value once can find it, so the way in which it was stored matters.
+  if (wasRead === true) return [execution];
   return execution.lines.some(({ effect }) => effect === "keeps") ? [sender] : [execution];
 }
 

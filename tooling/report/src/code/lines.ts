@@ -40,6 +40,16 @@ export function isStalled({ facts }: ExecutedLine): boolean {
   return facts.some(({ kind }) => kind === "stalled");
 }
 
+export function losesData({ facts }: ExecutedLine): boolean {
+  return facts.some(
+    ({ kind }) => kind === "assertion-fails" || kind === "not-decoded" || kind === "not-encoded",
+  );
+}
+
+export function repliesLate({ facts }: ExecutedLine): boolean {
+  return facts.some(({ kind }) => kind === "late-reply");
+}
+
 export function isStore({ role }: ExecutedLine): boolean {
   return role === "major";
 }

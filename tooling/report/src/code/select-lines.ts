@@ -5,7 +5,7 @@
  * Nothing here guesses which line is at fault. A line that ran several times is listed once, in the pass that is about
  * the subject.
  */
-import type { StoryStep, Subject } from "@gossip-glomers/diagnostics";
+import { listThrowingLines, type StoryStep, type Subject } from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
@@ -19,12 +19,23 @@ import {
 import { formatSource } from "../format.ts";
 import { keepSubjectPasses } from "./follow-subject.ts";
 import { findCulprits, findErasure, findRetry, findSource } from "./follow-value.ts";
-import { hasFact, isNamed, isStalled, isTurn, listStatements, toFoldKey } from "./lines.ts";
+import {
+  hasFact,
+  isNamed,
+  isStalled,
+  isTurn,
+  listStatements,
+  losesData,
+  repliesLate,
+  toFoldKey,
+} from "./lines.ts";
 
 /** The failure that a listing explains. */
 export interface Failure {
   readonly steps: readonly StoryStep[];
   readonly subject: Subject;
+  /** Whether the failure is a fact at the lines that its steps name, as a race or a crash is. */
+  readonly isAtNamedLines?: boolean;
 }
 
 interface Focus {
@@ -122,9 +133,9 @@ export function selectExcerpts(
     excerpts.push(...foldLoops(retry.execution, listStatements(retry.execution), focus, retry.anchor));
   if (excerpts.some(({ execution }) => hasFacts(execution))) return excerpts;
 
-  // A fact is about every execution of its line, so it matters even if the story does not lead there.
+  // A fact about data holds for every execution of its line, so it matters even if the story does not lead there.
   const inStory = ranked.flatMap((step) => findExecutions(step, executions, run));
-  const other = inStory.find(hasFacts) ?? executions.find(hasFacts);
+  const other = inStory.find(hasFacts) ?? executions.find((execution) => isFaulty(execution, run));
   if (other === undefined) return excerpts;
   return [...excerpts, ...foldLoops(other, listStatements(other), focus)];
 }
@@ -326,14 +337,32 @@ function findPivot(
 function findAnchor(
   { crashedAt }: Execution,
   lines: readonly ExecutedLine[],
-  { cited, marked }: Focus,
+  { run, cited, marked }: Focus,
 ): ExecutedLine | undefined {
   const named = lines.findLast(isNamed);
   if (named !== undefined) return named;
   // The last line before a crash is the one that failed, unless the story blames a request.
   const ids = crashedAt === null ? cited : cited.filter((id) => id === marked);
   const senders = ids.flatMap((id) => lines.filter(({ messages }) => messages.includes(id)));
+  if (lines.some(repliesLate)) {
+    const isLost = (id: number): boolean => run.drops.has(id) && cited.includes(id);
+    const delay = senders.find(({ messages }) => messages.some(isLost)) ?? findLongestWait(lines);
+    if (delay !== undefined) return delay;
+  }
   return senders[0] ?? lines.at(-1);
+}
+
+function findLongestWait(lines: readonly ExecutedLine[]): ExecutedLine | undefined {
+  const waiting = lines.filter(({ waited }) => waited !== undefined);
+  return waiting.sort((a, b) => (b.waited ?? 0) - (a.waited ?? 0))[0];
+}
+
+/** A handler that does not reply may be healthy, as one for gossip is. It is not if it threw. */
+function isFaulty({ node, lines }: Execution, run: Run): boolean {
+  if (lines.some(losesData)) return true;
+  if (!lines.some(hasFact)) return false;
+  const throwing = new Set(listThrowingLines(run, node).map(formatSource));
+  return lines.some((line) => throwing.has(formatSource(line)));
 }
 
 function hasFacts({ lines }: Execution): boolean {

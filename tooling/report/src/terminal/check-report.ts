@@ -104,7 +104,7 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
   const listing =
     checked.status === "crashed" && checked.run.operationEvents.size === 0
       ? renderSetupCode(code, checked.run, style)
-      : renderCode((objection ?? checked.findings[0])?.story, code, checked.run, style);
+      : renderCode(objection ?? checked.findings[0], code, checked.run, style);
   const verdict =
     objection === null
       ? renderVerdict(valid, summary, checked.findings, style)

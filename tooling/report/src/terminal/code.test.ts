@@ -15,6 +15,8 @@ import { createStyle } from "./style.ts";
 
 const SOURCE = ["log()", "sum := 0", "for key {", "read(key)", "sum += share", "reply(sum)"];
 
+const SCREEN = { givenPaths: ["cmd/node/main.go"] };
+
 function createLine(line: number, fields: Partial<ExecutedLine> = {}): ExecutedLine {
   return { file: "a.go", line, role: "normal", values: [], messages: [], facts: [], visits: [], ...fields };
 }
@@ -147,6 +149,78 @@ it("lists both handlers of a race", () => {
     "    a.go:5  sum += share",
     "    a.go:6  reply(sum)",
   ]);
+});
+
+describe("for a failure at lines that its steps name", () => {
+  const visits = [5, 2].map((line) => ({ file: "a.go", line, node: "n0", by: line }));
+  const racers = visits.map((visit) => {
+    const lines = [1, 2, 3, 4, 5, 6].map((line) =>
+      createLine(line, { visits: line === visit.line ? [visit] : [] }),
+    );
+    return createExecution("n0", visit.line, lines);
+  });
+  const bystander = createExecution("n0", 9, [createLine(6, { facts: [{ kind: "no-reply" }] })]);
+  const steps = visits.map((visit) => createStep({ role: "silence", visit }));
+
+  function listPlaces(isAtNamedLines: boolean, view: typeof SCREEN | null, executions = racers): string[] {
+    const failure = { steps, subject: {}, isAtNamedLines };
+    const code = { sources: [], executions };
+    const [listing = ""] = renderExecutedLines(failure, code, runOfEvents([]), createStyle(false), view);
+    return [...listing.matchAll(/^(▶?).*a\.go:(\d)/gm)].map(([, mark, line]) => `${mark}${line}`);
+  }
+
+  it("a screen marks each of them, and has only the three lines before it", () => {
+    expect(listPlaces(true, SCREEN, [...racers, bystander])).toEqual(["2", "3", "4", "▶5", "1", "▶2"]);
+  });
+
+  it("a full report has the whole executions, as has the screen of another failure", () => {
+    expect(listPlaces(true, null)).toHaveLength(12);
+    expect(listPlaces(false, SCREEN)).toHaveLength(12);
+  });
+});
+
+it("gives a path that the screen lacks, and then the shortest name that no other file has", () => {
+  const files = ["cmd/node/main.go", "cmd/node/log/store.go", "cmd/node/kv/store.go"];
+  const lines = files.slice(0, 2).map((file) => createLine(1, { file }));
+  const code = {
+    sources: files.map((file) => ({ file, text: "run()" })),
+    executions: [createExecution("n0", 1, lines)],
+  };
+  const failure = { steps: [createStep({ message: 1 })], subject: {} };
+  const render = (view: typeof SCREEN | null) =>
+    renderExecutedLines(failure, code, runOfEvents([]), createStyle(false), view)[0];
+  expect(render(SCREEN)?.split("\n")).toEqual([
+    "  In cmd/node/log/store.go:",
+    "  n0 handles message 1",
+    "    main.go:1       run()",
+    "    log/store.go:1  run()",
+  ]);
+  expect(render(null)).toContain("cmd/node/main.go:1");
+});
+
+it.each(["\t", "    "])("keeps the relative indentation of code that is indented with %j", (indent) => {
+  const text = [3, 4, 5, 3].map((depth) => `${indent.repeat(depth)}run()`).join("\n");
+  const execution = createExecution(
+    "n0",
+    1,
+    [1, 2, 3, 4].map((line) => createLine(line)),
+  );
+  const code = { sources: [{ file: "a.go", text }], executions: [execution] };
+  const failure = { steps: [createStep({ message: 1 })], subject: {} };
+  expect(
+    renderExecutedLines(failure, code, runOfEvents([]), createStyle(false))[0]?.split("\n").slice(1),
+  ).toEqual(["    a.go:1  run()", "    a.go:2    run()", "    a.go:3      run()", "    a.go:4  run()"]);
+});
+
+it("lists the pass that waited longest before a late reply", () => {
+  const execution = createExecution("n0", 1, [
+    ...[2e6, 12e9, 2e6].flatMap((waited, key) => [
+      createLine(3, { values: [{ name: "key", text: String(key) }] }),
+      createLine(4, { waited }),
+    ]),
+    createLine(6, { facts: [{ kind: "late-reply" }] }),
+  ]);
+  expect(list([createStep({ role: "request", message: 1 })], [execution]).join()).toContain("key = 1");
 });
 
 it("lists the handler of the message before a silence, and the sender of the lost message", () => {
@@ -297,6 +371,65 @@ it("lists the callback of the marked request's reply, and not that of another", 
   ]);
 });
 
+describe("a reply's arrival", () => {
+  const run = runOfEvents([{ kind: "send", at: 0, id: 21, src: "n1", dest: "n0", body: { type: "pong" } }]);
+  const arrivals = [{ id: 21, sentOrder: 2, order: 6 }];
+  const call = createLine(4, { thread: 1, order: 1, messages: [11, 21], arrivals });
+
+  function listRows(lines: readonly ExecutedLine[], steps: readonly StoryStep[]): string[] {
+    const code = { sources: [], executions: [createExecution("n0", 1, lines)] };
+    const [listing = ""] = renderExecutedLines({ steps, subject: {} }, code, run, createStyle(false));
+    return [...listing.matchAll(/a\.go:(\d) *(←)?/g)].map(([, line, arrow]) => arrow ?? line ?? "");
+  }
+
+  it("stands above a line that began earlier, and waited for it", () => {
+    const values = [{ name: "reply", text: "{}" }];
+    const steps = [createStep({ message: 11, isGuilty: true })];
+    expect(listRows([call, createLine(5, { order: 3, values, waited: 1e6 })], steps)).toEqual([
+      "4",
+      "←",
+      "5",
+    ]);
+    expect(listRows([call, createLine(5, { order: 3, values })], steps)).toEqual(["4", "5", "←"]);
+  });
+
+  it("stands above its callback, although another pass of its request's line is listed", () => {
+    const lost = createLine(4, { thread: 1, order: 3, messages: [12] });
+    const callback = createLine(5, { thread: 2, order: 7, facts: [{ kind: "not-decoded", name: "values" }] });
+    const steps = [createStep({ role: "lost", message: 12, isGuilty: true }), createStep({ message: 21 })];
+    expect(listRows([call, lost, callback], steps)).toEqual(["4", "←", "5"]);
+  });
+});
+
+it.each([
+  { logged: [], isListed: false },
+  { logged: ["TypeError: x is not a function", "    at handle (a.js:2:3)"], isListed: true },
+])("lists another request's handler without a reply only if it threw: $isListed", ({ logged, isListed }) => {
+  const run = runOfEvents(logged.map((line) => ({ kind: "log", at: 0, node: "n1", line })));
+  const other = createExecution("n1", 7, [createLine(2, { file: "a.js", facts: [{ kind: "no-reply" }] })]);
+  const failure = { steps: [createStep({ message: 11, isGuilty: true })], subject: {} };
+  const [listing] = renderExecutedLines(
+    failure,
+    { sources: [], executions: [summing, other] },
+    run,
+    createStyle(false),
+  );
+  expect(listing?.includes("n1 handles")).toBe(isListed);
+});
+
+it.each([
+  { name: "a timer", fields: { waited: 1e9 }, count: 2 },
+  { name: "the node's start", fields: {}, count: 1 },
+])(
+  "lists $count executions for a lost message, if $name read what its sender stored",
+  ({ fields, count }) => {
+    const reader = { ...createExecution("n0", 0, [createLine(2, { order: 1, ...fields })]), message: null };
+    const sender = createExecution("n0", 1, [createLine(4, { order: 2, messages: [11], retry: 1 })]);
+    const rows = list([createStep({ role: "lost", message: 11, isGuilty: true })], [reader, sender]);
+    expect(rows.filter((row) => row.includes("a.go"))).toHaveLength(count);
+  },
+);
+
 it("counts the messages of a line for which there is no room", () => {
   const ids = [10, 11, 12, 13, 14];
   const body = { type: "read", key: "a key that takes much room" };
@@ -336,6 +469,19 @@ describe("for a value that a read lacks", () => {
   it("lists the handler that was given it, or the read if that handler has kept it", () => {
     expect(listHandled(createCode({}))).toEqual(["1"]);
     expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["3"]);
+  });
+
+  it("lists the handler that stored it, and not the read, if the node once returned it", () => {
+    const failure = { steps, subject: { value: "7", wasRead: true } };
+    const [listing] = renderExecutedLines(failure, createCode({ effect: "keeps" }), run, createStyle(false));
+    expect(listing?.match(/handles message \d/g)).toEqual(["handles message 1"]);
+  });
+
+  it("draws the messages that may have erased it only while the one that did is unknown", () => {
+    const told = [...[1, 2].map((message) => createStep({ message, mayHaveErased: true })), ...steps];
+    const erased = createCode({}, createExecution("n0", 2, [createLine(5, { effect: "erases" })]));
+    expect(citeExecutedLines(told, createCode({}), run)).toEqual(told);
+    expect(citeExecutedLines(told, erased, run).map(({ message }) => message)).toEqual([2, 20]);
   });
 
   it("lists only the handler that erased it, and draws its message", () => {

@@ -1,14 +1,20 @@
 /** Renders the code behind a story: the lines that its handlers executed, or else those that sent its messages. */
-import { findSubject, listFailedSetupSteps, type Story, type StoryStep } from "@gossip-glomers/diagnostics";
+import {
+  type Finding,
+  findSubject,
+  getTraits,
+  listFailedSetupSteps,
+  type Story,
+} from "@gossip-glomers/diagnostics";
 import {
   type ExecutedLine,
   type Execution,
   groupBy,
   hasPlace,
-  listLateReplies,
   type Run,
   type RunCode,
 } from "@gossip-glomers/history";
+import { placeArrivals } from "../code/arrivals.ts";
 import { citeExecutedLines } from "../code/cite-lines.ts";
 import {
   describeExecution,
@@ -18,10 +24,12 @@ import {
   listMessageNotes,
   listValueNotes,
   listWaitNotes,
+  measureDepths,
   quoteSource,
   usesMessageId,
 } from "../code/describe-code.ts";
-import { hasFact, isStore, toFoldKey } from "../code/lines.ts";
+import { hasFact, isNamed, isStore, toFoldKey } from "../code/lines.ts";
+import { keepNamedLines } from "../code/named-lines.ts";
 import {
   type Excerpt,
   type Failure,
@@ -29,7 +37,8 @@ import {
   isSameVisit,
   selectExcerpts,
 } from "../code/select-lines.ts";
-import { formatSource, truncate } from "../format.ts";
+import { shortenPath } from "../code/short-names.ts";
+import { formatSource, joinWithAnd, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
 import { ROOT_CAUSE_MARKER } from "./sequence-diagram.ts";
 import type { Style } from "./style.ts";
@@ -50,22 +59,43 @@ const MAX_QUOTED_LINES = 4;
 /** Code and values keep this many columns, however long the path is. */
 const MIN_CODE_COLUMNS = 60;
 
+/** A screen shortens paths, and has only the named lines of a race or a crash. */
+interface OnScreen {
+  /** The paths that stand above the listing. */
+  readonly givenPaths: readonly string[];
+}
+
 /** Returns one paragraph, or none. */
-export function renderCode(story: Story | undefined, code: RunCode | null, run: Run, style: Style): string[] {
-  if (story === undefined || code === null) return [];
-  const listing = renderExecutedLines(toFailure(story, run), code, run, style);
-  return listing.length > 0 ? addHeading(listing) : renderSendingLines(story, code, style);
+export function renderCode(
+  finding: Finding | undefined,
+  code: RunCode | null,
+  run: Run,
+  style: Style,
+  screen: OnScreen | null = null,
+): string[] {
+  if (finding === undefined || code === null) return [];
+  const paragraphs = renderExecutedLines(toFailure(finding, run), code, run, style, screen);
+  return paragraphs.length > 0 ? addHeading(paragraphs) : renderSendingLines(finding.story, code, style);
 }
 
 /** Like `renderCode`, for a run whose nodes could not be set up. */
-export function renderSetupCode(code: RunCode | null, run: Run, style: Style): string[] {
-  return code === null
-    ? []
-    : addHeading(renderExecutedLines({ steps: listFailedSetupSteps(run), subject: {} }, code, run, style));
+export function renderSetupCode(
+  code: RunCode | null,
+  run: Run,
+  style: Style,
+  screen: OnScreen | null = null,
+): string[] {
+  if (code === null) return [];
+  const failure = { steps: listFailedSetupSteps(run), subject: {}, isAtNamedLines: true };
+  return addHeading(renderExecutedLines(failure, code, run, style, screen));
 }
 
-export function toFailure({ steps, phrases }: Story, run: Run): Failure {
-  return { steps, subject: findSubject(run, phrases.headline, steps) };
+export function toFailure(finding: Finding, run: Run): Failure {
+  const { steps, phrases } = finding.story;
+  const { question } = getTraits(finding);
+  const isAtNamedLines =
+    question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
+  return { steps, subject: findSubject(run, phrases.headline, steps), isAtNamedLines };
 }
 
 function addHeading(listing: readonly string[]): string[] {
@@ -73,11 +103,47 @@ function addHeading(listing: readonly string[]): string[] {
 }
 
 /** Returns one paragraph, or none. */
-export function renderExecutedLines(failure: Failure, code: RunCode, run: Run, style: Style): string[] {
-  const excerpts = selectExcerpts(failure, code.executions, run);
-  if (excerpts.length === 0) return describeUnhandled(failure, code);
-  const marked = citeExecutedLines(failure.steps, code, run).find(({ isGuilty }) => isGuilty);
-  return [renderListing(excerpts, marked, code, run, style).join("\n")];
+export function renderExecutedLines(
+  failure: Failure,
+  code: RunCode,
+  run: Run,
+  style: Style,
+  screen: OnScreen | null = null,
+): string[] {
+  const { steps, isAtNamedLines = false } = failure;
+  const all = selectExcerpts(failure, code.executions, run);
+  if (all.length === 0) return describeUnhandled(failure, code);
+  const excerpts = screen !== null && isAtNamedLines ? keepNamedLines(all) : all;
+  const names = screen !== null ? nameFiles(excerpts, code) : new Map<string, string>();
+  const marked = citeExecutedLines(steps, code, run).find(({ isGuilty }) => isGuilty);
+  const isMarked = (line: ExecutedLine, ids: readonly number[]): boolean =>
+    ids.some((id) => id === marked?.message) ||
+    (isAtNamedLines && isNamed(line)) ||
+    line.visits.some((visit) => isSameVisit(visit, marked?.visit));
+  const cited = steps.flatMap(({ message }) => message ?? []);
+  const newPaths = [...names.keys()].filter((path) => !screen?.givenPaths.includes(path));
+  const rows = [
+    ...renderPaths(newPaths, style),
+    ...renderListing(excerpts, { isMarked, names, cited }, code, run, style),
+  ];
+  return [rows.join("\n")];
+}
+
+function nameFiles(excerpts: readonly Excerpt[], { sources }: RunCode): Map<string, string> {
+  const listed = excerpts.flatMap(({ lines }) => lines.filter(hasPlace).map(({ file }) => file));
+  const files = [...new Set([...listed, ...sources.map(({ file }) => file)])];
+  const names = new Map<string, string>();
+  for (const file of listed) {
+    const name = shortenPath(file, files);
+    if (name !== file) names.set(file, name);
+  }
+  return names;
+}
+
+function renderPaths(paths: readonly string[], { columns, palette }: Style): string[] {
+  if (paths.length === 0) return [];
+  const heading = `In ${clean(joinWithAnd(paths))}:`;
+  return wrapText(heading, columns - INDENT.length).map((row) => INDENT + palette.dim(row));
 }
 
 /** Without any execution, the recording may have failed, and shows nothing. */
@@ -93,22 +159,30 @@ interface Notes {
   readonly values: readonly string[];
 }
 
+interface Layout {
+  /** The short names of files. */
+  readonly names: ReadonlyMap<string, string>;
+  /** The ids of the story's messages. */
+  readonly cited: readonly number[];
+  /** @param ids - the messages that the row shows */
+  isMarked(line: ExecutedLine, ids: readonly number[]): boolean;
+}
+
 function renderListing(
   excerpts: readonly Excerpt[],
-  marked: StoryStep | undefined,
+  { isMarked, names, cited }: Layout,
   code: RunCode,
   run: Run,
   style: Style,
 ): string[] {
   const { columns, palette } = style;
-  const places = excerpts.flatMap(({ lines }) => lines.map((line) => clean(formatPlace(line))));
+  const namePlace = (line: ExecutedLine): string =>
+    clean(formatPlace({ ...line, file: names.get(line.file) ?? line.file }));
+  const places = excerpts.flatMap(({ lines }) => lines.map(namePlace));
   const placeWidth = Math.max(...places.map(({ length }) => length));
   function renderPlace(line: ExecutedLine, ids: readonly number[], hasGap = false): string {
-    const isMarked =
-      ids.some((id) => id === marked?.message) ||
-      line.visits.some((visit) => isSameVisit(visit, marked?.visit));
-    const markers = (isMarked ? ROOT_CAUSE_MARKER : INDENT) + (hasGap ? SKIP_MARKER : INDENT);
-    return markers + clean(formatPlace(line)).padEnd(placeWidth) + GAP;
+    const markers = (isMarked(line, ids) ? ROOT_CAUSE_MARKER : INDENT) + (hasGap ? SKIP_MARKER : INDENT);
+    return markers + namePlace(line).padEnd(placeWidth) + GAP;
   }
   const rows: string[] = [];
   let needsLegend = style.omitsLegends !== true;
@@ -121,13 +195,24 @@ function renderListing(
     const hasLegend = needsLegend && gaps.includes(true) && (INDENT + title + SKIP_LEGEND).length <= columns;
     needsLegend &&= !hasLegend;
     rows.push(INDENT + palette.bold(title) + (hasLegend ? palette.dim(SKIP_LEGEND) : ""));
-    const lateReplies = listLateReplies(lines).filter(({ sender }) => !ambiguousLines.has(sender));
+    const arrivals = placeArrivals(excerpt, cited);
     const describe = (ids: readonly number[]): string[] =>
       listMessageNotes(ids, execution.node, run).map(clean);
+    const indents = measureDepths(code, lines).map((depth) => INDENT.repeat(depth));
+    function renderArrivals(index: number): string[] {
+      const arrived = arrivals.filter((arrival) => arrival.index === index);
+      return [...groupBy(arrived, ({ sender }) => sender)].map(([sender, replies]) => {
+        const ids = replies.map(({ id }) => id);
+        const place = renderPlace({ ...sender, visits: [] }, ids) + (indents[index] ?? "");
+        const room = Math.max(columns - place.length, MIN_CODE_COLUMNS);
+        return place + palette.dim(fitNotes({ messages: describe(ids), values: [] }, room));
+      });
+    }
     let valuesAbove: readonly string[] = [];
     for (const [index, line] of lines.entries()) {
+      rows.push(...renderArrivals(index));
       const isKnown = !ambiguousLines.has(line);
-      const ids = line.messages.filter((id) => isKnown && !lateReplies.some((late) => late.id === id));
+      const ids = line.messages.filter((id) => isKnown && !arrivals.some((arrival) => arrival.id === id));
       const values = isKnown
         ? listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove)
         : [];
@@ -135,16 +220,11 @@ function renderListing(
         messages: describe(ids),
         values: [...listWaitNotes(listVisits(line, execution)), ...values.map(clean)],
       };
-      rows.push(...renderLine(line, renderPlace(line, ids, gaps[index]), notes, code, style));
+      const start = renderPlace(line, ids, gaps[index]) + (indents[index] ?? "");
+      rows.push(...renderLine(line, start, notes, code, style));
       valuesAbove = isKnown ? listValueNotes(line, code) : [];
-      const arrived = lateReplies.filter(({ after }) => after === line);
-      for (const [sender, replies] of groupBy(arrived, (reply) => reply.sender)) {
-        const replyIds = replies.map(({ id }) => id);
-        const place = renderPlace(sender, replyIds);
-        const room = Math.max(columns - place.length, MIN_CODE_COLUMNS);
-        rows.push(place + palette.dim(fitNotes({ messages: describe(replyIds), values: [] }, room)));
-      }
     }
+    rows.push(...renderArrivals(lines.length));
     if (gaps[lines.length]) rows.push(INDENT + SKIP_MARKER.trimEnd());
     if (execution.isIncomplete) rows.push(INDENT + INDENT + palette.dim(INCOMPLETE_NOTE));
   }

@@ -142,7 +142,7 @@ export function renderRunDetails(judged: RunResult, options: RunReportOptions): 
   }
   if (interrupted === null && timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
 
-  const code = renderCode(findings[0]?.story, options.code ?? null, run, style);
+  const code = renderCode(findings[0], options.code ?? null, run, style);
   const verdict = renderRunVerdict(judged, colours, columns);
   const shown = withExecutedLines(preferWholeRun(run, findings, "full-report"), options.code ?? null, run);
   const evidence = renderEvidence(shown, style, true, code).map((paragraph) => [paragraph]);
@@ -219,7 +219,9 @@ export function renderCrash(
     isCrowded ? wrapText(CROWDED_START, style.columns) : [],
     // An indented line is a quote, which stays as the node wrote it.
     lines.flatMap((line) => (line.startsWith(" ") ? line : wrapText(line, style.columns))),
-    code === null ? [] : renderSetupCode(code, runOfEvents(events), style),
+    code === null
+      ? []
+      : renderSetupCode(code, runOfEvents(events), style, isBrief ? { givenPaths: [] } : null),
     renderDate(crash, style.columns),
   ]);
 }

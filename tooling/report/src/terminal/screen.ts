@@ -103,8 +103,11 @@ function abridgeStory(finding: Finding): Story {
 function renderContent(judged: Judged, content: Content, style: Style): string {
   const { run, lead, caption, code } = content;
   const { story } = content.finding;
-  const diagram = [...caption, ...renderCompactDiagram(citeExecutedLines(story.steps, code, run), style)];
-  const listing = code === null ? [] : renderExecutedLines(toFailure(story, run), code, run, style);
+  const steps = citeExecutedLines(story.steps, code, run);
+  const diagram = [...caption, ...renderCompactDiagram(steps, style)];
+  const givenPaths = steps.flatMap(({ source }) => source?.file ?? []);
+  const failure = toFailure(content.finding, run);
+  const listing = code === null ? [] : renderExecutedLines(failure, code, run, style, { givenPaths });
   const hasListing = listing.length > 0;
   const sendingLines = code === null || hasListing ? [] : renderSendingLines(story, code, style);
   const quotes = renderQuotes(listQuotes(story, hasListing));

@@ -1,5 +1,7 @@
+import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect, test } from "vitest";
+import { createProject } from "../program/files/project.fixture.ts";
 import { linkSourcePlaces } from "./source-links.ts";
 
 const URL_HERE = pathToFileURL(import.meta.filename).href;
@@ -12,6 +14,14 @@ test.each([
 ])("a place after %j links to its file", (before, after) => {
   const text = `${before}source-links.test.ts:7${after}`;
   expect(linkSourcePlaces(text, import.meta.dirname)).toBe(`${before}${LINK}${after}`);
+});
+
+test("a short name links to the file whose path the text gives, unless it gives two", () => {
+  const folder = createProject({ "a/main.go": "", "b/main.go": "" });
+  const url = pathToFileURL(join(folder, "a/main.go")).href;
+  expect(linkSourcePlaces("In a/main.go: main.go:7", folder)).toContain(`${url}\u001b\\main.go:7`);
+  const ambiguous = "In a/main.go and b/main.go: main.go:7";
+  expect(linkSourcePlaces(ambiguous, folder)).toBe(ambiguous);
 });
 
 test("a place in a file that does not exist stays text", () => {

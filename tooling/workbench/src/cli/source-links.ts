@@ -2,20 +2,26 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
+import { stripVTControlCharacters } from "node:util";
 
 /** The first alternative skips a colour code, whose final letter would otherwise begin a path. */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: colour codes start with ESC
 const SOURCE_PLACE = /\u001b\[\d+m|(?<=^|[\s("]|\u001b\[\d+m)([\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)):\d+/gu;
+
+const SOURCE_PATH = /(?<=^|[\s("])[\p{L}\d_@+./-]+\.(?:go|[cm]?[jt]s)\b/gu;
 
 /**
  * A link always leads to the file that its text names, so a node's text cannot point one elsewhere.
  * @param text - with all other control characters escaped
  */
 export function linkSourcePlaces(text: string, directory: string): string {
+  const mentioned = [...new Set(stripVTControlCharacters(text).match(SOURCE_PATH))];
   return text.replace(SOURCE_PLACE, (place, file: string | undefined) => {
     if (file === undefined) return place;
-    const path = resolve(directory, file);
-    if (!existsSync(path)) return place;
+    // A listing gives a path once, and then only its end.
+    const meanings = [file, ...mentioned.filter((longer) => longer.endsWith(`/${file}`))];
+    const [path, ...others] = new Set(meanings.map((name) => resolve(directory, name)).filter(existsSync));
+    if (path === undefined || others.length > 0) return place;
     return `\u001b]8;;${pathToFileURL(path).href}\u001b\\${place}\u001b]8;;\u001b\\`;
   });
 }

@@ -55,6 +55,6 @@ function listCodeLines(outcome: RunOutcome, code: RunCode): readonly string[] {
   const paragraphs =
     outcome.kind === "crashed"
       ? renderSetupCode(code, runOfEvents(outcome.events), style)
-      : renderCode(outcome.judged.findings[0]?.story, code, outcome.judged.run, style);
+      : renderCode(outcome.judged.findings[0], code, outcome.judged.run, style);
   return paragraphs.flatMap((paragraph) => paragraph.split("\n"));
 }

@@ -209,9 +209,15 @@ function describeOutcome(run: Run, request: SendEvent, hasEnded: boolean): LineF
 /** Only the first run can tell what became of a request, because the second ends early. */
 function markOutcome(execution: Execution, run: Run): Execution {
   const request = execution.message === null ? undefined : run.messages.get(execution.message);
-  const fact = request === undefined ? null : describeOutcome(run, request, execution.hasEnded);
+  if (request === undefined) return execution;
+  const fact = describeOutcome(run, request, execution.hasEnded);
   if (fact === null) return execution;
-  const last = execution.lines.findLast(({ role }) => role !== "plumbing");
+  // A timer or a callback may run after a late reply.
+  const replyId = Journal.of(run).replyTo(request)?.id;
+  const end = execution.lateReplyOrder ?? Number.POSITIVE_INFINITY;
+  const last =
+    execution.lines.find(({ messages }) => replyId !== undefined && messages.includes(replyId)) ??
+    execution.lines.findLast(({ role, order = 0 }) => role !== "plumbing" && order <= end);
   const lines = execution.lines.map((line) =>
     line === last ? { ...line, facts: [...line.facts, fact] } : line,
   );

@@ -200,7 +200,7 @@ function renderInFull(
   const reason = isOwnFinding ? [] : [wrap(`${headline} ${because}`.trim(), presentation)];
   if (finding !== null && !isOwnFinding) {
     const style = createStyle(presentation.colours, presentation.columns);
-    const listing = renderCode(finding.story, breachCode, judged.run, style);
+    const listing = renderCode(finding, breachCode, judged.run, style);
     reason.push(...renderEvidence([finding], style, true, listing));
   }
   return [

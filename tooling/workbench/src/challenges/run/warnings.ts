@@ -46,7 +46,7 @@ export async function listException(
     if (finding === undefined || completed.outcome.kind !== "judged") continue;
     const { run } = completed.outcome.judged;
     const code = await recordException(completed, run, finding, signal);
-    return renderCode(finding.story, code, run, createStyle(colours, columns))[0];
+    return renderCode(finding, code, run, createStyle(colours, columns), { givenPaths: [] })[0];
   }
   return undefined;
 }

@@ -1,0 +1,52 @@
+/** Places the replies that did not arrive while their request's line ran, so that each stands above the lines that use it. */
+import type { ExecutedLine } from "@gossip-glomers/history";
+import { listStatements } from "./lines.ts";
+import type { Excerpt } from "./select-lines.ts";
+
+interface PlacedArrival {
+  readonly id: number;
+  /** The line that sent the request. */
+  readonly sender: ExecutedLine;
+  /** The number of listed lines above it. */
+  readonly index: number;
+}
+
+/**
+ * Returns the arrivals in the order of time. If the request belongs to a pass that is not listed, its reply counts only
+ * if the story cites it, and its callback is listed.
+ */
+export function placeArrivals(
+  { execution, lines, ambiguousLines }: Excerpt,
+  cited: readonly number[],
+): PlacedArrival[] {
+  const listed = new Set(lines);
+  const statements = listStatements(execution);
+  const replies = execution.lines.flatMap((sender) =>
+    (sender.arrivals ?? []).map((arrival) => ({ arrival, sender })),
+  );
+  const placed: PlacedArrival[] = [];
+  for (const { arrival, sender } of replies.sort((a, b) => a.arrival.order - b.arrival.order)) {
+    const isSenderShown = listed.has(sender) && !ambiguousLines.has(sender);
+    if (!isSenderShown && !cited.includes(arrival.id)) continue;
+    const lastIndex = lines.findLastIndex(({ order = 0 }) => order < arrival.order);
+    const last = lines[lastIndex];
+    if (last === undefined) continue;
+    const followsSend = last !== sender && (last.order ?? 0) > arrival.sentOrder;
+    // The sender's own notes have a reply that no line has overtaken.
+    if (isSenderShown && !followsSend) continue;
+    const next = statements.find(({ order = 0 }) => order > arrival.order);
+    const startsCallback = next !== undefined && listed.has(next) && next.thread !== sender.thread;
+    if (!isSenderShown && !startsCallback) continue;
+    placed.push({
+      id: arrival.id,
+      sender,
+      index: followsSend && mayHaveReceived(last) ? lastIndex : lastIndex + 1,
+    });
+  }
+  return placed;
+}
+
+/** A line such as `reply := <-replies` begins before the arrival, but its values come from that. */
+function mayHaveReceived({ waited, values, messages }: ExecutedLine): boolean {
+  return waited !== undefined && values.length > 0 && messages.length === 0;
+}
