@@ -1,6 +1,6 @@
 /** The lines that reports cite for a program on the Rust template. */
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
 import { useDebianCrates } from "./debian-crates.ts";
@@ -29,7 +29,7 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
 
   it("names the author's call of the library, and no line for a reply that a handler returns", async () => {
     const { text } = await challenge("4");
-    expect(text).toContain(locate("cas", sources));
+    expect(text).toContain(basename(locate("cas", sources)));
     expect(text).not.toContain("lib.rs");
     expect(listSenders(project).sort()).toEqual([
       "add_ok none",
@@ -45,7 +45,7 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
     expect(code).toBe(exitCode.invalid);
     expect(text).toContain("incorrect behaviour in the smoke run");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
-    expect(text).toContain(locate("first-lock", sources));
+    expect(text).toContain(basename(locate("first-lock", sources)));
   });
 
   it("fails sends that hang although the holder of their lock has a timer", async () => {

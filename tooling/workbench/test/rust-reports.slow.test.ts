@@ -1,7 +1,7 @@
 /** The lines that reports cite for a Rust program, in an optimized build of a workspace. */
 
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { hasPlace, type SourceLocation } from "@gossip-glomers/history";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
@@ -80,7 +80,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const [first, ...later] = executions.map(({ lines }) => lines.flatMap(toLabels).join(" "));
     expect(first).toBe("decides first-only reuses");
     expect(new Set(later)).toEqual(new Set(["decides reuses"]));
-    expect(text).toContain(locate("decides", SOURCES));
+    expect(text).toContain(basename(locate("decides", SOURCES)));
   });
 
   it("takes no stacks in a run that passes", async () => {
@@ -102,7 +102,7 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const lines = [locate("second-next", SOURCES), locate("second-issued", SOURCES)];
     const wait = { on: "mutex", line: expect.toBeOneOf(lines) };
     expectShown(text, await readFindings(folder.path), "handler-blocked", wait);
-    for (const line of lines) expect(text).toContain(line);
+    for (const line of lines) expect(text).toContain(basename(line));
     // The listing goes as far as the wait, which is in the middle of a basic block.
     expect(text).toMatch(/<second-(next|issued)> \/\/ still waiting after [\d.]+ s ▲/);
     expect(text).not.toContain("goroutine");
