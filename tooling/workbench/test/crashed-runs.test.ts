@@ -135,6 +135,7 @@ describe("an interrupted run", () => {
   test("counts the operations that ended in an exception, and does not advise to wait", async () => {
     const { unwrapped } = await check(RUNS, "interrupted-extra-field");
     expect(unwrapped).toMatch(/\d succeeded, 0 failed, 4 with unknown outcome/);
+    expect(unwrapped).toContain("n0 gives a malformed answer");
     expect(unwrapped).not.toContain("run to its end");
   });
 

@@ -109,7 +109,12 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const replier = node ?? `process ${completion.process}`;
   // A history without a trace has no replies at all, so a missing reply alone does not show silence.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
-  const isUnanswered = replyId === undefined && hasNoOutcome();
+  // Maelstrom's exception may show a reply to which no event links the operation.
+  const hasRejectedReply = () => {
+    const failure = classifyFailure(run, completion);
+    return failure === "malformed-reply" || failure === "error-reply";
+  };
+  const isUnanswered = replyId === undefined && hasNoOutcome() && !hasRejectedReply();
   return cite({
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
