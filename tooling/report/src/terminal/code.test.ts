@@ -190,7 +190,7 @@ it("gives a path that the screen lacks, and then the shortest name that no other
   const render = (view: typeof SCREEN | null) =>
     renderExecutedLines(failure, code, runOfEvents([]), createStyle(false), view)[0];
   expect(render(SCREEN)?.split("\n")).toEqual([
-    "  In cmd/node/log/store.go:",
+    "  Full path: cmd/node/log/store.go",
     "  n0 handles message 1",
     "    main.go:1       run()",
     "    log/store.go:1  run()",

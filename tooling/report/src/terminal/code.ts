@@ -142,7 +142,8 @@ function nameFiles(excerpts: readonly Excerpt[], { sources }: RunCode): Map<stri
 
 function renderPaths(paths: readonly string[], { columns, palette }: Style): string[] {
   if (paths.length === 0) return [];
-  const heading = `In ${clean(joinWithAnd(paths))}:`;
+  const label = paths.length === 1 ? "Full path" : "Full paths";
+  const heading = `${label}: ${clean(joinWithAnd(paths))}`;
   return wrapText(heading, columns - INDENT.length).map((row) => INDENT + palette.dim(row));
 }
 
