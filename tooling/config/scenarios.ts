@@ -2,7 +2,7 @@
  * The common parts of the packages' `model.test.ts`: JSON values, faults, and a network that suffers them.
  *
  * Each of those tests draws a scenario, plays it in virtual time, and checks every reply against a model of its
- * package's guarantees. `FC_SEED` draws other scenarios.
+ * package's guarantees. `FC_SEED` draws other scenarios, and `FAULT_RUNS` replaces their number.
  */
 import fc from "fast-check";
 
@@ -29,7 +29,12 @@ export interface Scenario<Event> {
   /** The share of messages that are slow, so that whole operations overtake them. */
   readonly slowRate: number;
   readonly maxSlowLatencyMs: number;
-  readonly steps: readonly { readonly event: Event | Fault; readonly pauseMs: number }[];
+  readonly steps: readonly Step<Event>[];
+}
+
+interface Step<Event> {
+  readonly event: Event | Fault;
+  readonly pauseMs: number;
 }
 
 interface Shape<Event> {
@@ -102,13 +107,79 @@ export function drawScenario<Event>(shape: Shape<Event>): fc.Arbitrary<Scenario<
   });
 }
 
+interface LastCopyShape<Event> {
+  readonly nodeIds: readonly string[];
+  /** How many nodes restart at a time. It must be less than the number of nodes. */
+  readonly victimCount: number;
+  readonly drawWrite: (nodeId: string) => fc.Arbitrary<Event>;
+}
+
+/**
+ * Draws scenarios at the edge of a guarantee under crashes, where random events seldom get. In each episode, all
+ * nodes that have a write restart, except for one survivor, which is out of reach while the others write again.
+ */
+export function drawLastCopyScenario<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<Scenario<Event>> {
+  const { nodeIds } = shape;
+  const shuffledIds = fc.shuffledSubarray([...nodeIds], { minLength: nodeIds.length });
+  const episode = shuffledIds.chain((roles) => drawLastCopyEpisode({ ...shape, nodeIds: roles }));
+  return fc.record({
+    nodeIds: fc.constant(nodeIds),
+    seed: fc.nat(1_000),
+    lossRate: fc.constantFrom(0, 0, 0, 0.1),
+    slowRate: fc.constantFrom(0, 0, 0.2),
+    maxSlowLatencyMs: fc.constant(600),
+    steps: fc.array(episode, { minLength: 1, maxLength: 2 }).map((episodes) => episodes.flat()),
+  });
+}
+
+/** The first of `nodeIds` are the victims, and the next one is the survivor. */
+function drawLastCopyEpisode<Event>(shape: LastCopyShape<Event>): fc.Arbitrary<Step<Event>[]> {
+  const { nodeIds, victimCount, drawWrite } = shape;
+  const victims = nodeIds.slice(0, victimCount);
+  const survivor = nodeIds.slice(victimCount, victimCount + 1);
+  const bystanders = nodeIds.slice(victimCount + 1);
+  const drawWriteOn = (ids: readonly string[]): fc.Arbitrary<Event> =>
+    fc.constantFrom(...ids).chain(drawWrite);
+
+  const steps: fc.Arbitrary<Step<Event>>[] = [];
+  function addStep(event: fc.Arbitrary<Event | Fault>, pausesMs: readonly number[] = [0]): void {
+    steps.push(fc.record({ event, pauseMs: fc.constantFrom(...pausesMs) }));
+  }
+
+  addStep(fc.constant({ kind: "calm" }));
+  // The first write has time to reach the survivor, even if that takes a failover. The second may be in flight.
+  addStep(fc.constant(separate([[...victims, ...survivor], bystanders])));
+  addStep(drawWriteOn(victims), [1_000, 6_000]);
+  addStep(drawWriteOn(victims), [0, 1, 5, 20]);
+  // This write dies with the victims, so nothing may claim that it is safe.
+  addStep(fc.constant(separate([victims, survivor, bystanders])));
+  addStep(drawWriteOn(victims), [0, 1, 20, 500]);
+  for (const nodeId of victims) addStep(fc.constant({ kind: "restart", nodeId }), [0, 0, 20]);
+  // The longest pause outlasts every timeout, in case a victim gives up on the survivor.
+  addStep(fc.constant(separate([[...victims, ...bystanders], survivor])), [100, 2_000, 2_000, 12_000]);
+  addStep(drawWriteOn(victims), [0, 500]);
+  addStep(drawWriteOn(nodeIds), [0, 500]);
+  return fc.tuple(...steps);
+}
+
+/** Cuts all links between the groups. */
+function separate(groups: readonly (readonly string[])[]): Fault {
+  const links: string[] = [];
+  for (const group of groups) {
+    const outsiders = groups.filter((other) => other !== group).flat();
+    for (const src of group) links.push(...outsiders.map((dest) => `${src}->${dest}`));
+  }
+  return { kind: "cut", links };
+}
+
 /** Fails with the first scenario for which `check` throws. */
 export async function checkScenarios<Drawn>(
   scenarios: fc.Arbitrary<Drawn>,
-  numRuns: number,
+  defaultRuns: number,
   check: (scenario: Drawn) => Promise<void>,
 ): Promise<void> {
   const property = fc.asyncProperty(fc.limitShrink(scenarios, MAX_SHRINKS), check);
+  const numRuns = Number(process.env.FAULT_RUNS ?? defaultRuns);
   // By default the first runs draw small scenarios, and there are too few runs to spare them.
   await fc.assert(property, { numRuns, unbiased: true });
 }

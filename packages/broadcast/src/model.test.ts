@@ -5,11 +5,15 @@ import { cluster, TestRuntime } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { read, write } from "../test/line.ts";
 import { Model } from "../test/model.ts";
-import { type BroadcastScenario, scenarios } from "../test/scenario.ts";
+import { type BroadcastScenario, lastCopyScenarios, scenarios } from "../test/scenario.ts";
 import { createServer } from "./index.ts";
 
 test("every reply keeps the guarantees, under any delays, losses, partitions and restarts", async () => {
   await checkScenarios(scenarios, 30, play);
+});
+
+test("every reply keeps the guarantees if only one copy of a value survives", async () => {
+  await checkScenarios(lastCopyScenarios, 8, play);
 });
 
 async function play(scenario: BroadcastScenario): Promise<void> {

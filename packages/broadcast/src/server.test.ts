@@ -1,4 +1,5 @@
 import { broadcast } from "@gossip-glomers/protocol";
+import { cluster, type SentMessage } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { createLine, type Line, read, write } from "../test/line.ts";
 import { createServer, server } from "./index.ts";
@@ -53,3 +54,28 @@ test("a restarted node asks for the old values as soon as it gets the topology",
   await line.advance(200);
   expect(await read(line, "n2")).toEqual([7]);
 });
+
+test("a restarted node gets every value of a history past the limits of a message and a compaction", async () => {
+  const nodes = await cluster(server, { nodes: 2 });
+  // A message holds 5,000 entries, and the first compaction comes after 10,000. The last value is a repeat.
+  const values = Array.from({ length: 10_001 }, (_, index) => index % 10_000);
+  for (const message of values) nodes.node("n1").deliver("c2", { type: "broadcast", msg_id: 1, message });
+  await nodes.advance(1_000);
+  await nodes.node("n1").restart();
+  await nodes.advance(1_000);
+  expect((await read(nodes, "n1")).join()).toBe(values.join());
+});
+
+test.each(["quick", "frugal"] as const)(
+  "%s: of 25 nodes, a side that has lost its hub gets a new value within 4 s",
+  async (profile) => {
+    const cutOffIds = new Set<string>();
+    const loses = ({ src, dest }: SentMessage): boolean => cutOffIds.has(src) || cutOffIds.has(dest);
+    const nodes = await cluster(createServer({ profile }), { nodes: 25, latencyMs: 100, loses });
+    await nodes.advance(8_000);
+    cutOffIds.add("n0");
+    await write(nodes, "n24", 7);
+    await nodes.advance(4_000);
+    for (const { id } of nodes.nodes.slice(1)) expect(await read(nodes, id), id).toEqual([7]);
+  },
+);

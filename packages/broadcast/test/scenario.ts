@@ -2,6 +2,7 @@
 import {
   anyJson,
   drawCut,
+  drawLastCopyScenario,
   drawScenario,
   type Fault,
   listNodeIds,
@@ -35,6 +36,20 @@ export const scenarios: fc.Arbitrary<BroadcastScenario> = fc
       pauseMs: fc.constantFrom(0, 1, 10, 100, 300, 1_500),
       maxSlowLatencyMs: fc.constantFrom(100, 600, 3_000),
     });
+    return fc.tuple(scenario, anyOptions).map(([drawn, options]) => ({ ...drawn, options }));
+  });
+
+/** Scenarios in which one copy of a value survives. */
+export const lastCopyScenarios: fc.Arbitrary<BroadcastScenario> = fc
+  .constantFrom(2, 4, 5, 7)
+  .chain((nodeCount) => {
+    const drawWrite = (nodeId: string): fc.Arbitrary<Request> =>
+      fc.record({ kind: fc.constant("broadcast"), nodeId: fc.constant(nodeId), message: anyJson });
+    const scenario = fc
+      .integer({ min: 1, max: nodeCount - 1 })
+      .chain((victimCount) =>
+        drawLastCopyScenario({ nodeIds: listNodeIds(nodeCount), victimCount, drawWrite }),
+      );
     return fc.tuple(scenario, anyOptions).map(([drawn, options]) => ({ ...drawn, options }));
   });
 

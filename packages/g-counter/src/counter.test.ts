@@ -1,13 +1,13 @@
 import { attachService, seqKvInMemory } from "@gossip-glomers/kv-client/testing";
-import { cluster, type WorldOptions } from "@gossip-glomers/protocol/testing";
+import { type ClusterOptions, cluster } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
 import { type Counter, createCounter } from "./counter.ts";
 
 const MAX_STALE_MS = 500;
 
-/** Two nodes, and a seq-kv that always serves the stalest state that sequential consistency allows. */
-async function setUp(network: WorldOptions = {}) {
-  const { world, node } = await cluster(() => {}, { nodes: 2, latencyMs: 10, ...network });
+/** Two nodes by default, and a seq-kv that always serves the stalest state that sequential consistency allows. */
+async function setUp(options: ClusterOptions = {}) {
+  const { world, node } = await cluster(() => {}, { nodes: 2, latencyMs: 10, ...options });
   const pickStalest = (): number => 0;
   attachService(world, "seq-kv", seqKvInMemory(pickStalest, "clamped"));
   return {
@@ -53,6 +53,13 @@ describe("add", () => {
     await expect(settle(counter.add(10))).resolves.toBeUndefined();
   });
 
+  test("counts every one of a thousand adds that share a write, also after a restart", async () => {
+    const { start, settle } = await setUp();
+    const counter = start("n0");
+    await settle(Promise.all(Array.from({ length: 1_001 }, () => counter.add(1))));
+    expect(await settle(start("n0").read())).toBe(1_001);
+  });
+
   test("leaves no timer behind", async () => {
     const { world, start, settle } = await setUp();
     await settle(start("n0").add(1));
@@ -61,6 +68,14 @@ describe("add", () => {
 });
 
 describe("read", () => {
+  test("includes the total of each of 25 nodes, exactly up to the greatest safe sum", async () => {
+    const { start, settle } = await setUp({ nodes: 25 });
+    for (let index = 1; index < 25; index += 1) await settle(start(`n${index}`).add(1));
+    const counter = start("n0");
+    await settle(counter.add(Number.MAX_SAFE_INTEGER - 24));
+    expect(await settle(counter.read())).toBe(Number.MAX_SAFE_INTEGER);
+  });
+
   test("uses a recent add as its read barrier", async () => {
     const { start, settle, takeRequests } = await setUp();
     const counter = start("n0");
@@ -100,3 +115,12 @@ describe("read", () => {
     expect(await settle(reader.read())).toBe(7);
   });
 });
+
+test.each(["add", "read"] as const)(
+  "without seq-kv, %s fails after 4.5 s, and not definitely",
+  async (method) => {
+    const { world, start, settle } = await setUp({ loses: ({ dest }) => dest === "seq-kv" });
+    await expect(settle<unknown>(start("n0")[method](1))).rejects.toMatchObject({ definite: false });
+    expect(world.now).toBe(4_500);
+  },
+);

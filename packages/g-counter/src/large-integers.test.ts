@@ -9,9 +9,11 @@ test.each(options.part.choices)("%s: an integer that may have been rounded is re
   expect(reply).toMatchObject({ type: "error", code: 12 });
 });
 
-test("a sum that may have been rounded is not returned", async () => {
+test("the greatest safe sum is returned, and one that may have been rounded is not", async () => {
   const node = await probe(server);
   attachServices(node.world);
-  for (const delta of [Number.MAX_SAFE_INTEGER, 2]) await node.request("c1", { type: "add", delta });
+  await node.request("c1", { type: "add", delta: Number.MAX_SAFE_INTEGER });
+  expect(await node.request("c1", { type: "read" })).toMatchObject({ value: Number.MAX_SAFE_INTEGER });
+  await node.request("c1", { type: "add", delta: 2 });
   expect(await node.request("c1", { type: "read" })).toMatchObject({ type: "error", code: 14 });
 });

@@ -1,7 +1,9 @@
-import { kafka } from "@gossip-glomers/protocol";
+import { completeOptions, kafka } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { isBetweenNodes, startCluster } from "../test/start-cluster.ts";
+import { isBetweenNodes, settle, startCluster } from "../test/start-cluster.ts";
 import { createServer } from "./index.ts";
+import { LinKvLogs } from "./lin-kv-logs.ts";
+import { serverOptions } from "./options.ts";
 
 const server = createServer({ strategy: "lin-kv" });
 
@@ -23,4 +25,16 @@ test("a commit that raises nothing takes no request to the store", async () => {
   const requestCount = countRequests();
   await node("n0").request("c1", kafka.commit_offsets, { offsets: { k: 5 } });
   expect(countRequests()).toBe(requestCount);
+});
+
+test("a slot and a page end before a message that would make them too long, and do not skip it", async () => {
+  const nodes = await startCluster(() => {}, { nodes: 1 });
+  const logs = new LinKvLogs(nodes.node("n0").node, completeOptions("test", serverOptions, {}));
+  const large = "x".repeat(2 ** 23 + 1);
+  const sends = [large, large, "small"].map((msg) => logs.send("k", msg));
+  expect(await settle(nodes, Promise.all(sends))).toEqual([0, 1, 2]);
+
+  expect(nodes.node("n0").sent.filter(({ body }) => body.type === "cas").length).toBe(2);
+  expect((await settle(nodes, logs.poll("k", 0))).length).toBe(1);
+  expect((await settle(nodes, logs.poll("k", 1))).length).toBe(2);
 });

@@ -3,7 +3,7 @@ import { checkScenarios } from "@gossip-glomers/config/scenarios";
 import { test } from "vitest";
 import { Model } from "../test/model.ts";
 import { play } from "../test/play.ts";
-import { drawKafkaScenario } from "../test/scenario.ts";
+import { drawKafkaLastCopyScenario, drawKafkaScenario } from "../test/scenario.ts";
 
 test.each([
   { strategy: "gossip", numRuns: 30 },
@@ -16,3 +16,12 @@ test.each([
     });
   },
 );
+
+test.each([
+  { setting: "acks", eager: false, numRuns: 10 },
+  { setting: "eager acks", eager: true, numRuns: 15 },
+])("$setting: every reply keeps the guarantees if only one copy of a write survives", async (row) => {
+  await checkScenarios(drawKafkaLastCopyScenario(row.eager), row.numRuns, async (scenario) => {
+    new Model(scenario, await play(scenario)).check();
+  });
+});

@@ -29,6 +29,18 @@ test("a command that is in two slots is applied once", async () => {
   expect(applied).toEqual(["a"]);
 });
 
+test("a copy of a command is skipped even if over 10,000 others lie in between", async () => {
+  const { node, settle, startLog } = await setUp();
+  const store = linKv(node("n1").node);
+  const others = Array.from({ length: 10_001 }, (_, index) => [`ID ${index}`, "other"]);
+  for (const [index, batch] of [[["its ID", "a"]], others, [["its ID", "a"]]].entries()) {
+    await settle(store.write(`kafka/slot/${index}`, batch));
+  }
+  const { log, applied } = startLog("n0");
+  await settle(log.sync());
+  expect(applied.filter((command) => command === "a")).toEqual(["a"]);
+});
+
 test("a restarted node's commands are not taken for copies of its earlier ones", async () => {
   const { node, settle, startLog } = await setUp();
   await settle(startLog("n0").log.append("before"));

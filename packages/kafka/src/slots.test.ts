@@ -1,3 +1,4 @@
+import { attachService } from "@gossip-glomers/kv-client/testing";
 import type { ClusterOptions } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { isBetweenNodes, settle, startCluster } from "../test/start-cluster.ts";
@@ -55,6 +56,21 @@ test.each([0, 1, 20])("a node that has missed %d slots wastes about as many read
   await settle(reader.catchUp());
   expect(reader.length).toBe(count);
   expect(node("n1").sent.length).toBeLessThanOrEqual(2 * count + 1);
+});
+
+test("a catch-up goes on past its largest window, with at most 1,024 reads in flight", async () => {
+  const { world, settle, reader, delivered } = await setUp();
+  // The windows from 1 to 1,024 hold 2,047 slots, and one more of the largest leaves a slot over.
+  const keys = Array.from({ length: 2_047 + 1_024 + 1 }, (_, index) => `kafka/slot/${index}`);
+  const decidedKeys = new Set<unknown>(keys);
+  const readCountsByTime = new Map<number, number>();
+  attachService(world, "lin-kv", (_src, { key = null }) => {
+    readCountsByTime.set(world.now, (readCountsByTime.get(world.now) ?? 0) + 1);
+    return decidedKeys.has(key) ? { type: "read_ok", value: key } : { type: "error", code: 20 };
+  });
+  await settle(reader.catchUp());
+  expect(delivered).toEqual(keys);
+  expect(Math.max(...readCountsByTime.values())).toBe(1_024);
 });
 
 test("a value that cannot be stored is an error, and not a lost slot", async () => {

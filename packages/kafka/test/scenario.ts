@@ -2,6 +2,7 @@
 import {
   anyJson,
   drawCut,
+  drawLastCopyScenario,
   drawScenario,
   type Fault,
   listNodeIds,
@@ -76,6 +77,30 @@ export function drawKafkaScenario(strategy: KafkaOptions["strategy"]): fc.Arbitr
       maxSlowLatencyMs: fc.constant(600),
     });
     return fc.tuple(scenario, anyOptions).map(([drawn, options]) => ({ ...drawn, options, keys }));
+  });
+}
+
+/** Draws scenarios in which as many nodes restart as `acks` allows, so that one copy of a send survives. */
+export function drawKafkaLastCopyScenario(eager: boolean): fc.Arbitrary<KafkaScenario> {
+  const key = "k";
+  const drawWrite = (nodeId: string): fc.Arbitrary<Request> =>
+    fc.oneof(
+      { weight: 4, arbitrary: fc.constant({ kind: "send", nodeId, key, msg: null }) },
+      fc.constant({ kind: "commit", nodeId, keys: [key], lag: 0 }),
+    );
+  const shapes = fc.constantFrom(
+    { nodeCount: 2, acks: 1 },
+    { nodeCount: 3, acks: 1 },
+    { nodeCount: 4, acks: 1 },
+    { nodeCount: 5, acks: 1 },
+    { nodeCount: 4, acks: 2 },
+    { nodeCount: 4, acks: 3 },
+    { nodeCount: 6, acks: 4 },
+  );
+  return shapes.chain(({ nodeCount, acks }) => {
+    const options = { strategy: "gossip", batchInterval: 150, acks, eager, pollLimit: 1_000 } as const;
+    const scenario = drawLastCopyScenario({ nodeIds: listNodeIds(nodeCount), victimCount: acks, drawWrite });
+    return scenario.map((drawn) => ({ ...drawn, options, keys: [key] }));
   });
 }
 

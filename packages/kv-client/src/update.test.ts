@@ -76,6 +76,23 @@ test("a change may mutate its argument", async () => {
   expect(await resultAfter(5_000, kv.update("k", push))).toEqual(["n0", "n0"]);
 });
 
+test("a change may mutate its argument at any depth, also when it runs again after a conflict", async () => {
+  const store = createStore();
+  let casCount = 0;
+  const { node, resultAfter } = await setUp((request) => {
+    if (request.type === "cas") casCount += 1;
+    return request.type === "cas" && casCount === 1 ? CONFLICT : store(request);
+  });
+  const kv = linKv<{ rooms: { guests: string[] }[] }>(node);
+  await resultAfter(10, kv.write("k", { rooms: [{ guests: [] }] }));
+  const update = kv.update("k", (current = { rooms: [] }) => {
+    current.rooms[0]?.guests.push("n0");
+    return current;
+  });
+  expect(await resultAfter(5_000, update)).toEqual({ rooms: [{ guests: ["n0"] }] });
+  expect(casCount).toBe(2);
+});
+
 test.each([true, false])("a change may return the current value if distinct is %s", async (distinct) => {
   const { node, resultAfter } = await setUp(createStore());
   const kv = linKv(node);

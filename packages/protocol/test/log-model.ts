@@ -198,6 +198,14 @@ export class Model {
         entry,
       );
       offsets.add(entry.timestamp);
+      if (log.canAppend && entry.writer.startsWith(`${replica.node.id}-`)) {
+        ensure(
+          replica.applied.has(entry),
+          "a recovered node has all of its own that survives",
+          replica,
+          entry,
+        );
+      }
       if (entry.timestamp > watermark) continue;
       ensure(replica.applied.has(entry), "the log is final up to the watermark", replica, entry);
     }

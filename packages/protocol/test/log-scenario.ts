@@ -2,6 +2,7 @@
 import {
   anyJson,
   drawCut,
+  drawLastCopyScenario,
   drawScenario,
   type Fault,
   listNodeIds,
@@ -75,3 +76,19 @@ export const scenarios: fc.Arbitrary<LogScenario> = shapes.chain(({ nodeIds, res
   });
   return fc.tuple(scenario, anySettings).map(([drawn, settings]) => ({ ...drawn, ...settings }));
 });
+
+/** Scenarios in which one copy of an entry survives. They have no bursts, which are costly. */
+export const lastCopyScenarios: fc.Arbitrary<LogScenario> = fc
+  .constantFrom(2, 3, 4, 4, 5, 7)
+  .chain((nodeCount) => {
+    const drawWrite = (nodeId: string): fc.Arbitrary<Event> =>
+      fc.record({ kind: fc.constant("append"), nodeId: fc.constant(nodeId), value: anyJson });
+    const scenario = fc
+      .oneof(fc.constant(1), fc.integer({ min: 1, max: nodeCount - 1 }))
+      .chain((victimCount) =>
+        drawLastCopyScenario({ nodeIds: listNodeIds(nodeCount), victimCount, drawWrite }),
+      );
+    return fc
+      .tuple(scenario, anySettings)
+      .map(([drawn, settings]) => ({ ...drawn, ...settings, burst: undefined }));
+  });

@@ -1,7 +1,8 @@
+import type { Json } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
 import { Registers, type WriteSet } from "./registers.ts";
 
-function read(registers: Registers, key: number): unknown {
+function read(registers: Registers, key: Json): unknown {
   return registers.execute([["r", key, null]]).results[0]?.[2];
 }
 
@@ -43,4 +44,24 @@ test.each([
   registers.apply([[1, second]], 9, second);
   expect(read(registers, 1)).toBe("b");
   expect(registers.isNeeded([[1, "a"]], 9, "a")).toBe(false);
+});
+
+test("keys that differ only in their type, their nesting or their last character are different registers", () => {
+  const long = "x".repeat(2_000);
+  const keys: Json[] = [
+    1,
+    "1",
+    [1],
+    [[1]],
+    { a: { b: 1 } },
+    { a: { b: 2 } },
+    1.5,
+    2 ** 32 + 1,
+    `${long}a`,
+    `${long}b`,
+  ];
+  const registers = new Registers();
+  const { writeSet } = registers.execute(keys.map((key, index) => ["w", key, index]));
+  registers.apply(writeSet, 4, "n0");
+  expect(keys.map((key) => read(registers, key))).toEqual([...keys.keys()]);
 });

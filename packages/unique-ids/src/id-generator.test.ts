@@ -49,3 +49,9 @@ test("an ID contains all 64 bits of the incarnation", () => {
     }),
   );
 });
+
+test("the sequence number does not wrap around, at 16 bits or at three digits", () => {
+  const nextId = createIdGenerator("n0", stubRandom(1n));
+  const count = 2 ** 17;
+  expect(new Set(Array.from({ length: count }, nextId)).size).toBe(count);
+});

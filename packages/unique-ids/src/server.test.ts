@@ -1,4 +1,4 @@
-import { probe } from "@gossip-glomers/protocol/testing";
+import { cluster, probe } from "@gossip-glomers/protocol/testing";
 import { expect, test, vi } from "vitest";
 import { server } from "./server.ts";
 
@@ -10,4 +10,17 @@ test("IDs do not depend on the wall clock", async () => {
   const after = await node.request("c1", { type: "generate" });
   expect(after.id).not.toBe(before.id);
   expect(clock).not.toHaveBeenCalled();
+});
+
+test("no ID is repeated if all nodes restart again and again within one millisecond", async () => {
+  const { nodes } = await cluster(server, { nodes: 12 });
+  const ids: unknown[] = [];
+  for (let round = 0; round < 30; round += 1) {
+    for (const node of nodes) {
+      const { id } = await node.request("c1", { type: "generate" });
+      ids.push(id);
+      await node.restart();
+    }
+  }
+  expect(new Set(ids).size).toBe(ids.length);
 });

@@ -81,6 +81,20 @@ test("a backlog is split into deltas of 5,000 entries", () => {
   expect(b.applied).toEqual(range(12_000));
 });
 
+test("a delta ends before a value that would make it too long, and the next one starts there", () => {
+  const applied: number[] = [];
+  const sender = new Replica<string>("n0", new Clock({ nodeIndex: 0, nodeCount: 2 }), { apply() {} });
+  const receiver = new Replica<string>("n1", new Clock({ nodeIndex: 1, nodeCount: 2 }), {
+    apply: (value) => applied.push(value.length),
+  });
+  const lengths = [2 ** 23, 2 ** 23, 1];
+  for (const length of lengths) sender.append("x".repeat(length));
+  receiver.merge(sender.computeDelta(receiver.version));
+  expect(applied).toEqual([2 ** 23]);
+  receiver.merge(sender.computeDelta(receiver.version));
+  expect(applied).toEqual(lengths);
+});
+
 test("no entry is lost when a delta is cut between two entries with the same timestamp", () => {
   const before = createReplica(0, { writer: "n0-before" });
   const after = createReplica(0, { writer: "n0-after" });

@@ -2,7 +2,7 @@
 import { CALM_MS, checkScenarios, FaultyNetwork } from "@gossip-glomers/config/scenarios";
 import { test } from "vitest";
 import { Model } from "../../test/log-model.ts";
-import { type LogScenario, scenarios } from "../../test/log-scenario.ts";
+import { type LogScenario, lastCopyScenarios, scenarios } from "../../test/log-scenario.ts";
 import type { Json, Node } from "../index.ts";
 import { cluster, type SentMessage, type TestNode, TestRuntime } from "../testing/index.ts";
 import { GossipLog, OffsetLog } from "./index.ts";
@@ -21,6 +21,13 @@ test.each([
     await checkScenarios(scenarios, numRuns, (scenario) => play(name, scenario));
   },
 );
+
+test.each([
+  { name: "GossipLog", numRuns: 6 },
+  { name: "OffsetLog", numRuns: 15 },
+] as const)("$name keeps its guarantees if only one copy of an entry survives", async ({ name, numRuns }) => {
+  await checkScenarios(lastCopyScenarios, numRuns, (scenario) => play(name, scenario));
+});
 
 async function play(name: LogName, scenario: LogScenario): Promise<void> {
   const { nodeIds, options, firstStartDelayMs, seed, duplicateRate, burst, steps } = scenario;

@@ -31,3 +31,7 @@ test("a writer's ID is its node's ID, which may contain hyphens, and a short suf
   expect(writer).toBe("east-1-i");
   expect(getNodeId(writer)).toBe("east-1");
 });
+
+test("incarnations whose random numbers differ only in the 40th bit are different writers", () => {
+  expect(createWriterId("n0", 0.3)).not.toBe(createWriterId("n0", 0.3 + 2 ** -40));
+});

@@ -2,7 +2,10 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { createOffsetLogCluster, type LogCluster, type LogNode } from "../../../test/log-cluster.ts";
 import { seededRandom } from "../../testing/seeded-random.ts";
+import { Replica } from "../anti-entropy.ts";
+import { Clock } from "../clock.ts";
 import type { OffsetLog } from "./offset-log.ts";
+import { Recovery } from "./recovery.ts";
 
 const OPTIONS = { intervalMs: 100 };
 const NODE_IDS = ["n0", "n1", "n2"];
@@ -38,6 +41,45 @@ test("a restarted node refuses to append for as long as a peer is silent", async
   heal();
   await advance(2_000);
   expect(node("n1").log.canAppend).toBe(true);
+});
+
+test.each([
+  { nodeCount: 2, writerId: "n0", survivorId: "n1" },
+  { nodeCount: 4, writerId: "n2", survivorId: "n3" },
+  { nodeCount: 5, writerId: "n4", survivorId: "n0" },
+  { nodeCount: 9, writerId: "n0", survivorId: "n8" },
+])("of $nodeCount nodes, a restarted one waits for the only one that has its entry", async (row) => {
+  const { nodeCount, writerId, survivorId } = row;
+  const options = { intervalMs: 1_000, fullMesh: true, eager: true };
+  const { node, advance, restart, dropMessages, isolate, heal } = await createOffsetLogCluster(
+    nodeCount,
+    options,
+  );
+  await advance(3_100);
+  dropMessages(({ src, dest }) => src !== writerId || dest !== survivorId);
+  const offset = node(writerId).log.append(7);
+  await advance(100);
+  expect(node(survivorId).values).toEqual([7]);
+
+  isolate(survivorId);
+  await restart(writerId);
+  await advance(65_000);
+  expect(node(writerId).log.canAppend).toBe(false);
+  heal();
+  await advance(5_000);
+  expect(node(writerId).log.append(8)).toBeGreaterThan(offset);
+});
+
+test("a restarted node does not append while it has only a part of a backlog", async () => {
+  const { node, advance, restart, dropMessages } = await createOffsetLogCluster(2, OPTIONS);
+  await advance(1_000);
+  for (let value = 0; value < 5_001; value += 1) node("n1").log.append(value);
+  await advance(1_000);
+  await restart("n1");
+  dropMessages(() => node("n1").values.length > 0);
+  await advance(1_000);
+  expect(node("n1").values).toHaveLength(5_000);
+  expect(node("n1").log.canAppend).toBe(false);
 });
 
 test.each([
@@ -96,6 +138,15 @@ test("gossip that is delayed past its sender's recovery is rejected", async () =
   node("n0").testNode.deliver("n1", delayed.body);
   await advance(3_000);
   for (const id of NODE_IDS) expect(node(id).values).toEqual([2]);
+});
+
+test("a sender that has missed one incarnation is fenced off, however many others it has heard of", () => {
+  const replica = new Replica("n0-a", new Clock({ nodeIndex: 0, nodeCount: 3 }), { apply() {} });
+  replica.addWriters({ "n1-a": 0, "n1-b": 0, "n2-a": 0 });
+  const recovery = new Recovery(replica, []);
+  const senderVersion = { "n0-a": 0, "n1-a": 4, "n2-a": 0, "n2-b": 0, "n2-c": 0 };
+  expect(recovery.isFenced(senderVersion)).toBe(true);
+  expect(recovery.isFenced({ ...senderVersion, "n1-b": 0 })).toBe(false);
 });
 
 test("a report that was sent before a node restarted does not end its recovery", async () => {

@@ -59,3 +59,28 @@ test.each(["n1", "n2"])("the replicated watermark follows the peer that is ahead
   const watermarks = [0, 1, 2, 3].map((peerCount) => node("n0").log.getReplicatedWatermark(peerCount));
   expect(watermarks).toEqual([offset, offset, 0, 0]);
 });
+
+// The ID n1 is a prefix of n10 and n11, which must not speak for it.
+test.each(["n0", "n1", "n11"])(
+  "of 12 nodes, %s alone holds back the watermark and the last ack",
+  async (id) => {
+    const { node, advance, isolate } = await createOffsetLogCluster(12, {
+      intervalMs: 1_000,
+      fullMesh: true,
+    });
+    await advance(3_000);
+    isolate(id);
+    const { log } = node("n2");
+    const offset = log.append(7);
+    await advance(15_000);
+    expect(log.countAcks(offset)).toBe(10);
+    expect(log.watermark).toBe(0);
+  },
+);
+
+test("the first entries of 12 nodes all get different offsets", async () => {
+  const { node, advance } = await createOffsetLogCluster(12, { intervalMs: 1_000 });
+  await advance(3_000);
+  const offsets = Array.from({ length: 12 }, (_, index) => node(`n${index}`).log.append(index));
+  expect(new Set(offsets).size).toBe(12);
+});

@@ -1,0 +1,54 @@
+/** The guarantees at the limits of the replicated log, which the model's short backlogs stay below. */
+import { txnRwRegister } from "@gossip-glomers/protocol";
+import { cluster, type TestNode } from "@gossip-glomers/protocol/testing";
+import { expect, test } from "vitest";
+import type { Txn } from "../test/scenario.ts";
+import { server } from "./index.ts";
+
+const ENTRIES_PER_MESSAGE = 5_000;
+const ENTRIES_BEFORE_COMPACTION = 10_000;
+
+/** Does not wait for the reply, which would make thousands of transactions slow. */
+function submit(node: TestNode, txn: Txn): void {
+  node.deliver("c2", { type: "txn", msg_id: 1, txn });
+}
+
+async function read(node: TestNode, keys: readonly string[]): Promise<unknown[]> {
+  const txn: Txn = keys.map((key) => ["r", key, null]);
+  const reply = await node.request("c1", txnRwRegister.txn, { txn });
+  return (reply.txn ?? []).map(([, , value]) => value);
+}
+
+test("a restarted node gets the last write of every register, and not what compaction has dropped", async () => {
+  const { node, world, advance } = await cluster(server, { nodes: 2 });
+  submit(node("n1"), [
+    ["w", "busy", -1],
+    ["w", "quiet", "kept"],
+    ["w", "cleared", "old"],
+  ]);
+  submit(node("n1"), [["w", "cleared", null]]);
+  await advance(1_000);
+  for (let value = 0; value < ENTRIES_BEFORE_COMPACTION; value += 1)
+    submit(node("n0"), [["w", "busy", value]]);
+  await advance(1_000);
+  const sentCount = world.sent.length;
+  await node("n1").restart();
+  await advance(1_000);
+
+  expect(await read(node("n1"), ["busy", "quiet", "cleared"])).toEqual([9_999, "kept", null]);
+  const resentEntries = world.sent.slice(sentCount).flatMap(({ body }) => body.entries ?? []);
+  expect(resentEntries.length).toBeLessThan(10);
+});
+
+test("a transaction with more writes than a message has entries takes effect as a whole", async () => {
+  const { node, world, advance } = await cluster(server, { nodes: 2, latencyMs: 10 });
+  await advance(1_000);
+  const keys = Array.from({ length: ENTRIES_PER_MESSAGE + 1 }, (_, index) => `k${index}`);
+  submit(
+    node("n0"),
+    keys.map((key) => ["w", key, 1]),
+  );
+  await advance(1_000);
+  expect(world.sent.flatMap(({ body }) => body.entries ?? []).length).toBe(1);
+  expect(new Set(await read(node("n1"), keys))).toEqual(new Set([1]));
+});
