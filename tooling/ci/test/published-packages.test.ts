@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { removeUnpublishedNote } from "@gossip-glomers/config/packed-pages";
 import { publishedPackages, readManifest } from "@gossip-glomers/config/published";
 import { describe, expect, test } from "vitest";
+import { findRegistryInstall } from "../src/documented-installs.ts";
 import { root } from "./documents.ts";
 
 const packages = publishedPackages(root).map((published) => ({
@@ -24,6 +25,12 @@ describe.each(packages)("$name", ({ name, manifest, folder }) => {
   test(`has a README that says \`npm install ${name}\`, and needs no clone for that`, () => {
     expect(page).toMatch(new RegExp(`npm install (--[\\w-]+ )*${name}(?![\\w/-])`));
     expect(page).not.toMatch(/\b(a|your|built) clone\b|\$GLOMERS\b|Not on npm/i);
+  });
+
+  test("names its peers in that command, since Yarn 1 and --legacy-peer-deps install none", () => {
+    const peers = Object.keys(manifest.peerDependencies ?? {});
+    const requiredPeers = peers.filter((peer) => manifest.peerDependenciesMeta?.[peer]?.optional !== true);
+    expect(findRegistryInstall(page, name).split(" ")).toEqual(expect.arrayContaining(requiredPeers));
   });
 
   const sharesBin =

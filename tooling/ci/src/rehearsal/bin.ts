@@ -48,7 +48,10 @@ const projects: Project[] = [];
 for (const manager of ["npm", "pnpm"] as const) {
   const project = await createProject({ manager, cwd: join(folder, manager), env: registry.env }, names);
   await checkOneNodeClass(project, names);
-  if (manager === "npm") await followPages(project);
+  if (manager === "npm") {
+    await followPages(project);
+    await followPagesWithoutPeers(project);
+  }
   projects.push(project);
   print(`${manager} installs every package`);
 }
@@ -120,6 +123,20 @@ async function followPages(project: Project): Promise<void> {
     } else {
       await run(place, "node", "--input-type=module", "-e", `import "${name}";`);
     }
+    print(`\`${command}\` works`);
+  }
+}
+
+/** Like Yarn 1, `--legacy-peer-deps` installs only the peers that the command names. */
+async function followPagesWithoutPeers(project: Project): Promise<void> {
+  for (const name of [KV_CLIENT, KAFKA]) {
+    const pageCommand = findRegistryInstall(readInstalledFile(project, name, "README.md"), name);
+    const command = `${pageCommand.replace(" --global", "")} --legacy-peer-deps`;
+    const place = { cwd: join(folder, `without-peers-${basename(name)}`), env: project.env };
+    mkdirSync(place.cwd);
+    writeFileSync(join(place.cwd, "package.json"), "{}");
+    await run(place, "sh", "-c", command);
+    await run(place, "node", "--input-type=module", "-e", `import "${name}";`);
     print(`\`${command}\` works`);
   }
 }
