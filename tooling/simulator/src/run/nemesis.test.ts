@@ -105,14 +105,17 @@ describe("a node that was killed", () => {
     expect(formatFaults(run)).toEqual([]);
   });
 
-  test("fails the run with advice if it does not restart", async () => {
+  test("fails the run if it does not restart, and says why", async () => {
     let inits = 0;
     const silent = afterInit(() => {});
     const outcome = runWithFaults({ nodes: ["n0"], faults: everyTwoSeconds("kill") }, (request, self) => {
       if (request.type === "init" && inits++ > 0) self.reply({ type: "error", code: 13, text: "no disk" });
       else silent(request, self);
     });
-    await expect(outcome).rejects.toThrow(/n0 replied to init with .*no disk(.|\n)*the type init_ok/);
+    await expect(outcome).rejects.toMatchObject({
+      message: expect.stringMatching(/n0 replied to init with .*no disk/),
+      failure: { node: "n0", problem: "wrong-type", type: "init" },
+    });
   });
 
   test("is never restarted if it exited by itself", async () => {
