@@ -2,7 +2,7 @@
  * Tests the behaviour that is specific to `InProcessHost`. The shared contract is in `host-compliance.ts`.
  */
 import { message, type Node } from "@gossip-glomers/protocol";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { InProcessHost, Random, VirtualClock } from "../src/index.ts";
 import { nodeGuard } from "../src/node.ts";
 import { HostHarness } from "./host-harness.ts";
@@ -119,10 +119,14 @@ describe("a node that uses the globals", () => {
   });
 
   test("does not affect other code, and the globals are restored when it is killed", async () => {
+    // No generator returns this number, so it shows which function was called.
+    const originalRandom = vi.spyOn(Math, "random").mockReturnValue(7);
     const harness = createHarness(() => {});
     const node = await harness.startAndInit("n0");
-    expect(Math.random()).toBeLessThan(1);
+    expect(Math.random).not.toBe(originalRandom);
+    expect(Math.random()).toBe(7);
     await node.kill();
+    expect(Math.random).toBe(originalRandom);
     expect(Object.hasOwn(performance, "now")).toBe(false);
   });
 });
