@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { compareData } from "./compare.ts";
 import { float32Datum } from "./float32.ts";
 import { identityOf, isSameDatum } from "./identity.ts";
+import { formatValue } from "./format.ts";
 
 describe("compareData", () => {
   // Each row is in Clojure's order, as `(sort compare …)` gives it.
@@ -116,4 +117,13 @@ describe("float32Datum", () => {
       }),
     );
   });
+});
+
+test.each<{ readonly value: Datum; readonly text: string }>([
+  { value: null, text: "nothing" },
+  { value: [], text: "nothing" },
+  { value: [1, 2, 3], text: "[1,2,3]" },
+  { value: [6, 7, 8, 9], text: "[…,7,8,9]" },
+])("a sentence shows $value as $text", ({ value, text }) => {
+  expect(formatValue(value)).toBe(text);
 });

@@ -108,3 +108,8 @@ test("the result has Maelstrom's fields", () => {
   expect(items(result.acceptable).every(isVector)).toBe(true);
   expect(items(result.errors)).toHaveLength(1);
 });
+
+test("a final read that is no integer is malformed", () => {
+  const history = historyOf('0 invoke add 1\n0 ok add 1\n0 invoke read nil final\n0 ok read "1" final');
+  expect(() => checkCounter(runOfHistory(history))).toThrow(MalformedOperationError);
+});

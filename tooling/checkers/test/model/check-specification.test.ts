@@ -76,6 +76,15 @@ describe("a model", () => {
     expect(check(2n ** 60n, 2n ** 60n + 1n)).toBe(false);
   });
 
+  test("keeps states apart by its fingerprint, which must be a string or a number", () => {
+    const run = sequential(["write", 1, "ok"], ["write", 2, "ok"], ["read", null, "ok", 2]);
+    const checkWith = (fingerprint: (state: Json) => string) =>
+      checkSpecification(run, { model: { ...register, fingerprint } }).valid;
+    expect(checkWith(String)).toBe(true);
+    expect(checkWith(() => "the same")).toBe(false);
+    expect(() => checkWith(() => JSON.parse("{}"))).toThrow(/instead of a string or a number/);
+  });
+
   test("rejects a history that its parse does not accept", () => {
     const model: Model = { ...register, parse: () => ({ expected: "a number" }) };
     expect(() => checkSpecification(sequential(["write", "x", "ok"]), { model })).toThrow(
@@ -267,4 +276,12 @@ test("the search returns to a read that it has missed without trying every order
 
   const { leadsTo: _, ...model } = TEST_OBJECTS.log.model;
   expect(checkSpecification(runOfHistory(history), { model }, { configurations: 100_000 }).valid).toBe(true);
+});
+
+test.each([
+  ["true", /instead of a list of violations/],
+  ['["wrong"]', /instead of \{ message, operations \}/],
+])("an invariant that returns %s is a mistake of the specification", (json, problem) => {
+  const run = sequential(["write", 1, "ok"]);
+  expect(() => checkSpecification(run, { invariant: () => JSON.parse(json) })).toThrow(problem);
 });

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkDelivery, checkEmptyDequeues, DELIVERY_GUARANTEES } from "../../src/queue/delivery.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
+import { historyOf } from "../script-lines.ts";
 
 type Outcome = "ok" | "fail" | "info";
 type Step = readonly [f: string, value: Datum, outcome: Outcome];
@@ -78,3 +79,58 @@ test("a correct queue passes, and fails if its drain drops an element that was a
     }),
   );
 });
+
+describe("calls that overlap", () => {
+  const judge = (lines: string) => checkDelivery(runOfHistory(historyOf(lines)), DELIVERY_GUARANTEES).valid;
+
+  test("a dequeue may return an element that was enqueued while it waited", () => {
+    expect(judge("1 invoke dequeue\n0 invoke enqueue 7\n0 ok enqueue 7\n1 ok dequeue 7")).toBe(true);
+  });
+
+  test("an element may come out before its enqueue is acknowledged", () => {
+    expect(judge("0 invoke enqueue 7\n1 invoke dequeue\n1 ok dequeue 7\n0 ok enqueue 7")).toBe(true);
+  });
+
+  test.each([
+    ["during the enqueue", "0 invoke enqueue 7\n1 invoke drain\n1 ok drain []\n0 ok enqueue 7"],
+    ["around the enqueue", "1 invoke drain\n0 invoke enqueue 7\n0 ok enqueue 7\n1 ok drain []"],
+  ])("an empty drain %s does not show that the element is lost", (_, lines) => {
+    expect(judge(lines)).toBe("unknown");
+  });
+
+  test("a correct queue is never accused, however early its calls begin and however late they end", () => {
+    const request = fc.record({
+      f: fc.constantFrom("enqueue", "enqueue", "dequeue", "drain"),
+      value: fc.nat(2),
+      lead: fc.nat(4),
+      lag: fc.nat(4),
+    });
+    fc.assert(
+      fc.property(fc.array(request), (requests) => {
+        const waiting: number[] = [];
+        const operations: Omit<Operation, "index">[] = [];
+        // Each call takes effect at the time that is its position in the list.
+        for (const [process, { f, value, lead, lag }] of requests.entries()) {
+          const invocation = { process, f, value: f === "enqueue" ? value : null };
+          const [, result, type] = perform(waiting, f, value);
+          operations.push({ ...invocation, type: "invoke", time: process - lead - 0.25 });
+          operations.push({ ...invocation, type, value: result, time: process + lag + 0.25 });
+        }
+        operations.sort((a, b) => a.time - b.time);
+        const run = runOfHistory(operations.map((operation, index) => ({ ...operation, index })));
+        const hasDrain = requests.some(({ f }) => f === "drain");
+        expect(checkEmptyDequeues(run).valid).toBe(true);
+        expect(checkDelivery(run, hasDrain ? DELIVERY_GUARANTEES : ["at-most-once"]).valid).not.toBe(false);
+      }),
+      { numRuns: 500 },
+    );
+  });
+});
+
+/** Applies a request to a correct queue. */
+function perform(waiting: number[], f: string, value: number): Step {
+  if (f === "drain") return drain(waiting.splice(0));
+  if (f === "dequeue") return waiting.length === 0 ? exhausted : dequeue(waiting.shift() ?? null);
+  waiting.push(value);
+  return enqueue(value);
+}
