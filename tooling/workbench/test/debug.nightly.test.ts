@@ -44,7 +44,7 @@ describe.concurrent("debug", () => {
     const text = readFileSync(fixture("forgets_zero.py"), "utf8");
     writeFileSync(program, text.replace("if value:", "if True:"), { mode: 0o755 });
     const { code, out } = await glomers(path, "debug", "store/latest", "--dry-run", "--bin", program);
-    expect(out).toMatch(/^n0 does not do the same again.*\nThe first difference\./m);
+    expect(out).toMatch(/^n0 behaves differently this time.*\nThe first difference\./m);
     expect(code).toBe(1);
   });
 

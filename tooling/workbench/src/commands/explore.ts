@@ -70,7 +70,7 @@ export const explore = defineCommand({
   moreOptions: listForwardedOptions("explore"),
   acceptsProgramArgs: () => true,
   help: `Examples:
-  glomers explore -w broadcast --module packages/broadcast
+  glomers explore -w broadcast --module ./server.js
   glomers explore -w kafka --module ./server.js --node-count 3 --steps 6 --losses 0
   glomers explore -w broadcast --module ./server.js --at "0s n0 broadcast 1" --at "0.1s n1 read"
 

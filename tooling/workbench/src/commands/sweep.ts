@@ -151,9 +151,9 @@ export const sweep = defineCommand({
   moreOptions: [...listForwardedOptions("sweep"), ...resultOptions],
   acceptsProgramArgs: () => true,
   help: `Examples:
-  glomers sweep -w broadcast --module packages/broadcast --seeds 2000
-  glomers sweep -w broadcast --module packages/broadcast --node-counts 25,100 --faults partition,pause
-  glomers sweep -w txn-rw-register --module packages/txn --consistency-models read-committed
+  glomers sweep -w broadcast --module ./server.js --seeds 2000
+  glomers sweep -w broadcast --module ./node.py --node-counts 25,100 --faults partition,pause
+  glomers sweep -w txn-rw-register --module ./server.js --consistency-models read-committed
   glomers sweep -w lin-kv --bin ./raft.py               a program in any language, in real time
 
 Exit codes:

@@ -33,7 +33,8 @@ export function describeAttempt(
     return [`${node} repeated ${count}. ${INVARIANT_NOTE}`, ...divergence].join("\n");
   }
   if (reproduction !== null) {
-    const caveat = tries > 2 ? ` It took ${tries} tries, so the debugger may see it do right.` : "";
+    const caveat =
+      tries > 2 ? ` It took ${tries} tries, so the mistake may not recur under the debugger.` : "";
     if (reproduction.headline !== null)
       return `${node} makes the same mistake again, with other values: ${quoteLine(reproduction.headline)}${caveat}`;
     return isIdentical
@@ -42,7 +43,7 @@ export function describeAttempt(
   }
   const result = isIdentical
     ? `${node} does not make its mistake again, though ${count} are the same.`
-    : `${node} does not do the same again, only ${count}.`;
+    : `${node} behaves differently this time: only ${count} are the same.`;
   const reason = "Either its program was changed, or time, chance or the order of its threads decides.";
   return [`${result} ${reason}`, ...describeDivergence(node, peers, differences)].join("\n");
 }

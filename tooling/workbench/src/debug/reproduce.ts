@@ -51,7 +51,7 @@ export async function reproduceMistake(
     if (tries === 1) {
       const seconds = Math.ceil(((transcript.at(-1)?.at ?? 0) - (transcript[0]?.at ?? 0)) / 1e9);
       output.printError(
-        `${target.node} does not do the same at once. Trying again at the pace of the run, which takes ${seconds} s.`,
+        `${target.node} behaves differently in a fast replay. Trying again at the pace of the run, which takes ${seconds} s.`,
       );
     }
     // The mistake may depend on the clock or on the node's timers.
