@@ -50,6 +50,7 @@ export {
   formatRequirement,
   type Grade,
   gradeRun,
+  isWithinBound,
   type LookUpMetrics,
   noOtherMetrics,
 } from "./challenges/grade.ts";

@@ -81,6 +81,12 @@ export function formatRequirement(requirement: Requirement): string {
   return means ?? `${measure} ${relation} ${formatMetric(measure, than)}`;
 }
 
+/** @param bound - the requirement's own, or the figure of the part with which it compares */
+export function isWithinBound(requirement: Requirement, value: number, bound: number): boolean {
+  const allowsTie = "than" in requirement && requirement.relation !== "<";
+  return allowsTie ? value <= bound : value < bound;
+}
+
 function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: LookUpMetrics): Evaluation {
   const { measure } = requirement;
   const label = formatRequirement(requirement);
@@ -94,8 +100,7 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
 
   if ("than" in requirement) {
     const bound = requirement.than;
-    const isMet = requirement.relation === "<" ? value < bound : value <= bound;
-    if (isMet) return { status: "met" };
+    if (isWithinBound(requirement, value, bound)) return { status: "met" };
     const text = `${label}, not ${measured}`;
     // A label in words reads well as it is.
     if (requirement.means !== undefined) return { status: "missed", text };
@@ -109,7 +114,8 @@ function evaluate(requirement: Requirement, metrics: Metrics, lookUpMetrics: Loo
   if (bound === undefined || bound === null) {
     return { status: "undecided", text: `${label}: ${baseline.name} has no ${measure}` };
   }
-  const verdict = value < bound && !baseline.isSameProgram ? label : `warning: not ${label}`;
+  const isBetter = isWithinBound(requirement, value, bound) && !baseline.isSameProgram;
+  const verdict = isBetter ? label : `warning: not ${label}`;
   const caveat = baseline.isSameProgram ? ", which ran the same code" : "";
   const comparison = `against ${formatMetric(measure, bound)} in ${baseline.name}${caveat}`;
   return {

@@ -4,6 +4,7 @@ import { explainLatency, explainMessageCost, render } from "@gossip-glomers/diag
 import {
   formatMetric,
   inVirtualTime,
+  isWithinBound,
   type MetricName,
   type Metrics,
   parseTestArguments,
@@ -46,7 +47,7 @@ export async function evaluateLimits(
     const digits = chooseDigits(metric, value, bound);
     const boundText = formatMetric(metric, bound, digits);
     const valueText = formatMetric(metric, value, digits);
-    const isViolated = limitsApply && value >= bound;
+    const isViolated = limitsApply && !isWithinBound(requirement, value, bound);
     const rule = describeRule(requirement, boundText, value === bound);
     limits.push({
       metric,
