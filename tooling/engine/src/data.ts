@@ -78,6 +78,7 @@ export { noteOtherWorkloadsOptions, usesRecovery } from "./options/ineffective-o
 export * from "./options/option.ts";
 export * from "./options/parsers.ts";
 export * from "./options/read-options.ts";
+export type { Subject, TestOptions } from "./options/resolved-options.ts";
 export * from "./options/test-options.ts";
 export * from "./options/write-options.ts";
 export { adviseOnImport } from "./run/import-advice.ts";

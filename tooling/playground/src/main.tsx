@@ -18,7 +18,8 @@ import { readEmbedded } from "./embedded.ts";
 import { fontsLoaded } from "./fonts.ts";
 import { getStep } from "./lessons/steps.ts";
 import { createWorker } from "./runner/create-worker.ts";
-import { isSameWorkspace, loadWorkspace, type Workspace } from "./workspace/workspace.ts";
+import { loadWorkspace } from "./workspace/load-workspace.ts";
+import { isSameWorkspace, type Workspace } from "./workspace/workspace.ts";
 
 function findPrecomputedRun(workspace: Workspace): DisplayedRun | null {
   const runs: readonly PrecomputedRun[] = JSON.parse(readEmbedded("precomputed"));

@@ -14,7 +14,7 @@ import { Interruption } from "./cli/interruption.ts";
 import { isBackgroundJob, readKeyInTerminal } from "./cli/keyboard.ts";
 import { createProcessOutput } from "./cli/process-output.ts";
 import { selectInTerminal } from "./cli/select.ts";
-import { runAndReport } from "./commands/run-and-report.ts";
+import { runAndReport, runNestedCommand } from "./commands/run-and-report.ts";
 import { readInputFile } from "./files.ts";
 import { RUNNER_FLAG } from "./process/protocol.ts";
 import type { ResultReporter } from "./result/reporter.ts";
@@ -39,6 +39,7 @@ const context: Context = {
   argv,
   programArgs,
   installDirectory,
+  runCommand: runNestedCommand,
   drawSeed,
   readFile: readInputFile,
   select: canAsk ? (question, choices) => selectInTerminal(question, choices, forceExit) : undefined,

@@ -15,7 +15,8 @@ import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../src/cli/exit-code.ts";
-import { resolveLanguage, type TemplateName } from "../src/new/project.ts";
+import { resolveLanguage } from "../src/new/project.ts";
+import type { TemplateName } from "../src/new/template-names.ts";
 import { createTempDirectory, environment, fixture, glomers, repeatWhileBusy } from "./glomers.ts";
 
 const GO_RACES = join(import.meta.dirname, "../../guests/test/fixtures/go-races");

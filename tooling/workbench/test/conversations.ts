@@ -7,7 +7,8 @@ import { createInterface } from "node:readline";
 import { canTest } from "@gossip-glomers/config/languages";
 import type { Json, WorkloadName } from "@gossip-glomers/protocol";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { LANGUAGES, type LanguageName } from "../src/new/project.ts";
+import { LANGUAGES } from "../src/new/project.ts";
+import type { LanguageName } from "../src/new/template-names.ts";
 import { useDebianCrates } from "./debian-crates.ts";
 import { environment, fixture, glomers, type TempDirectory } from "./glomers.ts";
 

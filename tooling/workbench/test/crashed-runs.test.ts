@@ -8,7 +8,7 @@ import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { createRecordedOutput } from "../src/cli/recorded-output.fixture.ts";
-import { checkCommand } from "../src/commands/check.ts";
+import { checkCommand } from "../src/commands/check-runs.ts";
 import { createProject } from "../src/program/files/project.fixture.ts";
 import { findLatestRun } from "../src/store/find-runs.ts";
 import { renderRunPage } from "../src/store/write-page.ts";

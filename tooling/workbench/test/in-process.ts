@@ -3,7 +3,7 @@ import { dirname, join, resolve } from "node:path";
 import { splitAtTerminator } from "../src/cli/argv.ts";
 import type { Context, Output } from "../src/cli/context.ts";
 import { Interruption } from "../src/cli/interruption.ts";
-import { runAndReport } from "../src/commands/run-and-report.ts";
+import { runAndReport, runNestedCommand } from "../src/commands/run-and-report.ts";
 import { readInputFile } from "../src/files.ts";
 import { keepWorkersWarm } from "./warm-workers.ts";
 
@@ -46,6 +46,7 @@ export async function runInProcess(
     programArgs,
     installDirectory: dirname(BIN),
     interruption: new Interruption(() => {}),
+    runCommand: runNestedCommand,
     drawSeed: () => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0,
     readFile: (path) => readInputFile(resolve(directory, path)),
     ...overrides,

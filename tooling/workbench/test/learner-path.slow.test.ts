@@ -8,7 +8,7 @@ import { identifyProgram } from "../src/challenges/assign/folder-node.ts";
 import { stateVerdict } from "../src/challenges/print/conclude.ts";
 import { namePart } from "../src/challenges/print/render-task.ts";
 import { getPart } from "../src/challenges/results.fixture.ts";
-import { languageNames } from "../src/new/project.ts";
+import { languageNames } from "../src/new/template-names.ts";
 import { BUILD_NOTICE } from "../src/program/build-program.ts";
 import { findPrograms } from "../src/program/find/discovery/find-programs.ts";
 import { describeWait } from "../src/watch/watch.ts";

@@ -1,7 +1,7 @@
 /** Creates projects with `glomers new`. */
 import { join } from "node:path";
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import type { LanguageName } from "../src/new/project.ts";
+import type { LanguageName } from "../src/new/template-names.ts";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
 /** Returns the path of the project. */

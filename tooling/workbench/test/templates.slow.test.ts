@@ -1,6 +1,6 @@
 /** The libraries of the templates that need no compiler. */
 import { afterAll } from "vitest";
-import { languageNames } from "../src/new/project.ts";
+import { languageNames } from "../src/new/template-names.ts";
 import { COMPILED_LANGUAGES, testConversations } from "./conversations.ts";
 import { createTempDirectory } from "./glomers.ts";
 

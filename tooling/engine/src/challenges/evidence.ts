@@ -2,7 +2,7 @@
 import { type Finding, getTraits, isReasonForVerdict, isStormFinding } from "@gossip-glomers/diagnostics";
 import type { MachineLoad } from "@gossip-glomers/history";
 import type { FatalMistake } from "@gossip-glomers/simulator";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import type { JudgedRun, RunOutcome } from "../run/outcome.ts";
 import { getStatus, hasFailed, type Status } from "../run/status.ts";
 import type { Interference } from "./attempts/attempt.ts";

@@ -10,7 +10,7 @@
  * and a burst gets time to drain. There is a partition only if the page asks for one, and then the hard runs make
  * every kind that Maelstrom does. Other faults belong to `sweep`.
  */
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import { toRunArguments } from "../options/write-options.ts";
 import { parseScript } from "../script/notation.ts";
 import { selectWorkload } from "../workloads/registry.ts";

@@ -5,7 +5,7 @@
 import { isAskedAgain } from "@gossip-glomers/checkers";
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
 import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { hasFailed } from "../run/status.ts";
 import { isNodesFault } from "../run/unsupported-calls.ts";

@@ -1,6 +1,6 @@
 /** Recognises a run that has the options of an official challenge, so that reports can show its limits. */
 import { getOrAdd, type TraceHeader } from "@gossip-glomers/history";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import { computeDefaultHopMs, DEFAULT_PREEMPT_MS } from "../options/test-options.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { PARTS, type Part } from "./challenges.ts";

@@ -10,7 +10,8 @@ import {
   type RawOptions,
   toAttributeName,
 } from "./option.ts";
-import { readTestOptions, type TestOptions } from "./read-options.ts";
+import { readTestOptions } from "./read-options.ts";
+import type { TestOptions } from "./resolved-options.ts";
 import { type ReadFile, runOptions, testOptions } from "./test-options.ts";
 import { toTestArguments } from "./write-options.ts";
 

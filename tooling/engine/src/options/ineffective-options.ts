@@ -4,7 +4,7 @@
  */
 import { isSetOrCounter, isTransactional } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
-import type { TestOptions } from "./read-options.ts";
+import type { TestOptions } from "./resolved-options.ts";
 
 interface Scope {
   readonly appliesTo: (workload: string) => boolean;

@@ -1,6 +1,6 @@
 /** Builds `TestOptions` from a command line: parses each option, then resolves those that interact. */
 import { unknownModels } from "@gossip-glomers/checkers";
-import type { FaultKind, Script } from "@gossip-glomers/simulator";
+import type { Script } from "@gossip-glomers/simulator";
 import { findFaultsWithoutLinks, findUnknownNodes, parseScript } from "../script/notation.ts";
 import {
   isMaelstromWorkload,
@@ -11,6 +11,7 @@ import {
 import type { Workload } from "../workloads/workload.ts";
 import { noteOtherWorkloadsOptions, noteUnusedOptions } from "./ineffective-options.ts";
 import { getLongFlag, OptionError, type OptionReader, readTable, type ValuesOf } from "./option.ts";
+import type { Subject, TestOptions } from "./resolved-options.ts";
 import {
   callOptions,
   clusterOptions,
@@ -19,39 +20,6 @@ import {
   type ReadFile,
   runOptions,
 } from "./test-options.ts";
-
-/** The code under test, with its arguments: a program that runs in real time, or a module in virtual time. */
-export interface Subject {
-  readonly kind: "bin" | "module";
-  /** A path. For `bin`, it may also be a command line. */
-  readonly file: string;
-  readonly args: readonly string[];
-  /** The shell command that builds it. Only a command that the user has typed runs this, never a stored run. */
-  readonly build?: string;
-  /** The nodes' environment variables. A process also inherits ours, and a guest does not. */
-  readonly env?: Readonly<Record<string, string>>;
-}
-
-type ParsedValues = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptions>, "scriptFile">;
-
-/** All options of a test, with defaults filled in. */
-export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "slowMs" | "script"> {
-  readonly subject: Subject;
-  /** The workload's name. */
-  readonly workload: string;
-  /** The file that defines the workload, as the user typed it. Null if the workload comes with glomers. */
-  readonly workloadFile: string | null;
-  readonly nodes: readonly string[];
-  readonly nemesis: readonly "partition"[];
-  readonly faults: readonly FaultKind[];
-  readonly slowMs: ReadonlyMap<string, number>;
-  /** Faults and operations at fixed times, from `--script` and `--at`. */
-  readonly script: Script | null;
-  /** False if the latency is only a default, which `withDefaultLatency` may replace. */
-  readonly isLatencyFixed: boolean;
-  /** Warnings for the user, about options that are ignored or probably not what they meant. */
-  readonly notes: readonly string[];
-}
 
 /** Jepsen's and Maelstrom's default (MAELSTROM.md 1.1). */
 const DEFAULT_NODES = ["n1", "n2", "n3", "n4", "n5"];

@@ -3,7 +3,8 @@ import type { TraceHeader } from "@gossip-glomers/history";
 import { formatScript } from "../script/notation.ts";
 import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { getLongFlag, type OptionEntry } from "./option.ts";
-import { hasOperations, type Subject, type TestOptions } from "./read-options.ts";
+import { hasOperations } from "./read-options.ts";
+import type { Subject, TestOptions } from "./resolved-options.ts";
 import { runOptions } from "./test-options.ts";
 
 /** Returns the arguments of `glomers test` that parse to these options. Omits the seed and all defaults. */

@@ -13,7 +13,7 @@ import {
   seconds,
 } from "@gossip-glomers/simulator";
 import type { Invariants } from "../invariants/invariant.ts";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import { selectWorkload } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import type { CreateEnvironment } from "./environment.ts";

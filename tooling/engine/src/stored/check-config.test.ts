@@ -1,7 +1,8 @@
 import type { Operation, StoredRun, TraceHeader } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
 import { maelstromWorkloads } from "../workloads/maelstrom.ts";
-import { type CheckSettings, NO_OVERRIDES, readSettings, resolveCheckConfig } from "./check-config.ts";
+import { readSettings, resolveCheckConfig } from "./check-config.ts";
+import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 
 const echo: Operation = { index: 0, time: 0, type: "invoke", process: 0, f: "echo", value: "a" };
 

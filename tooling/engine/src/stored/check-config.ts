@@ -23,30 +23,11 @@ import {
   isTransactional,
 } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
+import type { CheckSettings } from "./check-settings.ts";
 import { configureWorkload } from "./configure-workload.ts";
 import { assertOptionsApply } from "./inapplicable-options.ts";
 import { inferWorkload } from "./infer-workload.ts";
 import { UnknownWorkloadError } from "./workload-errors.ts";
-
-/** The settings from one source. Null means that the source does not have the setting. */
-export interface CheckSettings {
-  /** A workload, or the name of one that comes with glomers. */
-  readonly workload: Workload | string | null;
-  readonly consistencyModels: readonly string[] | null;
-  readonly availability: number | "total" | null;
-  readonly maelstromCompat: boolean;
-  /** The sum of a bank's balances. */
-  readonly total: number | null;
-}
-
-/** Checks a run with the settings that it recorded. */
-export const NO_OVERRIDES: CheckSettings = {
-  workload: null,
-  consistencyModels: null,
-  availability: null,
-  maelstromCompat: false,
-  total: null,
-};
 
 /** The settings that a run is checked with, merged from all sources. */
 export interface CheckConfig extends Required<Checks> {

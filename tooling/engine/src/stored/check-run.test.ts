@@ -1,7 +1,7 @@
 import { type Files, printEdn } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { type CheckSettings, NO_OVERRIDES } from "./check-config.ts";
 import { type CheckedRun, checkRun } from "./check-run.ts";
+import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 
 /** Checks a history file with these lines. */
 function check(lines: readonly string[], overrides: Partial<CheckSettings> = {}): CheckedRun {
@@ -58,7 +58,10 @@ describe("a history whose registers seem to start at 0", () => {
 
 test.each([
   ["another value than 0", [call("read", "nil", "3"), call("write", "1")]],
-  ["0, and nil from another register", [call("read", "[1 nil]", "[1 0]"), call("read", "[2 nil]"), call("write", "[2 1]")]],
+  [
+    "0, and nil from another register",
+    [call("read", "[1 nil]", "[1 0]"), call("read", "[2 nil]"), call("write", "[2 1]")],
+  ],
   ["another value than 0 in a transaction", [call("txn", "[[:r 1 nil] [:w 1 5]]", "[[:r 1 3] [:w 1 5]]")]],
 ])("a history that begins by reading %s is invalid, and the report names the remedy", (_, lines) => {
   const checked = check(lines);

@@ -52,11 +52,11 @@ import { isMaelstromWorkload } from "../workloads/registry.ts";
 import { explainAbortedRun } from "./aborted-run.ts";
 import {
   type CheckConfig,
-  type CheckSettings,
   resolveAbortedConfig,
   resolveCheckConfig,
   withoutNodeArguments,
 } from "./check-config.ts";
+import type { CheckSettings } from "./check-settings.ts";
 import {
   type Comparison,
   compareResults,

@@ -1,7 +1,8 @@
 import type { Files } from "@gossip-glomers/history";
 import { describe, expect, test } from "vitest";
-import { type CheckSettings, NO_OVERRIDES, readSettings } from "./check-config.ts";
+import { readSettings } from "./check-config.ts";
 import { type CheckedRun, checkRun } from "./check-run.ts";
+import { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 
 function check(
   workload: string,

@@ -18,7 +18,7 @@ import queue from "../workloads/examples/queue.ts";
 import { isSetOrCounter } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
 import { inferTotal } from "./bank-total.ts";
-import type { CheckSettings } from "./check-config.ts";
+import type { CheckSettings } from "./check-settings.ts";
 import { isLinearizable } from "./inapplicable-options.ts";
 
 export interface ConfiguredWorkload {

@@ -6,7 +6,7 @@ import bank from "../workloads/examples/bank.ts";
 import queue from "../workloads/examples/queue.ts";
 import { isMaelstromWorkload, isSetOrCounter, isTransactional } from "../workloads/registry.ts";
 import type { Workload } from "../workloads/workload.ts";
-import type { CheckSettings } from "./check-config.ts";
+import type { CheckSettings } from "./check-settings.ts";
 
 const FLAGS = {
   consistencyModels: "--consistency-models",

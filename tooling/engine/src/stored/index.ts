@@ -4,8 +4,9 @@
  *     const checked = checkRun("store/latest", NO_OVERRIDES, disk);
  */
 
-export { type CheckSettings, NO_OVERRIDES, parseStoredFlag, readSettings } from "./check-config.ts";
+export { parseStoredFlag, readSettings } from "./check-config.ts";
 export { type CheckedRun, checkRun, isAboutRun, type Latencies, summarizeLatencies } from "./check-run.ts";
+export { type CheckSettings, NO_OVERRIDES } from "./check-settings.ts";
 export type { Difference } from "./compare-results.ts";
 export { InapplicableOptionError } from "./inapplicable-options.ts";
 export { printTrace, readJudgedRun, toJudgedRun } from "./judged-run.ts";

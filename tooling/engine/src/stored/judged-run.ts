@@ -3,8 +3,8 @@
 import { type Files, type TraceHeader, traceHeaderLine, traceLine } from "@gossip-glomers/history";
 import type { JudgedRun } from "../run/outcome.ts";
 import type { Workload } from "../workloads/workload.ts";
-import { NO_OVERRIDES } from "./check-config.ts";
 import { type CheckedRun, checkRun, isAboutRun } from "./check-run.ts";
+import { NO_OVERRIDES } from "./check-settings.ts";
 
 /**
  * Checks a stored run with its recorded settings.

@@ -7,7 +7,7 @@
 import { type Files, joinPath, shellQuote, splitShellWords } from "@gossip-glomers/history";
 import { DEFAULT_START_DATE } from "@gossip-glomers/simulator/vocabulary";
 import { findRepeatSubcommand, splitOperands } from "../options/command-line.ts";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import { runOptions } from "../options/test-options.ts";
 import { toTestArguments } from "../options/write-options.ts";
 import { isWorkloadFile } from "../workloads/registry.ts";

@@ -1,7 +1,7 @@
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { parseTestArguments } from "../options/command-line.ts";
-import type { TestOptions } from "../options/read-options.ts";
+import type { TestOptions } from "../options/resolved-options.ts";
 import { exampleNames, workloadNames } from "./names.ts";
 import { examples, selectWorkload } from "./registry.ts";
 import { runWorkload } from "./run-workload.fixture.ts";

@@ -11,8 +11,9 @@
  */
 import type { LostWrite, SavedFile } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
+import type { DirectoryInode, FileInode, Inode } from "./inodes.ts";
 import type { IoReach } from "./io-reach.ts";
-import { type DirectoryChange, type FileChange, listInodes, loseUnsynced } from "./power-loss.ts";
+import { type DirectoryChange, listInodes, loseUnsynced } from "./power-loss.ts";
 
 /** The directory that GLOMERS_DATA_DIR names. It is also the working directory. */
 export const DATA_DIRECTORY = "/data";
@@ -51,33 +52,8 @@ export class DiskError extends Error {
   }
 }
 
-export interface FileInode {
-  readonly kind: "file";
-  readonly id: number;
-  modifiedAtMs: number;
-  /** The content is the first `size` bytes. The rest is zero, and lets appends run in amortized O(1). */
-  buffer: Uint8Array;
-  size: number;
-  /** The file's space is freed when it has neither a name nor an open descriptor. */
-  linkCount: number;
-  openCount: number;
-  /** The changes since the last `fsync`, oldest first. */
-  readonly unsynced: FileChange[];
-}
-
-export interface DirectoryInode {
-  readonly kind: "directory";
-  readonly id: number;
-  modifiedAtMs: number;
-  readonly entries: Map<string, Inode>;
-  /** Set if it stands for a folder of the machine. Each name is looked up once, so a removed folder stays away. */
-  readonly namesLookedUp?: Set<string>;
-}
-
 /** Whether the real machine has a folder at this absolute path. */
 export type IsMachineFolder = (path: string) => boolean;
-
-export type Inode = FileInode | DirectoryInode;
 
 /** A name in a directory. */
 export interface Place {

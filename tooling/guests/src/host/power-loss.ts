@@ -11,17 +11,7 @@
  */
 import type { LostWrite } from "@gossip-glomers/history";
 import type { Random } from "@gossip-glomers/simulator/host";
-import type { DirectoryInode, FileInode, Inode } from "./memory-disk.ts";
-
-/** A write or a truncation, with all that is needed to undo it. */
-export interface FileChange {
-  readonly position: number;
-  /** The number of bytes written. 0 for a truncation. */
-  readonly length: number;
-  readonly oldSize: number;
-  /** The bytes from `position` on that the change has overwritten or cut off. */
-  readonly oldBytes: Uint8Array;
-}
+import type { DirectoryInode, FileChange, FileInode, Inode } from "./inodes.ts";
 
 /** A change of one name, or of two for a rename. */
 export interface DirectoryChange {

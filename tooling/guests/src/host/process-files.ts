@@ -6,15 +6,8 @@
  */
 import type { CrashPoint } from "@gossip-glomers/history";
 import type { DiskCall } from "@gossip-glomers/simulator/host";
-import {
-  DATA_DIRECTORY,
-  type DirectoryInode,
-  DiskError,
-  type FileInode,
-  type Inode,
-  type MemoryDisk,
-  type Place,
-} from "./memory-disk.ts";
+import type { DirectoryInode, FileInode, Inode } from "./inodes.ts";
+import { DATA_DIRECTORY, DiskError, type MemoryDisk, type Place } from "./memory-disk.ts";
 
 /** 0, 1 and 2 are the standard streams, which the guest handles. */
 const FIRST_DESCRIPTOR = 3;

@@ -7,8 +7,9 @@
 import { useEffect, useState } from "preact/hooks";
 import { isSolution, isStarterCode } from "../lessons/sources.ts";
 import { getStep, type Step } from "../lessons/steps.ts";
+import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { loadCode, saveCode, saveLastStep } from "../workspace/storage.ts";
-import { loadWorkspace, type RunSettings, restoreWorkspace, type Workspace } from "../workspace/workspace.ts";
+import { type RunSettings, restoreWorkspace, type Workspace } from "../workspace/workspace.ts";
 
 interface State {
   readonly workspace: Workspace;

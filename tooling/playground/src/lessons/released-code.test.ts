@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { RELEASED_LINKS } from "../../test/released-links.ts";
 import { assertFinished, runWorkspace } from "../../test/run-in-node.ts";
 import type { FinishedRun } from "../worker/messages.ts";
-import { loadWorkspace } from "../workspace/workspace.ts";
+import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { describeFailure } from "./grading.ts";
 
 async function runLink(link: string): Promise<FinishedRun> {

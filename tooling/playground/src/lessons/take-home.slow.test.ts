@@ -8,7 +8,7 @@ import { findTemplateLanguage } from "../../../workbench/src/challenges/assign/f
 import { planProject, resolveLanguage } from "../../../workbench/src/new/project.ts";
 import { collectProjectFiles } from "../../scripts/project-files.ts";
 import { RELEASED_LINKS } from "../../test/released-links.ts";
-import { loadWorkspace } from "../workspace/workspace.ts";
+import { loadWorkspace } from "../workspace/load-workspace.ts";
 import { getSolution } from "./sources.ts";
 import { getStep } from "./steps.ts";
 import { zipProject } from "./take-home.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { loadWorkspace } from "./load-workspace.ts";
 import { decodeLink, encodeLink } from "./share-link.ts";
-import { loadWorkspace } from "./workspace.ts";
 
 // One link of each version. Links like these are in circulation, so never change an entry; only add.
 test.each([

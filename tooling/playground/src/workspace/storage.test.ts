@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from "vitest";
+import { loadWorkspace } from "./load-workspace.ts";
 import { loadCode } from "./storage.ts";
-import { loadWorkspace } from "./workspace.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 

@@ -1,8 +1,7 @@
 /** The learner's input. Everything else on the page is derived from it, and a shared link holds exactly this. */
 import { getStarterCode } from "../lessons/sources.ts";
-import { FIRST_STEP, findStep, type Step } from "../lessons/steps.ts";
-import { decodeLink, updateLinkOptions } from "./share-link.ts";
-import { loadCode, loadLastStep } from "./storage.ts";
+import type { Step } from "../lessons/steps.ts";
+import { loadCode } from "./storage.ts";
 
 export interface Workspace {
   /** The id of the step. */
@@ -25,16 +24,6 @@ export function createWorkspace(step: Step): Workspace {
 export function restoreWorkspace(step: Step): Workspace {
   const workspace = createWorkspace(step);
   return { ...workspace, code: loadCode("code", step.id) ?? workspace.code };
-}
-
-/** Returns the workspace that a URL fragment names. Without one, that is the last step opened, or the first. */
-export async function loadWorkspace(hash: string): Promise<Workspace> {
-  const shared = await decodeLink(hash);
-  if (shared !== null && findStep(shared.step) !== null) {
-    return { ...shared, options: updateLinkOptions(hash, shared.options) };
-  }
-  const stepId = /^#(\w+)/.exec(hash)?.[1] ?? loadLastStep() ?? "";
-  return restoreWorkspace(findStep(stepId) ?? FIRST_STEP);
 }
 
 export function isSameWorkspace(a: Workspace, b: Workspace): boolean {

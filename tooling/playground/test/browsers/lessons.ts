@@ -6,7 +6,8 @@ import { createWorkspace } from "../../src/workspace/workspace.ts";
 import { AWAIT_WITHOUT_CATCH, STARTER_FAILURES, WRONG_SOLUTIONS } from "../expected-failures.ts";
 import { type PageServer, servePage } from "../page.ts";
 import { type Edit, editSolution, editStarter } from "../run-in-node.ts";
-import { ENGINES, type Tab } from "./tab.ts";
+import { ENGINES } from "./engines.ts";
+import type { Tab } from "./tab.ts";
 
 interface Slip {
   readonly slip: string;

@@ -1,5 +1,6 @@
 import type { ReadFile } from "@gossip-glomers/engine";
 import type { ResultProgram, TestResult } from "@gossip-glomers/report/terminal";
+import type { ExitCode } from "./exit-code.ts";
 import type { Interruption } from "./interruption.ts";
 import type { WatchSession } from "./watch-session.ts";
 
@@ -32,6 +33,8 @@ export interface Context {
   readonly select?: ((question: string, choices: readonly string[]) => Promise<number>) | undefined;
   /** Waits for a key, and returns null if the signal is aborted first. Only a watch in a terminal has it. */
   readonly readKey?: ((signal: AbortSignal) => Promise<string | null>) | undefined;
+  /** Runs another command of `glomers` in this process, as a key of `--watch` does. */
+  readonly runCommand: (args: readonly string[], context: Context) => Promise<ExitCode>;
   /** Generates a seed for a run without `--seed`. */
   drawSeed(): number;
   /** Reads a text file that an option names. */

@@ -35,7 +35,6 @@ import { printList } from "../challenges/print/print-list.ts";
 import { printOutcomes } from "../challenges/print/print-outcomes.ts";
 import { renderProgramTable } from "../challenges/print/render-program-table.ts";
 import { runPrograms } from "../challenges/run/run-programs.ts";
-import { splitAtTerminator } from "../cli/argv.ts";
 import { getCliName } from "../cli/cli-name.ts";
 import { defineCommand } from "../cli/command.ts";
 import type { Context } from "../cli/context.ts";
@@ -47,7 +46,6 @@ import { announceProgram, formatSubject, printChoice } from "../program/describe
 import { envOption, readProgramFlags } from "../program/find/program-options.ts";
 import { resultOptions } from "../result/options.ts";
 import { watchAndRepeat } from "../watch/watch.ts";
-import { runProgram } from "./command-line.ts";
 
 export const challenges = defineCommand({
   description:
@@ -204,7 +202,7 @@ Exit codes:
       for (const assignment of picked) rememberProgram(assignment, context);
       const argv = context.argv.filter((argument) => argument !== "--watch");
       const command = { subjects, store: options.store, argv, programArgs: context.programArgs };
-      const { readKey } = context;
+      const { readKey, runCommand } = context;
       if (readKey === undefined) return watchAndRepeat(command, context);
       return watchCourse(command, table, options, { readKey, runCommand }, context);
     }
@@ -216,12 +214,6 @@ Exit codes:
     return runTable(remaining, options, context);
   },
 });
-
-function runCommand(args: readonly string[], context: Context): Promise<ExitCode> {
-  const [argv, programArgs] = splitAtTerminator(args);
-  const commandContext = { ...context, argv, programArgs };
-  return runProgram(args, commandContext, (invocation) => invocation.run(commandContext));
-}
 
 /** @throws {OptionError} if there is no solution, or the store is not writable */
 async function createSolutionTable(options: ChallengesOptions, context: Context): Promise<ProgramTable> {

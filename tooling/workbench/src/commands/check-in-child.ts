@@ -13,7 +13,7 @@ import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { chooseTighter, type MemoryLimit, type MemoryLimits } from "../large-history/limits.ts";
 import { serveOnlyTask } from "../process/child-side.ts";
 import { requestOnlyTask } from "../process/parent-side.ts";
-import { type CheckOptions, checkCommand } from "./check.ts";
+import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 /** It must survive JSON. */
 interface CheckTask extends Pick<Output, "colours" | "columns"> {

@@ -13,10 +13,9 @@ import { displayPath } from "../files.ts";
 import { type Admission, admitHistory, refuse } from "../large-history/admit-history.ts";
 import type { MemoryLimits } from "../large-history/limits.ts";
 import { findRunsOrHistories } from "../store/find-runs.ts";
-import type { CheckOptions, checkCommand } from "./check.ts";
+import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 export async function checkWithinMemory(
-  check: typeof checkCommand,
   options: CheckOptions,
   context: Context,
   limits: MemoryLimits,
@@ -35,7 +34,7 @@ export async function checkWithinMemory(
     }
     if (![...admissions.values()].some(({ kind }) => kind === "uncertain")) {
       for (const [path, chunks] of pipes) setPipeContent(path, Buffer.concat(chunks.splice(0)));
-      return check(options, context, (path) => refusals.get(path) ?? null);
+      return checkCommand(options, context, (path) => refusals.get(path) ?? null);
     }
 
     const { colours, columns } = output;

@@ -6,7 +6,7 @@ import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { exitCode } from "../cli/exit-code.ts";
 import { createRecordedOutput } from "../cli/recorded-output.fixture.ts";
-import { type CheckOptions, checkCommand } from "./check.ts";
+import { type CheckOptions, checkCommand } from "./check-runs.ts";
 
 const SAMPLE = join(import.meta.dirname, "../../test/corpus");
 const MODELS = { consistencyModels: ["read-uncommitted"], availability: "total" } as const;

@@ -8,13 +8,8 @@ import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { exercises } from "../new/exercises.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
-import {
-  type LanguageName,
-  languageNames,
-  planProject,
-  resolveLanguage,
-  type TemplateName,
-} from "../new/project.ts";
+import { planProject, resolveLanguage } from "../new/project.ts";
+import { type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
 import { writeProject } from "../new/write-project.ts";
 
 const LIBRARY_ADVICE = `The playground and our write-ups use our library, whose calls differ from this template's.

@@ -1,4 +1,6 @@
 /** Runs a command line, and reports its result to programs if the command has one. */
+
+import { splitAtTerminator } from "../cli/argv.ts";
 import type { Context, Output } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { readResultRequest } from "../result/options.ts";
@@ -38,6 +40,13 @@ export async function runAndReport(
     results.finish(context.interruption.cause?.code ?? exitCode.crashed);
     throw error;
   }
+}
+
+/** Runs a command line on behalf of another command, which reports the result. */
+export function runNestedCommand(args: readonly string[], context: Context): Promise<ExitCode> {
+  const [argv, programArgs] = splitAtTerminator(args);
+  const commandContext = { ...context, argv, programArgs };
+  return runProgram(args, commandContext, (invocation) => invocation.run(commandContext));
 }
 
 function withoutStdout({ columns, printError, printWorkflowCommand }: Output): Output {

@@ -3,8 +3,8 @@
  * exchange. A handler replies with error 10, "not supported", until the learner has written it.
  */
 import type { WorkloadName } from "@gossip-glomers/protocol";
-import type { TemplateName } from "./project.ts";
 import { type Field, REQUESTS, type Request } from "./requests.ts";
+import type { TemplateName } from "./template-names.ts";
 
 type RenderNode = (title: string, requests: readonly Request[], workload: WorkloadName) => string;
 

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { languageNames, planProject, resolveLanguage } from "./project.ts";
+import { planProject, resolveLanguage } from "./project.ts";
+import { languageNames } from "./template-names.ts";
 
 const getTestCommand = (
   language: Parameters<typeof resolveLanguage>[0],

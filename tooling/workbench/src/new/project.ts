@@ -11,12 +11,7 @@ import { exercises } from "./exercises.ts";
 import { buildMaelstromCommand, LIBRARY_BUILD_OUTPUT, NPM_BUILD_COMMAND } from "./maelstrom-commands.ts";
 import { stripsTypes } from "./node-version.ts";
 import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts";
-
-export const languageNames = ["js", "ts", "python", "go", "ruby", "rust"] as const;
-export type LanguageName = (typeof languageNames)[number];
-
-/** A folder of `templates/`. `library` is TypeScript on our own packages. */
-export type TemplateName = LanguageName | "library";
+import type { LanguageName, TemplateName } from "./template-names.ts";
 
 /** Paths are relative to the new folder, and commands run in it. */
 interface Language {

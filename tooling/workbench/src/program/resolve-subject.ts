@@ -14,11 +14,11 @@ import type { WatchSession } from "../cli/watch-session.ts";
 import { listNamedFiles } from "./command-line.ts";
 import { createModuleError } from "./invalid-option.ts";
 import { resolveExecutable } from "./resolve-executable.ts";
-import type { ResolvedGuest, ResolvedSubject } from "./resolved-subject.ts";
+import type { ResolvedSubject } from "./resolved-subject.ts";
 import { restoreLibrary } from "./restore-library.ts";
 import type { BuildControls } from "./run-build.ts";
 import { detectLanguage, detectRuntime } from "./runtimes/detect.ts";
-import type { Runtime } from "./runtimes/runtime.ts";
+import type { ResolvedGuest, Runtime } from "./runtimes/runtime.ts";
 import { createSelfTestRunner } from "./self-test.ts";
 
 /** The bundle has the worker beside this code. Tests run the sources, and use the bundle's worker too. */

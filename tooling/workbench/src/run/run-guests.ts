@@ -2,7 +2,8 @@
 import { judgeRecording } from "@gossip-glomers/engine";
 import type { JobListener } from "@gossip-glomers/guests/node";
 import type { TraceEvent } from "@gossip-glomers/history";
-import type { ResolvedGuest } from "../program/resolved-subject.ts";
+import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
+import type { BaseRunConfig, Execution } from "./execution.ts";
 import type {
   ExploreLimits,
   ExploreProgress,
@@ -12,7 +13,6 @@ import type {
   JobSummary,
   PassedRun,
 } from "./guest-jobs.ts";
-import type { BaseRunConfig, Execution } from "./run-test.ts";
 
 /**
  * Omits `ready` and `scheduler`: the simulator calls them directly, and functions cannot be sent to its

@@ -8,18 +8,11 @@ import {
   getStatus,
   hasFailed,
   inVirtualTime,
-  type MachineLoad,
-  type RunConfig,
   type RunOutcome,
   runAndJudge,
 } from "@gossip-glomers/engine";
-import {
-  createErrorLocator,
-  createSenderLocator,
-  type IoReach,
-  isBeingDebugged,
-} from "@gossip-glomers/guests/node";
-import { createSendEvent, type SavedFile, type TraceEvent, traceLine } from "@gossip-glomers/history";
+import { createErrorLocator, createSenderLocator, isBeingDebugged } from "@gossip-glomers/guests/node";
+import { createSendEvent, type TraceEvent, traceLine } from "@gossip-glomers/history";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import type { Node } from "@gossip-glomers/protocol";
 import {
@@ -32,40 +25,22 @@ import {
 import { getCliName } from "../cli/cli-name.ts";
 import { watchRun } from "../process/watchdog.ts";
 import { type Executable, toHostOptions } from "../program/executable.ts";
-import type { FunctionSubject, ResolvedGuest, TestSubject } from "../program/resolved-subject.ts";
-import type { SourceLines } from "../program/runtimes/runtime.ts";
+import type { FunctionSubject, TestSubject } from "../program/resolved-subject.ts";
+import type { ResolvedGuest, SourceLines } from "../program/runtimes/runtime.ts";
 import { isStoppedByStorm } from "./cause.ts";
+import type { BaseRunConfig, Execution } from "./execution.ts";
 import { LoadMonitor } from "./machine-load.ts";
 import { runGuests } from "./run-guests.ts";
 import { enterScratchFolders } from "./scratch-folders.ts";
 import { type Test, vary, withSubjectDefaults } from "./test.ts";
 
-/** The engine's `RunConfig` without the fields that depend on the kind of subject. */
-export interface BaseRunConfig extends Omit<RunConfig, "environment" | "machineLoad" | "mayShareState"> {
-  /** Whether messages go without the lines that sent them. In `runForVerdict`, the default is `hasCostlyLines`. */
-  readonly omitsSourceLines?: boolean;
-  /** Whether to drop what a server prints through `console`. A repeat would print it all again. */
-  readonly mutesOutput?: boolean;
-  /** Whether a server's run ends, as one that needs real time, once a node begins I/O outside the simulation. */
-  readonly stopsAtRealIo?: boolean;
-  /** Called if the run starts again with the subject's fallback. The events so far belong to `abandoned`. */
-  readonly onRestart?: (abandoned: RunOutcome) => void;
-}
-
 /** The ways in which a caller observes, steers and ends a run. */
 export type RunControls = Omit<BaseRunConfig, keyof Test>;
 
 /** A test and its outcome. */
-export interface CompletedRun extends Test {
+export interface CompletedRun extends Test, Execution {
   /** The command that repeats the run. */
   readonly again: string;
-  readonly outcome: RunOutcome;
-  /** Null in virtual time, which the machine's load does not affect. */
-  readonly machineLoad: MachineLoad | null;
-  /** The files that the nodes left, with their paths in the run's folder. */
-  readonly files: readonly SavedFile[];
-  /** Known only in virtual time. */
-  readonly ioReach?: IoReach;
   /** The logs that the trace has only in part. */
   readonly longLogs?: SpooledLogs;
   /** Set if only a repeat can tell which lines sent the messages. */
@@ -73,8 +48,6 @@ export interface CompletedRun extends Test {
   /** Set if the run had faults, and a repeat without them had its first kind of error, too. */
   readonly failsWithoutFaults?: boolean;
 }
-
-export type Execution = Pick<CompletedRun, "outcome" | "machineLoad" | "files" | "ioReach">;
 
 /** Runs and judges a test that somebody will read. Stores nothing. */
 export async function runTest(test: Test, controls: RunControls = {}): Promise<CompletedRun> {

@@ -36,7 +36,7 @@ import {
 } from "@gossip-glomers/history";
 import { listStepMessages } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
-import type { ResolvedGuest } from "../program/resolved-subject.ts";
+import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { writeCodeFile } from "../store/code-file.ts";
 import type { JobSummary, RecordJob } from "./guest-jobs.ts";
 import type { CompletedRun } from "./run-test.ts";

@@ -12,7 +12,7 @@ import {
   type TraceEvent,
 } from "@gossip-glomers/history";
 import { seconds } from "@gossip-glomers/simulator/vocabulary";
-import type { TestOptions } from "../../options/read-options.ts";
+import type { TestOptions } from "../../options/resolved-options.ts";
 import type { RunOutcome } from "../../run/outcome.ts";
 import type { Part } from "../challenges.ts";
 import { gradeFigures } from "../decide.ts";

@@ -8,7 +8,9 @@ import {
   type ProcessFiles,
   STANDARD_STREAMS,
 } from "../../host/process-files.ts";
-import type { ProcessParts } from "./process.ts";
+import type { ProcessSystem } from "./process-system.ts";
+import type { StandardStreams } from "./standard-streams.ts";
+import type { Unsupported } from "./unsupported.ts";
 
 export type Path = string | Buffer | URL;
 export type Data = string | ArrayBufferView;
@@ -26,15 +28,22 @@ interface Range {
   readonly position?: number | bigint | null;
 }
 
+/** The parts of a process that its file system uses. */
+interface FileSystemParts {
+  readonly system: ProcessSystem;
+  readonly streams: StandardStreams;
+  readonly unsupported: Unsupported;
+}
+
 const READ_CHUNK_BYTES = 65_536;
 
 /** Each method is the `fs` function whose name has `Sync` appended. */
 export class SyncFileSystem {
-  readonly #parts: ProcessParts;
+  readonly #parts: FileSystemParts;
   readonly #files: ProcessFiles;
   #temporaryDirectoryCount = 0;
 
-  constructor(parts: ProcessParts) {
+  constructor(parts: FileSystemParts) {
     this.#parts = parts;
     this.#files = parts.system.files;
   }

@@ -2,7 +2,8 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { listAncestors } from "../../files.ts";
-import { LANGUAGES, type LanguageName, languageNames, type TemplateName } from "../../new/project.ts";
+import { LANGUAGES } from "../../new/project.ts";
+import { type LanguageName, languageNames, type TemplateName } from "../../new/template-names.ts";
 
 export function findTemplateLanguage(folder: string): TemplateName | null {
   if (existsSync(join(folder, "vendor/protocol/dist/index.js"))) return "library";

@@ -11,7 +11,7 @@ import {
 } from "@gossip-glomers/engine";
 import { getCliName, getCliNameIn } from "../../cli/cli-name.ts";
 import type { Context } from "../../cli/context.ts";
-import type { TemplateName } from "../../new/project.ts";
+import type { TemplateName } from "../../new/template-names.ts";
 import { findRepository } from "../../program/files/project-files.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";

@@ -19,8 +19,7 @@ import { readStage, type Stage } from "./stage.ts";
 
 export interface CourseTools {
   readonly readKey: NonNullable<Context["readKey"]>;
-  /** Runs another command of `glomers` in this process. */
-  readonly runCommand: (args: readonly string[], context: Context) => Promise<ExitCode>;
+  readonly runCommand: Context["runCommand"];
 }
 
 /** A key and its effect. The effect is null if the watch goes on waiting for keys. */

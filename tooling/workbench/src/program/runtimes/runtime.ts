@@ -2,9 +2,16 @@
  * Everything in which the kinds of guest differ. Each kind has one record in this folder, and `detect.ts` picks it.
  * All paths are absolute, and `directory` is the working directory.
  */
-import type { CreateEnvironment, ProcessRunNeed, SimulationBudget, Subject } from "@gossip-glomers/engine";
+import type {
+  CreateEnvironment,
+  ProcessRunNeed,
+  RealTimeNeed,
+  SimulationBudget,
+  Subject,
+} from "@gossip-glomers/engine";
 import type {
   GuestBuildOptions,
+  GuestPool,
   GuestProgram,
   GuestWorker,
   RunSelfTest,
@@ -12,7 +19,6 @@ import type {
 } from "@gossip-glomers/guests/node";
 import type { Executable, FileCopy } from "../executable.ts";
 import type { ProgramOptions } from "../find/discovery/candidate.ts";
-import type { ResolvedGuest } from "../resolved-subject.ts";
 import type { BuildControls } from "../run-build.ts";
 
 /** The part of a runtime that follows from a program's path. JavaScript's two runtimes share it. */
@@ -182,4 +188,15 @@ export interface Loader {
   /** Builds the same guest for another runtime, and loads that. */
   loadAs(runtime: Runtime): Promise<ResolvedGuest>;
   warn(text: string): void;
+}
+
+/** A guest that is ready to run, with its workers and its record. */
+export interface ResolvedGuest {
+  readonly kind: "guest";
+  readonly pool: GuestPool;
+  readonly runtime: Runtime;
+  /** Present if virtual time only approximates the program. A command that can move to real time then does. */
+  readonly realTimeNeed?: RealTimeNeed;
+  /** Loads such an approximation, for a run that has met a lack and cannot move. It returns null if there is none. */
+  readonly loadFallback?: ((lack: RealTimeNeed) => Promise<ResolvedGuest | null>) | undefined;
 }

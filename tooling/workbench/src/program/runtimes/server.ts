@@ -21,9 +21,8 @@ import {
 } from "@gossip-glomers/guests/node";
 import { displayPath } from "../../files.ts";
 import { toOperand } from "../find/discovery/candidate.ts";
-import type { ResolvedGuest } from "../resolved-subject.ts";
 import { JAVASCRIPT, JAVASCRIPT_LANGUAGE, mayBeOurFault } from "./javascript.ts";
-import type { Confirmation, Loader, LocatedGuest, Runtime } from "./runtime.ts";
+import type { Confirmation, Loader, LocatedGuest, ResolvedGuest, Runtime } from "./runtime.ts";
 import { LAUNCHER, startWithNode } from "./start-with-node.ts";
 import { findStrayOutput } from "./stray-output.ts";
 import { startTrial } from "./trial-start.ts";

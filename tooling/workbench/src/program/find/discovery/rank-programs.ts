@@ -8,7 +8,8 @@
  *
  * In a project from `glomers new`, only the first displaces its node.
  */
-import { LANGUAGES, languageNames } from "../../../new/project.ts";
+import { LANGUAGES } from "../../../new/project.ts";
+import { languageNames } from "../../../new/template-names.ts";
 import { isWithin } from "../../files/project-files.ts";
 import { type Candidate, forChallenge, withEnv } from "./candidate.ts";
 import { hasWorkloadSigns } from "./code-signs.ts";

@@ -1,0 +1,37 @@
+/** The options of a test, once `read-options.ts` has parsed and resolved them. */
+import type { FaultKind, Script } from "@gossip-glomers/simulator";
+import type { ValuesOf } from "./option.ts";
+import type { callOptions, runOptions } from "./test-options.ts";
+
+/** The code under test, with its arguments: a program that runs in real time, or a module in virtual time. */
+export interface Subject {
+  readonly kind: "bin" | "module";
+  /** A path. For `bin`, it may also be a command line. */
+  readonly file: string;
+  readonly args: readonly string[];
+  /** The shell command that builds it. Only a command that the user has typed runs this, never a stored run. */
+  readonly build?: string;
+  /** The nodes' environment variables. A process also inherits ours, and a guest does not. */
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+type ParsedValues = ValuesOf<typeof runOptions> & Omit<ValuesOf<typeof callOptions>, "scriptFile">;
+
+/** All options of a test, with defaults filled in. */
+export interface TestOptions extends Omit<ParsedValues, "nemesis" | "faults" | "slowMs" | "script"> {
+  readonly subject: Subject;
+  /** The workload's name. */
+  readonly workload: string;
+  /** The file that defines the workload, as the user typed it. Null if the workload comes with glomers. */
+  readonly workloadFile: string | null;
+  readonly nodes: readonly string[];
+  readonly nemesis: readonly "partition"[];
+  readonly faults: readonly FaultKind[];
+  readonly slowMs: ReadonlyMap<string, number>;
+  /** Faults and operations at fixed times, from `--script` and `--at`. */
+  readonly script: Script | null;
+  /** False if the latency is only a default, which `withDefaultLatency` may replace. */
+  readonly isLatencyFixed: boolean;
+  /** Warnings for the user, about options that are ignored or probably not what they meant. */
+  readonly notes: readonly string[];
+}

@@ -1,0 +1,22 @@
+/** The settings for checking a stored run, as a command line or the run itself gives them. */
+import type { Workload } from "../workloads/workload.ts";
+
+/** The settings from one source. Null means that the source does not have the setting. */
+export interface CheckSettings {
+  /** A workload, or the name of one that comes with glomers. */
+  readonly workload: Workload | string | null;
+  readonly consistencyModels: readonly string[] | null;
+  readonly availability: number | "total" | null;
+  readonly maelstromCompat: boolean;
+  /** The sum of a bank's balances. */
+  readonly total: number | null;
+}
+
+/** Checks a run with the settings that it recorded. */
+export const NO_OVERRIDES: CheckSettings = {
+  workload: null,
+  consistencyModels: null,
+  availability: null,
+  maelstromCompat: false,
+  total: null,
+};

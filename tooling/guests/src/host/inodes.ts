@@ -1,0 +1,36 @@
+/** The files and directories of a disk in memory. */
+
+export interface FileInode {
+  readonly kind: "file";
+  readonly id: number;
+  modifiedAtMs: number;
+  /** The content is the first `size` bytes. The rest is zero, and lets appends run in amortized O(1). */
+  buffer: Uint8Array;
+  size: number;
+  /** The file's space is freed when it has neither a name nor an open descriptor. */
+  linkCount: number;
+  openCount: number;
+  /** The changes since the last `fsync`, oldest first. */
+  readonly unsynced: FileChange[];
+}
+
+export interface DirectoryInode {
+  readonly kind: "directory";
+  readonly id: number;
+  modifiedAtMs: number;
+  readonly entries: Map<string, Inode>;
+  /** Set if it stands for a folder of the machine. Each name is looked up once, so a removed folder stays away. */
+  readonly namesLookedUp?: Set<string>;
+}
+
+export type Inode = FileInode | DirectoryInode;
+
+/** A write or a truncation, with all that is needed to undo it. */
+export interface FileChange {
+  readonly position: number;
+  /** The number of bytes written. 0 for a truncation. */
+  readonly length: number;
+  readonly oldSize: number;
+  /** The bytes from `position` on that the change has overwritten or cut off. */
+  readonly oldBytes: Uint8Array;
+}

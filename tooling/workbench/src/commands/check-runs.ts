@@ -1,0 +1,156 @@
+/** Judges the runs of `glomers check` one by one, and prints the results. */
+import { resolve } from "node:path";
+import { render } from "@gossip-glomers/diagnostics";
+import { OptionError, WorkloadError } from "@gossip-glomers/engine/data";
+import { type CheckSettings, toJudgedRun } from "@gossip-glomers/engine/stored";
+import { getOrAdd, printExactJson, StoreError } from "@gossip-glomers/history";
+import { isAbortedRun } from "@gossip-glomers/history/store";
+import {
+  buildCheckRow,
+  type CheckRow,
+  checkToJson,
+  renderCheck,
+  renderCheckTable,
+} from "@gossip-glomers/report/terminal";
+import type { Context } from "../cli/context.ts";
+import { type ExitCode, exitCode } from "../cli/exit-code.ts";
+import { displayPath } from "../files.ts";
+import { searchProgress } from "../run/search-progress.ts";
+import { debugCommandFor } from "../store/blame.ts";
+import { checkWithApplicableOptions } from "../store/check-with-options.ts";
+import { readCodeFile } from "../store/code-file.ts";
+import { findNewerAbortedRun, findRunsOrHistories } from "../store/find-runs.ts";
+import { resolveWorkload } from "../workload/resolve-workload.ts";
+
+export interface CheckOptions {
+  /** Folders of runs, folders that contain runs, and history files. */
+  readonly paths: readonly string[];
+  readonly settings: CheckSettings;
+  readonly page: boolean;
+  readonly json: boolean;
+}
+
+/** From best to worst. */
+const EXIT_CODES_BY_SEVERITY: readonly ExitCode[] = [
+  exitCode.valid,
+  exitCode.unknown,
+  exitCode.invalid,
+  exitCode.crashed,
+  exitCode.badArguments,
+];
+
+/**
+ * Returns the worst exit code of all runs. Each run gets the code that `test` would give it.
+ *
+ * @param findSizeError - is called before each run is read. It returns the error for one that is too large.
+ */
+export async function checkCommand(
+  { paths, settings, page, json }: CheckOptions,
+  { output, directory }: Pick<Context, "output" | "directory">,
+  findSizeError: (path: string) => string | null = () => null,
+): Promise<ExitCode> {
+  const { colours, columns } = output;
+  const workload =
+    typeof settings.workload === "string"
+      ? await resolveWorkload(settings.workload, directory)
+      : settings.workload;
+  const errors: string[] = [];
+  const found = paths.flatMap((path) =>
+    markIncidentalRuns(collectInputError(errors, () => findRunsOrHistories(resolve(directory, path))) ?? []),
+  );
+  // Scripts expect a verdict for each run in the JSON, and an object for a store with one history.
+  const shownCount = found.filter(({ isIncidental }) => !(json && isIncidental)).length;
+  const isSingleRun = paths.length === 1 && shownCount <= 1;
+  const writePage = page ? (await import("./lazy-bundle.ts")).writePage : null;
+
+  // Each run is rendered immediately. Keeping its findings would keep its whole history in memory.
+  const jsonTexts: string[] = [];
+  const tableRows: CheckRow[] = [];
+  const pageUrls: string[] = [];
+  const codes = new Set<ExitCode>();
+  const namesByNote = new Map<string, string[]>();
+  for (const { path, isIncidental } of found) {
+    const name = displayPath(path, directory);
+    const addNote = (note: string) => getOrAdd(namesByNote, note, (): string[] => []).push(name);
+    if (json && isIncidental) {
+      addNote("left out, because the test stored no history; to see why, omit --json");
+      continue;
+    }
+    const sizeError = findSizeError(path);
+    if (sizeError !== null) {
+      errors.push(sizeError);
+      continue;
+    }
+    const overrides = { ...settings, workload };
+    const monitor = searchProgress(output);
+    const checked = collectInputError(errors, () => checkWithApplicableOptions(path, overrides, monitor));
+    if (checked === null) continue;
+    const { run } = checked;
+    for (const { problem } of checked.refusals) addNote(problem);
+    if (!isIncidental) codes.add(exitCode[run.status]);
+    if (json) {
+      const result = checkToJson(run);
+      jsonTexts.push(printExactJson(isSingleRun ? result : { directory: name, ...result }));
+    } else if (isSingleRun) {
+      const debugCommand = run.header && debugCommandFor(name, { ...run, header: run.header });
+      const code = readCodeFile(run.directory);
+      output.print(renderCheck({ name, run }, { colours, columns, debugCommand, code }));
+    } else {
+      tableRows.push(buildCheckRow({ name, run }, colours));
+      for (const { headline, because = [] } of run.config.assumed) addNote(render([headline, ...because]));
+    }
+    if (writePage !== null) {
+      const url = writePage(run.directory, toJudgedRun(run));
+      if (url === null) errors.push(`${run.directory} is not writable, so no report was created`);
+      else pageUrls.push(url);
+    }
+  }
+
+  if (json) {
+    const text = isSingleRun ? jsonTexts[0] : `[${jsonTexts.join(",")}]`;
+    if (text !== undefined) output.print(text);
+  } else {
+    if (tableRows.length > 0) output.print(renderCheckTable(tableRows, colours));
+    for (const url of pageUrls) output.print(url);
+  }
+  for (const [note, names] of namesByNote) {
+    output.printError(`note: ${names.length === 1 ? names[0] : `${names.length} runs`}: ${note}`);
+  }
+  for (const path of paths) {
+    const newer = findNewerAbortedRun(resolve(directory, path));
+    if (newer === null || found.some((run) => run.path === newer)) continue;
+    output.printError(
+      `note: ${displayPath(newer, directory)} is newer than ${path}, and did not finish: check it too`,
+    );
+  }
+  for (const error of errors) output.printError(error);
+  if (errors.length > 0) codes.add(exitCode.badArguments);
+  return EXIT_CODES_BY_SEVERITY.findLast((code) => codes.has(code)) ?? exitCode.valid;
+}
+
+interface FoundRun {
+  readonly path: string;
+  /**
+   * Whether the run has no history, in a folder where others have one. It leaves the exit code alone: nearly every
+   * store has such a run from the first attempts.
+   */
+  readonly isIncidental: boolean;
+}
+
+function markIncidentalRuns(paths: readonly string[]): readonly FoundRun[] {
+  const hasHistories = !paths.every(isAbortedRun);
+  return paths.map((path) => ({ path, isIncidental: hasHistories && isAbortedRun(path) }));
+}
+
+/** Adds an error about bad input to `errors` and returns null, so that the other runs are still checked. */
+function collectInputError<T>(errors: string[], action: () => T): T | null {
+  try {
+    return action();
+  } catch (error) {
+    // A mistake in the workload would be the same for every run.
+    if (error instanceof WorkloadError) throw error;
+    if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
+    errors.push(error.message);
+    return null;
+  }
+}
