@@ -15,7 +15,7 @@ import {
 } from "@gossip-glomers/history";
 import { formatSource } from "../format.ts";
 import { listSubjectNames } from "./follow-subject.ts";
-import { callsServer, hasFact, isStore, isTurn, listStatements } from "./lines.ts";
+import { callsServer, hasFact, isTurn, listStatements, writesState } from "./lines.ts";
 
 export interface Source {
   readonly execution: Execution;
@@ -69,13 +69,13 @@ export function findSource(
     if (anchor === undefined) continue;
     const isRead = store !== undefined;
     // Another read of the story, say, would only repeat the sender's code.
-    const isWriter = isStore(anchor) || callsServer(anchor, run);
+    const isWriter = writesState(anchor) || callsServer(anchor, run);
     if (!isRead && !isWriter && getType(execution, run) === getType(sender, run)) continue;
     const evidence = [
       execution.node === sender.node,
       execution.wasGivenValue === true,
       execution.isWitness === true,
-      origin !== undefined && !isStore(origin),
+      origin !== undefined && !writesState(origin),
       origin !== undefined,
       anchor.order,
     ].map(Number);
@@ -119,7 +119,7 @@ export function findCulprits(
   if (source === undefined) return isRelay ? [] : [sender];
   const { execution, anchor } = source;
   const shapesValue = (line: ExecutedLine): boolean =>
-    line.action === "compute" || isStore(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
+    line.action === "compute" || writesState(line) || isTurn(line) || hasFact(line) || callsServer(line, run);
   const isCleared = isRelay || (source.isRead && !listStatements(sender).some(shapesValue));
   const isProven =
     anchor.effect === "erases" ||
@@ -162,7 +162,7 @@ function showsMore(a: Source, b: Source): boolean {
   if (a.execution.node !== b.execution.node) return false;
   if (b.execution.wasGivenValue === true && a.execution.wasGivenValue !== true) return false;
   const hasChanged = ({ values }: ExecutedLine): boolean => values.some(({ before }) => before !== undefined);
-  const isSameStore = formatSource(a.anchor) === formatSource(b.anchor) && isStore(b.anchor);
+  const isSameStore = formatSource(a.anchor) === formatSource(b.anchor) && writesState(b.anchor);
   return isSameStore && hasChanged(a.anchor) && !hasChanged(b.anchor);
 }
 
@@ -172,7 +172,7 @@ function findLastEffect(lines: readonly ExecutedLine[], run: Run): ExecutedLine 
     messages.some((id) => isService(run.messages.get(id)?.dest ?? ""));
   return (
     lines.findLast(hasFact) ??
-    lines.findLast(isStore) ??
+    lines.findLast(writesState) ??
     lines.findLast(callsService) ??
     lines.findLast((line) => callsServer(line, run)) ??
     lines.find(isTurn) ??

@@ -50,7 +50,8 @@ export function repliesLate({ facts }: ExecutedLine): boolean {
   return facts.some(({ kind }) => kind === "late-reply");
 }
 
-export function isStore({ role }: ExecutedLine): boolean {
+/** Whether the line wrote to the node's state. Stored listings record that as the role `major`. */
+export function writesState({ role }: ExecutedLine): boolean {
   return role === "major";
 }
 

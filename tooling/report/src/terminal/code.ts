@@ -28,7 +28,7 @@ import {
   quoteSource,
   usesMessageId,
 } from "../code/describe-code.ts";
-import { hasFact, isNamed, isStore, toFoldKey } from "../code/lines.ts";
+import { hasFact, isNamed, toFoldKey, writesState } from "../code/lines.ts";
 import { keepNamedLines } from "../code/named-lines.ts";
 import {
   type Excerpt,
@@ -215,7 +215,7 @@ function renderListing(
       const isKnown = !ambiguousLines.has(line);
       const ids = line.messages.filter((id) => isKnown && !arrivals.some((arrival) => arrival.id === id));
       const values = isKnown
-        ? listValueNotes(line, code, hasFact(line) || isStore(line) ? [] : valuesAbove)
+        ? listValueNotes(line, code, hasFact(line) || writesState(line) ? [] : valuesAbove)
         : [];
       const notes = {
         messages: describe(ids),
