@@ -70,9 +70,9 @@ export { abbreviateMiddle, abbreviateToDifference } from "./wording/abbreviate-m
 export { capitalize, compareNodeNames, joinWithAnd, pluralize } from "./wording/english.ts";
 export { removeColours, truncate } from "./wording/excerpts.ts";
 export type { HeadlinePhrase } from "./wording/headline.ts";
+export type { HistoryValue, Renderer } from "./wording/params.ts";
 export { nameAnomaly } from "./wording/phenomena.ts";
 export {
-  type HistoryValue,
   historyValue,
   isAdvice,
   type Params,
@@ -80,7 +80,6 @@ export {
   type PhraseId,
   type PhraseOf,
   phrase,
-  type Renderer,
 } from "./wording/phrase.ts";
 export type { FaultName } from "./wording/phrases/experiments.ts";
 export { isFaultName } from "./wording/phrases/experiments.ts";

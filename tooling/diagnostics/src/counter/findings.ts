@@ -23,7 +23,8 @@ import { operationMessageIds } from "../evidence/operations.ts";
 import { type Cause, stateCause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Quote } from "../finding/story.ts";
-import { listWitnessSteps, type WitnessOperation } from "../steps/witness-steps.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
+import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import {
   isAcknowledged,

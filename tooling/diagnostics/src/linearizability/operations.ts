@@ -28,7 +28,7 @@ import {
 import { findHandling, type Handling, nameHandler } from "../evidence/handling.ts";
 import { ValueFlow } from "../evidence/value-flow.ts";
 import type { StepMarks } from "../steps/steps.ts";
-import type { WitnessOperation } from "../steps/witness-steps.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
 import type { OperationSummary } from "../wording/phrases/linearizability.ts";
 
 /**

@@ -2,11 +2,13 @@
  * Renders a propagation without `render`. Every HTML report embeds this code, and the whole wording table
  * would make a small report half as large again.
  */
-import type { Phrase, Renderer } from "../wording/phrase.ts";
+
+import type { Renderer } from "../wording/params.ts";
+import { type Phrase, unnest } from "../wording/phrase.ts";
 import { PERFORMANCE_WORDING } from "../wording/phrases/performance.ts";
 import { describePropagation, type Propagation } from "./propagation.ts";
 
-const renderer: Renderer = { phrase: renderPhrase, value: ({ edn }) => edn };
+const renderer: Renderer = { phrase: (nested) => renderPhrase(unnest(nested)), value: ({ edn }) => edn };
 
 export function renderPropagation(propagation: Propagation): string {
   return renderPhrase(describePropagation(propagation));

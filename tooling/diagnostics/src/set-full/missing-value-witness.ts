@@ -3,9 +3,10 @@
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
 import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
 import { findAskedNode } from "../evidence/operations.ts";
-import type { Focus } from "../steps/focus.ts";
+import type { Focus } from "../steps/focus-kinds.ts";
 import { findMistakableReply } from "../steps/reused-ids.ts";
-import type { MessageView, Witness, WitnessOperation } from "../steps/witness-steps.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
+import type { MessageView, Witness } from "../steps/witness-steps.ts";
 import type { MissingValueCause } from "./causes/missing-value-cause.ts";
 import { findLastReadWith, type MissingValue } from "./missing-value.ts";
 

@@ -10,7 +10,8 @@ import {
 import { findMixedRow, findOddOutcome } from "../conversation/conversation.ts";
 import { findServiceCall, isStaleRead } from "../evidence/service-calls.ts";
 import type { Step, StepFields } from "../finding/story.ts";
-import type { Params, Phrase, PhraseId } from "../wording/phrase.ts";
+import type { NestedPhrase } from "../wording/params.ts";
+import type { Params, PhraseId } from "../wording/phrase.ts";
 import type { StepOutcome } from "../wording/phrases/steps.ts";
 
 /** A diagram with more steps no longer fits a screen together with its explanation. */
@@ -60,7 +61,7 @@ function findPosition(run: Run, { message, operation, position }: Moment): numbe
 }
 
 /** The ids of the phrases that contain a step's words, and add to them. */
-type ClauseId = { [Id in PhraseId]: Params[Id] extends { step: Phrase } ? Id : never }[PhraseId];
+type ClauseId = { [Id in PhraseId]: Params[Id] extends { step: NestedPhrase } ? Id : never }[PhraseId];
 
 export function addClause<S extends Step, Id extends ClauseId>(
   step: S,

@@ -6,7 +6,7 @@ import { findAskedNode, nameClient } from "../evidence/operations.ts";
 import { abbreviateMiddle } from "../wording/abbreviate-middle.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import type { StepMarks } from "./steps.ts";
-import type { WitnessOperation } from "./witness-steps.ts";
+import type { WitnessOperation } from "./witness-operation.ts";
 
 /** The longest call, result or state in a sentence. */
 export const MAX_VALUE_CHARS = 48;

@@ -10,7 +10,8 @@ import {
   toName,
 } from "@gossip-glomers/history";
 import { abbreviateError, truncateLine } from "../wording/excerpts.ts";
-import { historyValue, nodeValue, type Operand, operand, type Phrase, phrase } from "../wording/phrase.ts";
+import type { Operand } from "../wording/params.ts";
+import { historyValue, nodeValue, operand, type Phrase, phrase } from "../wording/phrase.ts";
 import type { RequestedMicroOp } from "../wording/phrases/steps.ts";
 import { describeLogRequest } from "./describe-log-request.ts";
 

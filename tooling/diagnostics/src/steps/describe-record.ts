@@ -20,14 +20,9 @@ import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import type { OffsetRange, SentOffset } from "../wording/phrases/kafka.ts";
 import { describeLogRequest } from "./describe-log-request.ts";
 import { describeError } from "./describe-operation.ts";
+import type { RecordFocus } from "./focus-kinds.ts";
 import { findSentRecord, keyParam, type LogRecord, valueParam } from "./log-records.ts";
-import type { WitnessOperation } from "./witness-steps.ts";
-
-/** The record that a step is about. */
-export interface RecordFocus extends LogRecord {
-  /** Further values of its key that take part in the anomaly. */
-  readonly otherValues?: readonly Identity[];
-}
+import type { WitnessOperation } from "./witness-operation.ts";
 
 /** The offsets of a poll with more gaps are counted instead of listed. */
 const MAX_LISTED_RANGES = 4;

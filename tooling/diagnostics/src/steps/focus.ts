@@ -6,47 +6,29 @@
  *     [["r",0,1]]     key 0         n0 answers c4: key 0 is 1
  *     [1,2]           element 5     c4 reads from n0: 5 is missing
  */
-import { type DescribedCall, echoOf, type Identity, type LogAnalysis } from "@gossip-glomers/checkers";
+import { echoOf } from "@gossip-glomers/checkers";
 import {
   bodyField,
-  type Datum,
   exchangeOf,
   type Operation,
   printExactJson,
   type Run,
-  type SendEvent,
   typeOf,
 } from "@gossip-glomers/history";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
 import { findServiceCall } from "../evidence/service-calls.ts";
-import type { Spread } from "../evidence/value-flow.ts";
 import type { Step } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { bodyValue, historyValue, type Operand, type Phrase, phrase } from "../wording/phrase.ts";
+import type { Operand } from "../wording/params.ts";
+import { bodyValue, historyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { findStepMessage } from "./arrange.ts";
 import { describeModelCall } from "./describe-call.ts";
-import { describePolledPair, describeRecord, type RecordFocus } from "./describe-record.ts";
+import { describePolledPair, describeRecord } from "./describe-record.ts";
 import { describeKeys } from "./describe-transaction.ts";
 import { describeElement, describeKeyValues, describeSpread } from "./describe-value.ts";
+import type { Focus } from "./focus-kinds.ts";
 import { keyParam } from "./log-records.ts";
 import { cite } from "./steps.ts";
-
-/** A part of a client's operation. The history has it, so the run needs no trace. */
-type OperationFocus =
-  | { readonly on: "echo" }
-  | { readonly on: "element"; readonly element: Datum }
-  | { readonly on: "keys"; readonly keys: ReadonlySet<Identity> }
-  | { readonly on: "record"; readonly analysis: LogAnalysis; readonly record: RecordFocus }
-  | { readonly on: "call"; readonly call: DescribedCall };
-
-type MessageFocus =
-  | { readonly on: "body" | "type" | "overwrite" | "forward" | "client" | "second-reply" }
-  | { readonly on: "in-reply-to"; readonly request: SendEvent }
-  | { readonly on: "listed-offset" | "carried-key"; readonly key: string }
-  | { readonly on: "polled-pair"; readonly key: string; readonly index: number }
-  | { readonly on: "spread"; readonly spread: Spread };
-
-export type Focus = OperationFocus | MessageFocus;
 
 /** A step keeps its words if what it cites has no such part. */
 export function focusStep(run: Run, step: Step, focus: Focus | undefined): Step {

@@ -7,7 +7,8 @@
 
 import { abbreviate, datumOf, type Identity, type LogAnalysis, messagesOf } from "@gossip-glomers/checkers";
 import type { Operation } from "@gossip-glomers/history";
-import { historyValue, type Operand } from "../wording/phrase.ts";
+import type { Operand } from "../wording/params.ts";
+import { historyValue } from "../wording/phrase.ts";
 import type { RecordParams } from "../wording/phrases/kafka.ts";
 
 /** Clients never send the same value to a key twice, so these two fields identify a record. */

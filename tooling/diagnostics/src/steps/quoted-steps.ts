@@ -16,7 +16,8 @@ import {
 import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evidence/service-calls.ts";
 import { renderStep, type Step, type StoryStep } from "../finding/story.ts";
 import { excerptBody } from "../wording/body-excerpt.ts";
-import { type BodyValue, bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import type { BodyValue } from "../wording/params.ts";
+import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
 import { sortSteps } from "./arrange.ts";
 import { cite, messageStep } from "./steps.ts";
 

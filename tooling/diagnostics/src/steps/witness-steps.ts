@@ -6,29 +6,15 @@
  * operations, and names messages and events instead. complete-story.ts then adds what the handlers sent.
  */
 
-import {
-  exchangeOf,
-  isClient,
-  Journal,
-  type Operation,
-  type Run,
-  type SendEvent,
-} from "@gossip-glomers/history";
+import { exchangeOf, isClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
-import { type Focus, focusStep } from "./focus.ts";
+import { focusStep } from "./focus.ts";
+import type { Focus } from "./focus-kinds.ts";
 import { quotedStep } from "./quoted-steps.ts";
-import { replyStep, requestStep, type StepMarks } from "./steps.ts";
-
-export interface WitnessOperation {
-  /** The completion, or the invocation if there is no reply to show. */
-  readonly operation: Operation;
-  readonly focus?: Focus;
-  /** Null if the reply's step says all that the request's would. */
-  readonly request?: StepMarks | null;
-  readonly reply?: StepMarks;
-}
+import { replyStep, requestStep } from "./steps.ts";
+import type { WitnessOperation } from "./witness-operation.ts";
 
 export interface MessageView extends Pick<Step, "gives" | "mayHaveErased"> {
   readonly focus?: Focus;

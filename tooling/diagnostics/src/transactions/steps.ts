@@ -2,7 +2,7 @@
 import type { Identity, Transaction } from "@gossip-glomers/checkers";
 import type { Step } from "../finding/story.ts";
 import { addClause } from "../steps/arrange.ts";
-import type { WitnessOperation } from "../steps/witness-steps.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { numberTransaction } from "./dependencies.ts";
 
 export function describeTransaction(

@@ -2,9 +2,7 @@
  * Phrases: everything that a finding says, as `{ id, params }`.
  *
  * The types are derived from the wording table (table.ts), so an unknown id or a wrong param does not
- * compile. The table in turn needs `Phrase` for its nested phrases, so the two import each other's types. No file
- * of wording imports one that explains, which keeps the logic out of that circle. A param of type `Phrase` must be
- * declared in a named interface, or the compiler cannot resolve it.
+ * compile.
  *
  * `--json` prints phrases, so params are plain JSON. Text that a node or a client wrote is always a param.
  */
@@ -16,6 +14,7 @@ import {
   type Run,
   wireJson,
 } from "@gossip-glomers/history";
+import type { BodyValue, HistoryValue, NestedPhrase, Operand } from "./params.ts";
 import type { Wording } from "./table.ts";
 
 export type PhraseId = keyof Wording;
@@ -44,6 +43,11 @@ export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; para
   return { id, params };
 }
 
+/** Returns a param as the phrase that it is, so that its id narrows its params. */
+export function unnest(nested: NestedPhrase): Phrase {
+  return nested as Phrase;
+}
+
 /** A suggestion: one phrase, or several that are shown or left out together. */
 export type Advice = Phrase | readonly Phrase[];
 
@@ -57,13 +61,6 @@ export function listPhrases(advice: Advice | undefined): readonly Phrase[] {
   return "id" in advice ? [advice] : advice;
 }
 
-/** A value from a history. It is serialized because keywords and big integers are not plain JSON. */
-export type HistoryValue = {
-  readonly edn: string;
-  /** Set if a node wrote the value, in JSON that differs from `edn`. */
-  readonly json?: string;
-};
-
 export function historyValue(datum: Datum): HistoryValue {
   return { edn: printEdn(datum) };
 }
@@ -75,22 +72,10 @@ export function nodeValue({ events }: Run, datum: Datum): HistoryValue {
   return json === edn ? { edn } : { edn, json };
 }
 
-/** A key or a value in a sentence. A string is shown as it is, without quotation marks. */
-export type Operand = string | HistoryValue;
-
 export function operand(datum: Datum | undefined): Operand {
   return typeof datum === "string" ? datum : historyValue(datum ?? null);
 }
 
-/** A part of a message body. It is serialized because `JSON.parse` would round its numbers. */
-export type BodyValue = { readonly json: string };
-
 export function bodyValue(value: ExactJson | undefined): BodyValue {
   return { json: printExactJson(value ?? null) };
-}
-
-/** The second argument of a wording function. It renders params with the caller's overrides. */
-export interface Renderer {
-  phrase(phrase: Phrase): string;
-  value(value: HistoryValue): string;
 }

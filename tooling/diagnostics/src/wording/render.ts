@@ -1,13 +1,7 @@
 /** Turns phrases into text. No other file reads the wording table. */
 import { type Datum, readEdn } from "@gossip-glomers/history";
-import {
-  listPhrases,
-  type Params,
-  type Phrase,
-  type PhraseId,
-  type PhraseOf,
-  type Renderer,
-} from "./phrase.ts";
+import type { Renderer } from "./params.ts";
+import { listPhrases, type Params, type Phrase, type PhraseId, type PhraseOf, unnest } from "./phrase.ts";
 import { WORDING } from "./table.ts";
 
 /** A fixed text, or a function of the params. */
@@ -26,7 +20,7 @@ export interface RenderOptions {
 export function render(phrases: Phrase | readonly Phrase[], options: RenderOptions = {}): string {
   const { overrides = {}, formatValue } = options;
   const renderer: Renderer = {
-    phrase: (phrase) => renderPhrase(phrase, overrides, renderer),
+    phrase: (nested) => renderPhrase(unnest(nested), overrides, renderer),
     value: ({ edn, json }) => (formatValue === undefined ? (json ?? edn) : formatValue(readEdn(edn))),
   };
   return listPhrases(phrases)

@@ -9,7 +9,7 @@ import {
   readExactJson,
 } from "@gossip-glomers/history";
 import { truncate } from "./excerpts.ts";
-import type { BodyValue, Operand, Renderer } from "./phrase.ts";
+import type { BodyValue, Operand, Renderer } from "./params.ts";
 
 /** The limit for a value from the history in a step, which has a line to itself. */
 export const MAX_STEP_VALUE_CHARS = 40;

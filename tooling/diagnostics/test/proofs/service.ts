@@ -2,7 +2,8 @@
 
 import { isDeepStrictEqual } from "node:util";
 import { readExactJson } from "@gossip-glomers/history";
-import type { BodyValue, Params } from "../../src/wording/phrase.ts";
+import type { BodyValue } from "../../src/wording/params.ts";
+import type { Params } from "../../src/wording/phrase.ts";
 import type { Proofs } from "./proof.ts";
 import { isOnLink, type RawMessage, type RawTrace, toJson } from "./raw-trace.ts";
 

@@ -1,5 +1,5 @@
 /** Compares the names and values in a step with the message that it cites. */
-import type { Phrase } from "../../src/wording/phrase.ts";
+import { type Phrase, unnest } from "../../src/wording/phrase.ts";
 import { type Body, hasType, isOnLink, type RawMessage, toJson } from "./raw-trace.ts";
 
 /** Returns true for a phrase that names no value. */
@@ -42,7 +42,9 @@ export function agreesWithMessage({ id, params }: Phrase, message: RawMessage): 
     case "step-lists-offset":
       return src === params.node && (body.offsets?.[params.key] ?? null) === params.offset;
     case "step-poll-reply":
-      return isOnLink(message, params.node, params.client) && agreesWithMessage(params.content, message);
+      return (
+        isOnLink(message, params.node, params.client) && agreesWithMessage(unnest(params.content), message)
+      );
     case "polled-nothing":
       return (body.msgs?.[params.key] ?? []).length === 0;
     case "polled-pair":
@@ -61,9 +63,9 @@ export function agreesWithMessage({ id, params }: Phrase, message: RawMessage): 
     case "step-overwrites":
       return src === params.node && isSameJson(body.value ?? body.to, params.value.json);
     case "step-and-reply":
-      return agreesWithMessage(params.reply, message);
+      return agreesWithMessage(unnest(params.reply), message);
     case "step-replies":
-      return src === params.node && agreesWithMessage(params.reply, message);
+      return src === params.node && agreesWithMessage(unnest(params.reply), message);
     case "reply-offset":
       return typeof params.offset !== "string" && params.offset.edn === toJson(body.offset);
     default: {

@@ -2,7 +2,7 @@
 
 import type { Nanoseconds } from "@gossip-glomers/history";
 import type { StoryStep } from "../../src/finding/story.ts";
-import type { Params, Phrase, PhraseId } from "../../src/wording/phrase.ts";
+import { type Params, type Phrase, type PhraseId, unnest } from "../../src/wording/phrase.ts";
 import { CONCURRENCY_WORDING } from "../../src/wording/phrases/concurrency.ts";
 import { areClausesTrue } from "./messages.ts";
 import {
@@ -58,7 +58,7 @@ function findPosition({ message, phrase, node, at }: StoryStep, raw: RawTrace): 
 
 function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
   const phrase = withoutDeliveryNotes(
-    step.phrase.id === "step-repeated" ? step.phrase.params.step : step.phrase,
+    step.phrase.id === "step-repeated" ? unnest(step.phrase.params.step) : step.phrase,
   );
   if (phrase.id === "step-no-reply" && !phrase.params.isLate && wasEverAnswered(step, raw)) return false;
   if (step.role === "silence") return canDescribeSilence(phrase);
@@ -117,7 +117,7 @@ export function withoutDeliveryNotes(phrase: Phrase): Phrase {
     case "step-overtaken":
     case "step-with-msg-id":
     case "step-with-outcome":
-      return withoutDeliveryNotes(phrase.params.step);
+      return withoutDeliveryNotes(unnest(phrase.params.step));
     default:
       return phrase;
   }

@@ -1,7 +1,7 @@
 /** Verifies that a whole run accounts for each message once, from nothing but its steps and the raw trace. */
 import { type ExactRecord, isExactRecord, type SendEvent, type TraceEvent } from "@gossip-glomers/history";
 import type { StoryStep } from "../../src/finding/story.ts";
-import type { Phrase } from "../../src/wording/phrase.ts";
+import { type Phrase, unnest } from "../../src/wording/phrase.ts";
 import { isClient, toJson } from "./raw-trace.ts";
 import { withoutDeliveryNotes } from "./steps.ts";
 
@@ -133,7 +133,7 @@ function unwrap(phrase: Phrase): Phrase {
     case "step-held-back":
     case "step-delivered-twice":
     case "step-but-unchanged":
-      return unwrap(inner.params.step);
+      return unwrap(unnest(inner.params.step));
     default:
       return inner;
   }

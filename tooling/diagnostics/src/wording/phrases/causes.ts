@@ -3,7 +3,7 @@ import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../drops.ts";
 import { endSentence, listNodes, pluralize } from "../english.ts";
 import { firstWords } from "../excerpts.ts";
-import type { BodyValue } from "../phrase.ts";
+import type { BodyValue } from "../params.ts";
 import { formatRoughDuration, formatTime, formatTimeBefore } from "../time.ts";
 import { formatBodyValue } from "../values.ts";
 

@@ -1,11 +1,11 @@
 /** The facts, advice and steps about echoes. */
 
 import { firstWords } from "../excerpts.ts";
-import type { HistoryValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import type { HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 
 interface RefusalParams {
   /** Null if the node did not reply. */
-  readonly refusal: Phrase | null;
+  readonly refusal: NestedPhrase | null;
 }
 
 interface EchoRequestParams {

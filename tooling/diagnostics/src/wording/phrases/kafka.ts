@@ -2,7 +2,7 @@
 import type { OperationType } from "@gossip-glomers/history";
 import { endSentence, formatTimes, joinWithAnd, listNodes, pluralize } from "../english.ts";
 import { quoteExcerpt } from "../excerpts.ts";
-import type { BodyValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import type { BodyValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 
 export interface RecordParams {
@@ -39,7 +39,7 @@ interface LogCompletion {
   readonly key: string;
   readonly sent: readonly SentOffset[];
   /** One of the `polled-` phrases. */
-  readonly polled: Phrase | null;
+  readonly polled: NestedPhrase | null;
   readonly reason: Operand | null;
 }
 
@@ -48,7 +48,7 @@ interface PollReply {
   readonly client: string;
   readonly fromOffset: number | null;
   /** One of the `polled-` phrases. */
-  readonly content: Phrase;
+  readonly content: NestedPhrase;
 }
 
 interface RecordAtNode extends RecordParams {

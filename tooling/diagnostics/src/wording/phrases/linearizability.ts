@@ -3,13 +3,13 @@
 import type { DescribedOutcome } from "@gossip-glomers/checkers";
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
-import type { Phrase, Renderer } from "../phrase.ts";
+import type { NestedPhrase, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
 import { printOutcome } from "./model.ts";
 
 interface KeyAndHeadline {
   readonly key: string;
-  readonly headline: Phrase;
+  readonly headline: NestedPhrase;
 }
 
 export interface RegisterResult {

@@ -3,12 +3,12 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { withArticle } from "../english.ts";
 import { removeColours, truncateLine } from "../excerpts.ts";
-import type { Phrase, Renderer } from "../phrase.ts";
+import type { NestedPhrase, Renderer } from "../params.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 
 interface FaultLabel {
   readonly at: Nanoseconds;
-  readonly detail: Phrase | null;
+  readonly detail: NestedPhrase | null;
 }
 
 export const FAULT_WORDING = {

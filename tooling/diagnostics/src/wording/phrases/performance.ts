@@ -1,7 +1,7 @@
 /** Wording of why a run missed a limit on latency or messages, or was overloaded. */
 
 import type { Nanoseconds } from "@gossip-glomers/history";
-import type { Phrase, Renderer } from "../phrase.ts";
+import type { NestedPhrase, Renderer } from "../params.ts";
 import { formatDuration } from "../time.ts";
 
 /** How many messages went from one node to another. */
@@ -14,7 +14,7 @@ export interface LinkCount {
 interface PropagationParams {
   readonly value: number;
   readonly duration: Nanoseconds;
-  readonly delays: readonly Phrase[];
+  readonly delays: readonly NestedPhrase[];
 }
 
 interface WaitParams {

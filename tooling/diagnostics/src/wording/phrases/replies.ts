@@ -4,7 +4,7 @@ import type { DropReason, Nanoseconds } from "@gossip-glomers/history";
 import { DROP_CLAUSES } from "../drops.ts";
 import { capitalize, endSentence, pluralize, withArticle } from "../english.ts";
 import { firstWords, quoteExcerpt } from "../excerpts.ts";
-import type { BodyValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import type { BodyValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 import { formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 
@@ -48,7 +48,7 @@ interface UnansweredCall extends Call {
 interface FailureReply {
   readonly node: string;
   /** One of the `outcome-` phrases. */
-  readonly outcome: Phrase;
+  readonly outcome: NestedPhrase;
 }
 
 export const REPLY_WORDING = {

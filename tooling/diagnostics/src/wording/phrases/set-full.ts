@@ -4,7 +4,7 @@ import type { UnexpectedValue as UnexpectedRead } from "@gossip-glomers/checkers
 import type { Nanoseconds } from "@gossip-glomers/history";
 import { endSentence, listNodes, pluralize } from "../english.ts";
 import { firstWords } from "../excerpts.ts";
-import type { HistoryValue, Renderer } from "../phrase.ts";
+import type { HistoryValue, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
 import { formatOperand } from "../values.ts";
 

@@ -10,7 +10,7 @@ import {
 } from "@gossip-glomers/history";
 import { type BodyExcerpt, formatBodyExcerpt } from "../body-excerpt.ts";
 import { joinWithAnd, pluralize } from "../english.ts";
-import type { BodyValue, HistoryValue, Operand, Phrase, Renderer } from "../phrase.ts";
+import type { BodyValue, HistoryValue, NestedPhrase, Operand, Renderer } from "../params.ts";
 import { formatDuration, formatTime } from "../time.ts";
 import { formatBodyValue, formatOperand, MAX_STEP_VALUE_CHARS } from "../values.ts";
 import type { ErrorReply } from "./replies.ts";
@@ -28,7 +28,7 @@ interface Link {
 
 /** A step to which a clause is appended. */
 interface InnerStep {
-  readonly step: Phrase;
+  readonly step: NestedPhrase;
 }
 
 interface LateArrival extends InnerStep {
@@ -55,7 +55,7 @@ interface ClientCount {
 }
 
 interface AnsweredStep extends InnerStep {
-  readonly reply: Phrase;
+  readonly reply: NestedPhrase;
 }
 
 interface TouchedMessages {
@@ -69,12 +69,12 @@ type TouchedGroup = { readonly type: string; readonly count: number; readonly li
 
 interface ClientRequest {
   readonly client: string;
-  readonly request: Phrase;
+  readonly request: NestedPhrase;
 }
 
 interface NodeReply {
   readonly node: string;
-  readonly reply: Phrase;
+  readonly reply: NestedPhrase;
 }
 
 /** A message without a type is shown as abbreviated JSON. */

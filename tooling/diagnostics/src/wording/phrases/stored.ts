@@ -2,7 +2,7 @@
 
 import type { Nanoseconds, UnquotedLine } from "@gossip-glomers/history";
 import { pluralize } from "../english.ts";
-import type { HistoryValue, Renderer } from "../phrase.ts";
+import type { HistoryValue, Renderer } from "../params.ts";
 import { formatTime } from "../time.ts";
 
 interface InitialValue {

@@ -1,7 +1,7 @@
 /** The wording of findings about transactions. */
 import { endSentence, formatTimes, nameOrIt } from "../english.ts";
+import type { HistoryValue, NestedPhrase, Renderer } from "../params.ts";
 import { nameAnomaly, PHENOMENA, type Phenomenon } from "../phenomena.ts";
-import type { HistoryValue, Phrase, Renderer } from "../phrase.ts";
 import { formatReadResult, type ReadResult } from "../read-result.ts";
 import { formatOperand } from "../values.ts";
 
@@ -25,7 +25,7 @@ interface Parties {
 
 interface LabelledStep {
   readonly transaction: number;
-  readonly step: Phrase;
+  readonly step: NestedPhrase;
 }
 
 /** The transactions at the ends of a dependency, by the indices of their completions. */

@@ -2,7 +2,7 @@
 
 import type { Nanoseconds, SourceLocation } from "@gossip-glomers/history";
 import { endSentence, joinWithAnd, listNodes, pluralize, withArticle } from "../english.ts";
-import type { BodyValue } from "../phrase.ts";
+import type { BodyValue } from "../params.ts";
 import { formatRoughDuration, formatTime } from "../time.ts";
 import { formatBodyValue } from "../values.ts";
 

@@ -1,7 +1,7 @@
 /** The wording of findings about ids. */
 import { formatTimes, listNodes } from "../english.ts";
 import { firstWords } from "../excerpts.ts";
-import type { HistoryValue, Renderer } from "../phrase.ts";
+import type { HistoryValue, Renderer } from "../params.ts";
 
 interface DuplicateIdParams {
   /** Empty if the run has no trace. */

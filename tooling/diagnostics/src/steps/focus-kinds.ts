@@ -1,0 +1,28 @@
+/** The parts of a message or an operation that a step can speak of. `focus.ts` words them. */
+import type { DescribedCall, Identity, LogAnalysis } from "@gossip-glomers/checkers";
+import type { Datum, SendEvent } from "@gossip-glomers/history";
+import type { Spread } from "../evidence/value-flow.ts";
+import type { LogRecord } from "./log-records.ts";
+
+/** The record that a step is about. */
+export interface RecordFocus extends LogRecord {
+  /** Further values of its key that take part in the anomaly. */
+  readonly otherValues?: readonly Identity[];
+}
+
+/** A part of a client's operation. The history has it, so the run needs no trace. */
+type OperationFocus =
+  | { readonly on: "echo" }
+  | { readonly on: "element"; readonly element: Datum }
+  | { readonly on: "keys"; readonly keys: ReadonlySet<Identity> }
+  | { readonly on: "record"; readonly analysis: LogAnalysis; readonly record: RecordFocus }
+  | { readonly on: "call"; readonly call: DescribedCall };
+
+type MessageFocus =
+  | { readonly on: "body" | "type" | "overwrite" | "forward" | "client" | "second-reply" }
+  | { readonly on: "in-reply-to"; readonly request: SendEvent }
+  | { readonly on: "listed-offset" | "carried-key"; readonly key: string }
+  | { readonly on: "polled-pair"; readonly key: string; readonly index: number }
+  | { readonly on: "spread"; readonly spread: Spread };
+
+export type Focus = OperationFocus | MessageFocus;

@@ -1,0 +1,13 @@
+/** An operation of a witness, and how its request and its reply are drawn. */
+import type { Operation } from "@gossip-glomers/history";
+import type { Focus } from "./focus-kinds.ts";
+import type { StepMarks } from "./steps.ts";
+
+export interface WitnessOperation {
+  /** The completion, or the invocation if there is no reply to show. */
+  readonly operation: Operation;
+  readonly focus?: Focus;
+  /** Null if the reply's step says all that the request's would. */
+  readonly request?: StepMarks | null;
+  readonly reply?: StepMarks;
+}

@@ -1,0 +1,26 @@
+/** The types of a phrase's params that need a `Renderer`. The wording table imports these, and never `phrase.ts`. */
+
+/**
+ * A phrase that is a param of another. Its type is open, because `Phrase` is derived from the table that declares
+ * such params. `phrase` has checked it, and `unnest` restores its type.
+ */
+export type NestedPhrase = { readonly id: string; readonly params: unknown };
+
+/** A value from a history. It is serialized because keywords and big integers are not plain JSON. */
+export type HistoryValue = {
+  readonly edn: string;
+  /** Set if a node wrote the value, in JSON that differs from `edn`. */
+  readonly json?: string;
+};
+
+/** A key or a value in a sentence. A string is shown as it is, without quotation marks. */
+export type Operand = string | HistoryValue;
+
+/** A part of a message body. It is serialized because `JSON.parse` would round its numbers. */
+export type BodyValue = { readonly json: string };
+
+/** The second argument of a wording function. It renders params with the caller's overrides. */
+export interface Renderer {
+  phrase(phrase: NestedPhrase): string;
+  value(value: HistoryValue): string;
+}
