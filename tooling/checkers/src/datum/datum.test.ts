@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareData } from "./compare.ts";
 import { float32Datum } from "./float32.ts";
-import { identityOf, isSameDatum } from "./identity.ts";
 import { formatValue } from "./format.ts";
+import { identityOf, isSameDatum } from "./identity.ts";
 
 describe("compareData", () => {
   // Each row is in Clojure's order, as `(sort compare …)` gives it.
