@@ -58,7 +58,7 @@ export {
   explainMaelstromCrash,
   findSetupMistakes,
 } from "./stored/maelstrom-crash.ts";
-export { describeErrorsInLogs } from "./stored/node-logs.ts";
+export { describeErrorsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";

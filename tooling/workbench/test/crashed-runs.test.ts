@@ -105,6 +105,65 @@ test("a reply to init that the journal has, although Maelstrom timed out, is cal
   );
 });
 
+test("a reply that Maelstrom found late is not excused, although its log has an earlier time", async () => {
+  const directory = createStore("unknown-destination");
+  edit(directory, "jepsen.log", (log) => log.replace(':dest "client"', ':dest "c0"'));
+  const { unwrapped } = await check(directory, "store");
+  expect(unwrapped).toContain("Its reply came after the client had given up.");
+  expect(unwrapped).not.toContain("too busy");
+});
+
+test("a node that Maelstrom has stopped reading is not said to have stopped answering", async () => {
+  const directory = createProject({});
+  cpSync(join(SAMPLE, "defects/echo--answers-after-6s"), join(directory, "run"), { recursive: true });
+  const log = [
+    "2027-01-01 00:00:00,000{GMT}\tINFO\t[jepsen test runner] jepsen.core: Relative time begins now",
+    "2027-01-01 00:00:07,095{GMT}\tWARN\t[n1 stdout] maelstrom.process: Error!",
+    'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 1, :src "n1", :dest "c4", :body {:type "echo_ok", :in_reply_to 4}}',
+  ];
+  writeFileSync(join(directory, "run/jepsen.log"), log.join("\n"));
+  const { findings } = JSON.parse((await check(directory, "run", true)).out);
+  const kinds = findings.map(({ kind }: { kind: string }) => kind);
+  expect(kinds).toContain("late-reply");
+  expect(kinds).not.toContain("unresponsive");
+});
+
+test("an envelope is called wrong although Maelstrom quotes it ambiguously", async () => {
+  const directory = createStore("wrong-envelope");
+  edit(directory, "jepsen.log", (log) => log.replace(':dst "c0"', ':sent to "c0"'));
+  expect((await check(directory, "store")).unwrapped).toContain("n0 sent a message whose envelope is wrong.");
+});
+
+function addTraceback(directory: string): void {
+  const logs = join(directory, "store/echo/2/node-logs");
+  cpSync(join(RUNS, "exit-at-init/node-logs"), logs, { recursive: true });
+}
+
+test.each(["not-flushed", "no-topology"])(
+  "the %s run in JSON has the line of a logged error",
+  async (name) => {
+    const directory = createStore(name);
+    addTraceback(directory);
+    const { findings } = JSON.parse((await check(directory, "store", true)).out);
+    expect(findings[0].story.failedAt).toEqual([{ file: "/home/user/echo/node.py", line: 8 }]);
+  },
+);
+
+test.each<[name: string, hasTraceback: boolean, text: string]>([
+  ["exit-in-the-middle", false, "nil map"],
+  ["not-flushed", false, "Reply to init with"],
+  ["not-flushed", true, 'n0 logged "KeyError'],
+  ["wrong-reply-type", false, "Expected an init_ok message"],
+  ["too-few-clients", true, "add --concurrency 2n"],
+])("%s is explained without its journal, and without a claim about it", async (name, hasTraceback, text) => {
+  const directory = createStore(name);
+  rmSync(join(directory, "store/echo/2/net-journal"), { recursive: true });
+  if (hasTraceback) addTraceback(directory);
+  const { unwrapped } = await check(directory, "store");
+  expect(unwrapped).toContain(text);
+  expect(unwrapped).not.toMatch(/not received any message|No whole line|\{:/);
+});
+
 describe("an interrupted run", () => {
   test("does not blame a node for the KeyboardInterrupt that it got too", async () => {
     expect((await check(RUNS, "interrupted")).out).not.toContain("n0 logged");
@@ -112,10 +171,10 @@ describe("an interrupted run", () => {
 
   test("names the error of a node that had died before", async () => {
     const directory = createStore("interrupted");
-    cpSync(join(RUNS, "exit-at-init/node-logs"), join(directory, "store/echo/2/node-logs"), {
-      recursive: true,
-    });
-    expect((await check(directory, "store")).unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
+    addTraceback(directory);
+    const { unwrapped } = await check(directory, "store");
+    expect(unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
+    expect(unwrapped).toContain("stderr: KeyError: 'message_id'");
   });
 
   test("shows a wrong answer that its log has, but has no verdict", async () => {
@@ -200,9 +259,7 @@ describe("the folder of another test of Jepsen", () => {
 
 test("an invalid run names the exception that a node has logged, with its line", async () => {
   const directory = createStore("unknown-peer");
-  cpSync(join(RUNS, "exit-at-init/node-logs"), join(directory, "store/echo/2/node-logs"), {
-    recursive: true,
-  });
+  addTraceback(directory);
   expect((await check(directory, "store")).unwrapped).toMatch(/n0 logged .*KeyError.*node\.py:8/);
 });
 

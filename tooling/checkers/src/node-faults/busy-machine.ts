@@ -11,6 +11,7 @@ export const CLIENT_TIMEOUT_NS: Nanoseconds = 5e9;
 /** @param lateness the longest delay of the workbench's own timers */
 export function findRepliesDelayedByLoad(run: Run, lateness: Nanoseconds): ReadonlySet<NodeFaultEvent> {
   const delayed = run.nodeFaults.filter((event) => {
+    if (event.fault.fault === "late-reply" && event.fault.isTimeRough === true) return false;
     const late = findLateRequest(run, event);
     if (late === undefined) return false;
     const timedOutAt = Math.min(late.until, late.request.at + CLIENT_TIMEOUT_NS);

@@ -146,6 +146,10 @@ function explainUnquotedLine(run: Run, { node, at }: NodeFaultEvent, unquoted: U
     const since = Journal.of(run).sentBy(node).at(-1)?.at ?? at;
     return { headline: phrase("fell-silent", { node, since }), facts: [note], steps: [] };
   }
+  if (unquoted === "envelope") {
+    const advice = [phrase("advice-envelope-fields"), MUTED];
+    return { headline: phrase("envelope-invalid", { node }), facts: [note], advice, steps: [] };
+  }
   if (unquoted !== "body") {
     const advice = [phrase("advice-log-to-stderr")];
     return { headline: phrase("stdout-has-text", { node }), facts: [note], advice, steps: [] };

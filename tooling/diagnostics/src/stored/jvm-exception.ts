@@ -17,8 +17,16 @@ export function summarizeException(exception: string): string {
   const [firstLine = ""] = exception.trim().split("\n", 1);
   const [, name = "", text = ""] = CLASS_AND_MESSAGE.exec(firstLine.replace(WRAPPERS, "")) ?? [];
   const message = firstWords(text.replace(START_ERROR, "$1").replace(/\.$/, ""), MAX_REASON_WORDS);
-  if (message === "" || CLOJURE.test(text)) return name;
-  return name === "ExceptionInfo" ? message : `${name}: ${message}`;
+  if (name === "ExceptionInfo") return cutAtClojure(message) || name;
+  return message === "" || CLOJURE.test(text) ? name : `${name}: ${message}`;
+}
+
+/** Jepsen and Maelstrom throw one class for everything, so only the words before their data say what happened. */
+function cutAtClojure(message: string): string {
+  const words = message.split(" ");
+  const end = words.findIndex((word) => CLOJURE.test(word));
+  if (end < 0) return message;
+  return end === 0 ? "" : `${words.slice(0, end).join(" ")}…`;
 }
 
 const MISSING_TOOL = /Cannot run program "(git|dot)"/;

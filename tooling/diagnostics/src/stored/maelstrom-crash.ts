@@ -98,7 +98,7 @@ function explainByKind(crash: TestCrash, evidence: CrashEvidence, isCauseKnown: 
         steps: [],
       };
     case "other":
-      return explainFailedRequest(crash, evidence) ?? explainException(crash, evidence.run);
+      return explainFailedRequest(crash, evidence) ?? explainException(crash, evidence);
   }
 }
 
@@ -128,10 +128,13 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const isErrorKnown = headline.id === "crashed" || headline.id === "exited-without-handler";
   const cause = setup.facts.length > 0 || !isErrorKnown ? setup.facts : [headline];
   const cited = messages.flatMap((id) => run.messages.get(id) ?? []);
+  // Without a journal, nothing shows what the node has received.
+  const hasJournal = run.events.some(({ kind }) => kind === "send");
+  const circumstances = hasJournal ? facts.filter(({ id }) => id !== "raised-at") : [];
   // Some programs print their error to stdout.
   const lastOutput = isErrorKnown ? [] : quoteLines("stdout", stdout.slice(-1));
   return {
-    facts: [...cause, ...facts.filter(({ id }) => id !== "raised-at")],
+    facts: [...cause, ...circumstances],
     advice: setup.advice.length > 0 ? setup.advice : exit.advice,
     lines: exit.lines,
     steps: listWitnessSteps(run, { messages: cited }),
@@ -168,18 +171,20 @@ function findInit(run: Run, node: string): SendEvent | undefined {
   return [...run.messages.values()].find((message) => message.dest === node && typeOf(message) === "init");
 }
 
-/** @param request - undefined if the journal is missing, and with it all that the node has sent */
+/** @param request - undefined for `init` if the journal is missing, and with it all that the node has sent */
 function explainTimeout(node: string, request: SendEvent | undefined, evidence: CrashEvidence): Explanation {
   const { run, nodeLogs } = evidence;
   const stderr = readLastWords(nodeLogs.get(node) ?? []);
-  const details = quoteLines("stderr", stderr);
-  if (request === undefined) return { steps: [], details };
   const logged = runOfEvents([...run.events, ...toLogEvents(node, stderr, run.events.at(-1)?.at ?? 0)]);
-  const msgId = Number(bodyField(request, "msg_id"));
+  const type = request === undefined ? "init" : typeOf(request);
+  const msgId = request === undefined ? 1 : Number(bodyField(request, "msg_id"));
+  const { facts, advice } = explainSetupFailure(logged, { node, problem: "timeout", type, msgId });
   return {
-    ...explainSetupFailure(logged, { node, problem: "timeout", type: typeOf(request), msgId }),
-    steps: listWitnessSteps(run, { messages: [request] }),
-    details,
+    facts: request === undefined ? facts.filter(({ id }) => id !== "no-line-on-stdout") : facts,
+    advice,
+    lines: facts.flatMap((fact) => (fact.id === "error-logged" ? (fact.params.frame ?? []) : [])),
+    steps: listWitnessSteps(run, { messages: request === undefined ? [] : [request] }),
+    details: quoteLines("stderr", stderr),
   };
 }
 
@@ -221,10 +226,13 @@ function explainWrongReply(run: Run, request: SendEvent, reply: SendEvent): Expl
 
 const TOO_FEW_CLIENTS = /:concurrency/;
 
-function explainException({ reason, details }: Crash<"other">, run: Run): Explanation {
+function explainException(
+  { reason, details }: Crash<"other">,
+  { run, nodeLogs }: CrashEvidence,
+): Explanation {
   const exception = [reason, ...details].join("\n");
-  // Only Maelstrom has a journal.
-  if (TOO_FEW_CLIENTS.test(exception) && run.events.length > 0)
+  // Only Maelstrom has a journal, or a folder with the logs of its nodes.
+  if (TOO_FEW_CLIENTS.test(exception) && (run.events.length > 0 || nodeLogs.size > 0))
     return { facts: [phrase("too-few-clients")], advice: phrase("advice-double-concurrency"), steps: [] };
   const text = summarizeException(reason);
   const advice = adviseOnException(exception);

@@ -1,8 +1,9 @@
 /** Turns the logs of Maelstrom's nodes into events. They have no times, so no explanation may show one. */
 import { type LogEvent, type Nanoseconds, runOfEvents, type StoredRun } from "@gossip-glomers/history";
 import type { Finding } from "../finding/finding.ts";
-import { describeLoggedErrors } from "../logs/logged-errors.ts";
-import type { Phrase } from "../wording/phrase.ts";
+import { describeLoggedErrors, type ErrorNote } from "../logs/logged-errors.ts";
+import { truncateLine } from "../wording/excerpts.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
 
 export function toLogEvents(node: string, lines: readonly string[], at: Nanoseconds): readonly LogEvent[] {
   return lines.map((line) => ({ kind: "log", at, node, line }));
@@ -13,8 +14,18 @@ const INTERRUPT = /\b(Keyboard)?Interrupt\b/;
 
 /** Names the exceptions that the nodes logged, except one that `finding` states. */
 export function describeErrorsInLogs(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly Phrase[] {
+  return listErrors(nodeLogs, finding).map(({ sentence }) => sentence);
+}
+
+/** Quotes the first of the exceptions that `describeErrorsInLogs` names. */
+export function quoteErrorInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phrase[] {
+  const lines = listErrors(nodeLogs)[0]?.error.excerpt ?? [];
+  return lines.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) }));
+}
+
+function listErrors(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly ErrorNote[] {
   const run = runOfEvents([...nodeLogs].flatMap(([node, lines]) => toLogEvents(node, lines, 0)));
-  return describeLoggedErrors(run, finding)
-    .filter(({ error }) => error.frame !== null && !INTERRUPT.test(error.message))
-    .map(({ sentence }) => sentence);
+  return describeLoggedErrors(run, finding).filter(
+    ({ error }) => error.frame !== null && !INTERRUPT.test(error.message),
+  );
 }

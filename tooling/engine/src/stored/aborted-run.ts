@@ -9,6 +9,7 @@ import {
   getTraits,
   type Phrase,
   phrase,
+  quoteErrorInLogs,
 } from "@gossip-glomers/diagnostics";
 import {
   type DatumRecord,
@@ -106,13 +107,18 @@ function explainStop({ nodeLogs }: StoredRun, log: RunLog | null, hasMistakes: b
   const errors = describeErrorsInLogs(nodeLogs);
   const facts: Phrase[] = log?.stage === "initialising" ? [phrase("stopped-during-init")] : [];
   facts.push(...errors);
+  const details = quoteErrorInLogs(nodeLogs);
   if (log?.isInterrupted === true) {
     const text = "interrupted by a signal, such as Ctrl-C";
     if (errors.length === 0 && !hasMistakes) facts.push(phrase("advice-let-run-finish"));
-    return stoppedEarly(`it was ${text}`, { headline: phrase("run-interrupted", { text }), because: facts });
+    return stoppedEarly(`it was ${text}`, {
+      headline: phrase("run-interrupted", { text }),
+      because: facts,
+      details,
+    });
   }
   const because = [explainMissingHistory(log), ...facts];
-  return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because });
+  return stoppedEarly("it has no history", { headline: phrase("run-incomplete"), because, details });
 }
 
 function explainMissingHistory(log: RunLog | null): Phrase {

@@ -199,9 +199,16 @@ export function checkRun(
   // A silent-node finding replaces the generic one, because Maelstrom may have stopped reading the node.
   const isSuperseded = ({ kind, node }: Finding): boolean =>
     kind === "unresponsive" && silent.some((finding) => finding.node === node);
+  // After a rejected line, the silence is Maelstrom's and not the node's.
+  const blamesMutedNode = ({ kind, node, severity }: Finding): boolean =>
+    kind === "unresponsive" &&
+    severity === "warning" &&
+    (log?.rejections ?? []).some((each) => each.node === node);
   // In a history file, an exception is the user's own client reporting an ordinary `:info`.
   const isRelevant = (finding: Finding): boolean =>
-    !isSuperseded(finding) && !(isBareHistory && finding.kind === "unexpected-exception");
+    !isSuperseded(finding) &&
+    !blamesMutedNode(finding) &&
+    !(isBareHistory && finding.kind === "unexpected-exception");
   const hasDefaultModel = isBareHistory && overrides.consistencyModels === null && !config.maelstromCompat;
   const assumed = [...config.assumed];
   if (hasDefaultModel && workloadVerdict !== undefined)

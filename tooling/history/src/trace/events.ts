@@ -147,6 +147,8 @@ export type NodeFault =
       readonly line: string;
       readonly client: string;
       readonly request: number | null;
+      /** Set if the event's time is from Maelstrom's log, whose clock may be behind that of the messages. */
+      readonly isTimeRough?: boolean;
     }
   | {
       readonly fault: "exited";
@@ -190,9 +192,9 @@ export type NodeFault =
 
 /**
  * All that Maelstrom's log shows of a line which it does not quote: that its `body` was no object, that the line
- * itself was none, that it was empty or an empty value, or nothing.
+ * itself was none, that it was empty or an empty value, that its envelope was wrong, or nothing.
  */
-export type UnquotedLine = "body" | "no-object" | "empty" | "unknown";
+export type UnquotedLine = "body" | "no-object" | "empty" | "envelope" | "unknown";
 
 /** The call that has set a timer. */
 export type TimerOrigin = {

@@ -103,7 +103,12 @@ describe("a node's fault", () => {
     [
       "a message whose field names Maelstrom prints ambiguously",
       'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 7, :src "n1", :dest "n9", :body {:a b 1}}',
-      { fault: { unquoted: "unknown" } },
+      { fault: { fault: "unknown-address", address: "n9" } },
+    ],
+    [
+      "a late reply with such a field",
+      'java.lang.AssertionError: Assert failed: Invalid dest for message #maelstrom.net.message.Message{:id 7, :src "n1", :dest "c9", :body {:a b 1, :in_reply_to 4}}',
+      { fault: { fault: "late-reply", client: "c9", request: 4 } },
     ],
     [
       "a message that breaks the schema",

@@ -43,7 +43,7 @@ export function parseRejectedOutput({ message: exception, frames }: LogEntry): R
 /** Turns the EDN in which Maelstrom quotes a malformed message back into the JSON that the node printed. */
 function restoreLine(printed: string): RejectedOutput {
   const message = readPrintedRecord(printed);
-  if (message === null) return { fault: UNKNOWN_FAULT };
+  if (message === null) return { fault: { fault: "malformed-message", unquoted: "envelope" } };
   // Maelstrom adds an empty body to any object without one, such as a log record.
   const { body, ...withoutBody } = message;
   const hasBody = !isExactRecord(body) || Object.keys(body).length > 0;
@@ -59,7 +59,7 @@ function restoreLine(printed: string): RejectedOutput {
  * @param printed - `#maelstrom.net.message.Message{:id 71, :src "n1", …}`, with an id that Maelstrom has added
  */
 function parseAddressFault(field: "dest" | "src", printed: string): NodeFault {
-  const record = readPrintedRecord(printed);
+  const record = readPrintedRecord(printed) ?? readWithoutBody(printed);
   if (record === null) return UNKNOWN_FAULT;
   const { id: _, ...message } = record;
   const line = printExactJson(message);
@@ -73,5 +73,15 @@ function parseAddressFault(field: "dest" | "src", printed: string): NodeFault {
     line,
     client: address,
     request: typeof inReplyTo === "number" ? inReplyTo : null,
+    isTimeRough: true,
   };
+}
+
+/** A space in the name of a field makes the body ambiguous, but the addresses come before it. */
+function readWithoutBody(printed: string): ExactRecord | null {
+  const envelope = readPrintedRecord(printed.replace(/, :body .*/s, "}"));
+  if (envelope === null) return null;
+  const inReplyTo = /:in_reply_to (\d+)/.exec(printed)?.[1];
+  const known: ExactRecord = inReplyTo === undefined ? {} : { in_reply_to: Number(inReplyTo) };
+  return { ...envelope, body: { ...known, "…": "…" } };
 }

@@ -21,6 +21,7 @@ const UNQUOTED_LINES: Readonly<Record<UnquotedLine, string>> = {
   "no-object":
     "Maelstrom's log does not quote the line, which began with a number, a string, a boolean or a list.",
   empty: "Maelstrom's log does not quote the line, which was empty, or had only {}, [] or null.",
+  envelope: "For its fields, see jepsen.log.",
   unknown: "Maelstrom failed on its next line, and stopped reading it. For details, see jepsen.log.",
 };
 
