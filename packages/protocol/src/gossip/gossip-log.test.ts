@@ -148,7 +148,23 @@ test("for a while after a loss on one link, the next batch repairs a loss on ano
   expect(node("n0").testNode.sent.at(-1)?.body).not.toHaveProperty("redundant");
 });
 
-test("a packet that was only overtaken makes no later one redundant", async () => {
+test("in rounds, an overtaken packet makes later ones redundant, as they may be overtaken too", async () => {
+  let latencyMs = 10;
+  const { node, advance } = await createLogCluster(2, { intervalMs: 100 }, () => latencyMs);
+  await advance(3_050);
+  latencyMs = 150;
+  node("n1").log.append(1);
+  await advance(100);
+  latencyMs = 10;
+  node("n1").log.append(2);
+  await advance(500);
+
+  node("n0").log.append(3);
+  await advance(100);
+  expect(node("n0").testNode.sent.at(-1)?.body).toHaveProperty("redundant");
+});
+
+test("with a batch delay, a packet that was only overtaken makes no later one redundant", async () => {
   let latencyMs = 10;
   const { node, advance } = await createLogCluster(3, OPTIONS, () => latencyMs);
   await advance(3_200);

@@ -227,7 +227,9 @@ export class GossipLog<T extends Json> {
     const isNewHub = this.#failover.recordReceived(senderId);
     if (sender.hasMissedLatest(gossip.ack, now)) sender.link.suspectLoss("old ack");
     if (sender.link.showsSingleLoss(gossip.seq)) this.#losses.recordMissing(senderId, gossip.seq - 1, now);
-    this.#losses.recordArrived(senderId, gossip.seq, now);
+    // With `batchDelayMs`, a follower's packets are much closer together than the hub's, so their reordering says
+    // nothing about the way back. In rounds, ours are reordered too, and redundancy saves each a resync.
+    if (this.#options.batchDelayMs !== undefined) this.#losses.recordArrived(senderId, gossip.seq, now);
 
     const isNewest = sender.link.isNewest(gossip.seq);
     const delta = sender.link.receive(gossip);
