@@ -105,8 +105,9 @@ export class GossipLogs implements Logs {
     // Recovery counts towards the deadline, because the client is already waiting.
     const deadline = new Deadline(this.#node.runtime);
     await this.#waitForRecovery();
-    const timestamp = this.#replicatedLog.append(command);
-    const isAcked = await this.#replicatedLog.waitForAcks(timestamp, this.#requiredAcks, deadline.leftMs);
+    const log = this.#replicatedLog;
+    const timestamp = log.append(command);
+    const isAcked = await OffsetLog.waitForAcks(log, timestamp, this.#requiredAcks, deadline.leftMs);
     if (isAcked) return timestamp;
     // A timeout is an indefinite error, as it must be: the entry stays in the log and may still spread.
     throw RpcError.timeout(`fewer than ${this.#requiredAcks} other nodes acknowledged the write in time`);

@@ -394,7 +394,7 @@ test.each(["n0", "n1"])(
     await advance(5_200);
     const { log, testNode } = node(id);
     log.append(7);
-    const isAcked = log.waitForAcks(log.append(8), 2, 21);
+    const isAcked = GossipLog.waitForAcks(log, log.append(8), 2, 21);
     const { peers } = testNode.node;
     const pushes = peers.map((peer) => `${id}>${peer}`);
     const acks = peers.map((peer) => `${peer}>${id}`);
@@ -410,7 +410,9 @@ test("waitForAcks gives up at its timeout if one acknowledgement is missing", as
   const timestamp = log.append(7);
   const results = new Map<number, boolean>();
   for (const peerCount of [0, 2, 3]) {
-    void log.waitForAcks(timestamp, peerCount, 1_000).then((isAcked) => results.set(peerCount, isAcked));
+    void GossipLog.waitForAcks(log, timestamp, peerCount, 1_000).then((isAcked) =>
+      results.set(peerCount, isAcked),
+    );
   }
   await advance(0);
   expect(Object.fromEntries(results)).toEqual({ 0: true });

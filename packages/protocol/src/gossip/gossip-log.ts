@@ -143,9 +143,17 @@ export class GossipLog<T extends Json> {
     return this.peers.filter((peer) => (peer.reportedVersion[writer] ?? 0) >= timestamp).length;
   }
 
-  /** Resolves to true as soon as `countAcks(timestamp)` reaches `peerCount`, or to false after `timeoutMs`. */
-  waitForAcks(timestamp: number, peerCount: number, timeoutMs: number): Promise<boolean> {
-    return this.#conditions.waitUntil(() => this.countAcks(timestamp) >= peerCount, timeoutMs);
+  /**
+   * Resolves to true as soon as `log.countAcks(timestamp)` reaches `peerCount`, or to false after `timeoutMs`.
+   * It is static, because a subclass may have its own method of this name.
+   */
+  static waitForAcks<T extends Json>(
+    log: GossipLog<T>,
+    timestamp: number,
+    peerCount: number,
+    timeoutMs: number,
+  ): Promise<boolean> {
+    return log.#conditions.waitUntil(() => log.countAcks(timestamp) >= peerCount, timeoutMs);
   }
 
   /** Runs once, when the log starts. */
