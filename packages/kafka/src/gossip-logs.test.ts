@@ -98,6 +98,20 @@ test.each(["n0", "n1"])(
   },
 );
 
+test("without acks, eager changes no message, so a shell's EAGER for another program is harmless", async () => {
+  expect(await gossipUnderLoad({ eager: true })).toEqual(await gossipUnderLoad({}));
+});
+
+test("without acks, a commit is answered before a list that arrives just after it", async () => {
+  const { node, advance, send } = await setUp();
+  await send("n0", "k");
+  node("n0").deliver("c2", { type: "commit_offsets", msg_id: 1, offsets: { k: 1 } });
+  node("n0").deliver("c3", { type: "list_committed_offsets", msg_id: 1, keys: ["k"] });
+  await advance(0);
+  const receivers = node("n0").sent.map(({ dest }) => dest);
+  expect(receivers.filter((id) => id === "c2" || id === "c3")).toEqual(["c2", "c3"]);
+});
+
 test("without acks, all gossip goes through the hub", async () => {
   const gossip = await gossipUnderLoad({ acks: 0 });
   expect(gossip.filter(({ src, dest }) => src !== "n0" && dest !== "n0")).toEqual([]);

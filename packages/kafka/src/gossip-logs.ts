@@ -63,7 +63,8 @@ export class GossipLogs implements Logs {
         isFirstStart: () => registerStart(node),
         // A node can count only the acknowledgements that it receives directly.
         fullMesh: acks > 0,
-        eager,
+        // Without acks, no client waits for a peer, so writes stay in batches.
+        eager: eager && acks > 0,
       },
       { apply: (command, timestamp, writer) => this.#apply(command, timestamp, writer) },
     );
@@ -107,6 +108,7 @@ export class GossipLogs implements Logs {
     await this.#waitForRecovery();
     const log = this.#replicatedLog;
     const timestamp = log.append(command);
+    if (this.#requiredAcks === 0) return timestamp;
     const isAcked = await OffsetLog.waitForAcks(log, timestamp, this.#requiredAcks, deadline.leftMs);
     if (isAcked) return timestamp;
     // A timeout is an indefinite error, as it must be: the entry stays in the log and may still spread.

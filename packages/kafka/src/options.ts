@@ -28,7 +28,7 @@ export const serverOptions = {
     type: "boolean",
     default: false,
     description:
-      "gossip: replicate each write at once, not in the next round. With acks, a write then takes one round trip.",
+      "gossip with acks: replicate each write at once, not in the next round. It then takes one round trip.",
   },
   pollLimit: {
     type: "number",
