@@ -113,3 +113,20 @@ test("a final read that is no integer is malformed", () => {
   const history = historyOf('0 invoke add 1\n0 ok add 1\n0 invoke read nil final\n0 ok read "1" final');
   expect(() => checkCounter(runOfHistory(history))).toThrow(MalformedOperationError);
 });
+
+test("a read cannot count a later add, although a slower read that began before it can", () => {
+  const judge = (quickTotal: number) => {
+    const lines = `
+      1 invoke read nil
+      2 invoke read nil
+      2 ok     read ${quickTotal}
+      0 invoke add 1
+      0 ok     add 1
+      1 ok     read 1
+      0 invoke read nil final
+      0 ok     read 1 final`;
+    return checkCounter(runOfHistory(historyOf(lines))).valid;
+  };
+  expect(judge(0)).toBe(true);
+  expect(judge(1)).toBe(false);
+});

@@ -12,6 +12,7 @@ import type { Json, Model, Specification } from "../../src/model/model.ts";
 import { ModelError } from "../../src/model/model-error.ts";
 import { judge } from "../../src/results/judge.ts";
 import { MalformedOperationError } from "../../src/run/malformed-operation.ts";
+import { historyOf } from "../script-lines.ts";
 import { TEST_OBJECTS } from "./models.ts";
 import { simulateObject } from "./simulated-object.ts";
 
@@ -284,4 +285,41 @@ test.each([
 ])("an invariant that returns %s is a mistake of the specification", (json, problem) => {
   const run = sequential(["write", 1, "ok"]);
   expect(() => checkSpecification(run, { invariant: () => JSON.parse(json) })).toThrow(problem);
+});
+
+describe("calls that overlap", () => {
+  test.each(["abc", "bac"])(
+    "the order of appends may show only in a read of %s that ends after another",
+    (text) => {
+      const model: Model<string> = {
+        initial: "",
+        isReadOnly: ({ f }) => f === "read",
+        leadsTo: (state, { output }) => String(output).startsWith(state),
+        step(state, { f, input }) {
+          if (f === "read") return { output: state };
+          return { state: f === "append" ? `${state}${input}` : String(input) };
+        },
+      };
+      const history = historyOf(`
+      0 invoke append "a"
+      1 invoke append "b"
+      0 ok     append "a"
+      1 ok     append "b"
+      2 invoke read nil
+      3 invoke read nil
+      0 invoke append "c"
+      0 ok     append "c"
+      0 invoke write "z"
+      0 ok     write "z"
+      2 ok     read "z"
+      3 ok     read "${text}"`);
+      expect(checkSpecification(runOfHistory(history), { model }).valid).toBe(true);
+    },
+  );
+
+  test("a write is suspected of a wrong read although it fails only after that read", () => {
+    const history = historyOf("0 invoke write 1\n1 invoke read nil\n1 ok read 1\n0 fail write 1");
+    const [result] = checkSpecification(runOfHistory(history), { model: register }).analysis.keys;
+    expect(result?.counterexample?.().suspectFailures).toMatchObject([{ text: "write(1)" }]);
+  });
 });

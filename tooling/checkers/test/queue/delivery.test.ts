@@ -98,6 +98,30 @@ describe("calls that overlap", () => {
     expect(judge(lines)).toBe("unknown");
   });
 
+  test("a dequeue that waits may take the second of two equal elements", () => {
+    const lines = `
+      0 invoke enqueue 7
+      0 ok     enqueue 7
+      1 invoke dequeue
+      2 invoke dequeue
+      2 ok     dequeue 7
+      0 invoke enqueue 7
+      0 ok     enqueue 7
+      1 ok     dequeue 7`;
+    expect(judge(lines)).toBe(true);
+  });
+
+  test("an element is lost although a slow enqueue of the same value is still under way", () => {
+    const lines = `
+      0 invoke enqueue 7
+      1 invoke enqueue 7
+      1 ok     enqueue 7
+      2 invoke drain
+      2 ok     drain []
+      0 ok     enqueue 7`;
+    expect(judge(lines)).toBe(false);
+  });
+
   test("a correct queue is never accused, however early its calls begin and however late they end", () => {
     const request = fc.record({
       f: fc.constantFrom("enqueue", "enqueue", "dequeue", "drain"),

@@ -164,3 +164,14 @@ test("worst-stale lists the eight slowest elements, slowest first", () => {
   expect(elements).toHaveLength(8);
   expect(elements[0]).toBe("{:element 0,");
 });
+
+test.each([
+  ["began after its add had ended", "0 ok add 7\n1 invoke read nil", false],
+  ["overlaps its add", "1 invoke read nil\n0 ok add 7", true],
+])(
+  "if stale reads are forbidden, a read that lacks an element and %s gets its verdict",
+  (_, lines, valid) => {
+    const history = historyOf(`0 invoke add 7\n${lines}\n1 ok read []\n1 invoke read nil\n1 ok read [7]`);
+    expect(checkSetFull(runOfHistory(history), { forbidsStaleReads: true }).valid).toBe(valid);
+  },
+);
