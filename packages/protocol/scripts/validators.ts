@@ -41,7 +41,7 @@ function stripAnnotations(schema: JsonSchema): JsonSchema {
 
 function renderDeclarations(names: readonly string[]): string {
   return [
-    'import type { Validate } from "../contract/check.ts";',
+    'import type { Validate } from "../contract/validate.ts";',
     ...names.map((name) => `export declare const ${name}: Validate;`),
     "",
   ].join("\n");

@@ -1,9 +1,7 @@
 /** The exceptions that a node's code does not catch, as data for its `Runtime` and as text for its log. */
-import { describeError, describeWithoutStack, toText } from "./log/describe-error.ts";
-import type { Logger } from "./log/logger.ts";
+import { describeWithoutStack, toText } from "./log/describe-error.ts";
 import type { Json } from "./message.ts";
 import type { Incoming } from "./node/incoming.ts";
-import type { Runtime } from "./runtime.ts";
 
 /** An `RpcError` that ends a handler or a timer's task is no such exception: it is a reply, or a failed call. */
 export type NodeException =
@@ -33,13 +31,8 @@ export function describeException(exception: NodeException): string {
   return `${describeOrigin(exception)}: ${describeWithoutStack(exception.error)}`;
 }
 
-/** Hands an exception to the runtime, or else logs it. */
-export function reportException(runtime: Runtime, log: Logger, exception: NodeException): void {
-  if (runtime.reportException !== undefined) runtime.reportException(exception);
-  else log.error(`${describeOrigin(exception)}: ${describeError(exception.error)}`);
-}
-
-function describeOrigin(exception: NodeException): string {
+/** Names the code that threw. */
+export function describeOrigin(exception: NodeException): string {
   switch (exception.origin) {
     case "handler": {
       const { src, body } = exception.request;

@@ -9,7 +9,6 @@ export {
   workloadContracts,
 } from "./contract/workloads.ts";
 export {
-  type Check,
   type Contract,
   type DefaultDefinition,
   type Definition,
@@ -19,7 +18,6 @@ export {
   type ReplyOf,
   type RequestOf,
   type SchemaDefinition,
-  type Violation,
 } from "./definition.ts";
 export * from "./deprecated.ts";
 export { type InvalidArgumentError, isInvalidArgumentError } from "./error/invalid-argument.ts";
@@ -53,3 +51,4 @@ export { RttEstimator, type RttEstimatorOptions } from "./rtt-estimator.ts";
 export type { LogLevel, Runtime, Timer } from "./runtime.ts";
 export { createMessageSerializer } from "./serialize-message.ts";
 export { createSchemaCheck, type StandardSchema } from "./standard-schema.ts";
+export type { Check, Violation } from "./violation.ts";

@@ -1,7 +1,8 @@
 /** The part of Standard Schema (https://standardschema.dev) that `message` uses. zod and valibot implement it. */
-import type { Check, Parsed, Violation } from "./definition.ts";
+
 import { escapePointerToken } from "./json-pointer.ts";
 import { toText } from "./log/describe-error.ts";
+import type { Check, Parsed, Violation } from "./violation.ts";
 
 export interface StandardSchema<Input = unknown, Output = Input> {
   readonly "~standard": {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { Check } from "../definition.ts";
 import { broadcast, echo, init, kafka, kv, txnListAppend } from "../generated/contracts.ts";
+import type { Check } from "../violation.ts";
 import { checkEnvelope, checkError } from "./check.ts";
 
 /** Bodies are JSON text, because only `JSON.parse` gives an object an own key `__proto__`. */

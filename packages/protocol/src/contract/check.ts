@@ -4,24 +4,11 @@
  * Every message is checked, so the valid case costs one call and one branch. Only after a validator has
  * failed do we pick, from ajv's errors, the one that best tells the author what to fix.
  */
-import type { Check, Violation } from "../definition.ts";
+
 import { validateEnvelope, validateError } from "../generated/validators.js";
 import { escapePointerToken } from "../json-pointer.ts";
-
-/** A validator compiled by ajv. After a failure, it leaves the errors on its `errors` property. */
-export interface Validate {
-  (body: unknown): boolean;
-  errors?: readonly AjvError[] | null;
-}
-
-/** The fields of ajv's error object that we use. */
-interface AjvError {
-  /** JSON Pointer to the value that the keyword was applied to. */
-  readonly instancePath: string;
-  readonly keyword: string;
-  readonly params: { readonly [name: string]: unknown };
-  readonly message?: string;
-}
+import type { Check, Violation } from "../violation.ts";
+import type { AjvError, Validate } from "./validate.ts";
 
 /** Checks that a value is an envelope that Maelstrom accepts from a node (MAELSTROM.md 4.1). */
 export const checkEnvelope: Check = /* @__PURE__ */ createCheck(validateEnvelope);

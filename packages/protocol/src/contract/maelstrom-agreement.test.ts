@@ -6,10 +6,11 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Check, Contract } from "../definition.ts";
+import type { Contract } from "../definition.ts";
 import { init } from "../generated/contracts.ts";
 import { catalogue } from "../schema/catalogue.ts";
 import { replySchema, requestSchema } from "../schema/rpc.ts";
+import type { Check } from "../violation.ts";
 import { checkEnvelope } from "./check.ts";
 import { serviceContracts, workloadContracts } from "./workloads.ts";
 

@@ -1,6 +1,7 @@
 /** Maelstrom's schemas allow any JSON as a key, although its clients send only integers. */
-import type { Contract, Definition, MaelstromDefinition, Violation } from "../definition.ts";
+import type { Contract, Definition, MaelstromDefinition } from "../definition.ts";
 import type { Json } from "../message.ts";
+import type { Violation } from "../violation.ts";
 import { extendCheck } from "./type-guard.ts";
 
 type KeyedRequest = { readonly key: Json } | { readonly txn: readonly (readonly [string, Json, Json])[] };

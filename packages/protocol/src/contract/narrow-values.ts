@@ -1,5 +1,5 @@
 /** Maelstrom's schemas allow any JSON as a value to store, although its clients send only integers. */
-import type { Contract, Definition, MaelstromDefinition, Violation } from "../definition.ts";
+import type { Contract, Definition, MaelstromDefinition } from "../definition.ts";
 import type {
   BroadcastReadReply,
   BroadcastRequest,
@@ -10,6 +10,7 @@ import type {
 } from "../generated/payloads.ts";
 import { escapePointerToken } from "../json-pointer.ts";
 import type { Json } from "../message.ts";
+import type { Violation } from "../violation.ts";
 import { extendCheck } from "./type-guard.ts";
 
 /** The contract `broadcast`, `gSet` or `kafka`. */

@@ -1,6 +1,7 @@
 /** Extends the checks of a definition with a user's type guard. */
-import type { Check, Violation } from "../definition.ts";
+
 import { toText } from "../log/describe-error.ts";
+import type { Check, Violation } from "../violation.ts";
 
 /**
  * Runs `check`, and then `findViolation`, which calls the type guard. Like any check, the result never throws.

@@ -6,7 +6,6 @@
  */
 import { type Definition, formatViolation, parseRequest } from "../definition.ts";
 import { isRpcError, RpcError } from "../error/rpc-error.ts";
-import { reportException } from "../exception.ts";
 import { describeError, toText } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Body } from "../message.ts";
@@ -16,6 +15,7 @@ import type { RequestContext } from "./handler.ts";
 import { findRequestViolation, getMsgId, type Incoming, isRequest } from "./incoming.ts";
 import { assertValidReply, InvalidReplyError } from "./invalid-reply.ts";
 import { assertDefinition, buildReplyBody, listDroppedFields } from "./outgoing.ts";
+import { reportException } from "./report-exception.ts";
 import type { NumberCheck } from "./safe-integers.ts";
 import { isThenable } from "./thenable.ts";
 

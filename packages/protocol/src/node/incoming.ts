@@ -3,8 +3,9 @@
  *
  * This is more lenient than `checkEnvelope`, which imitates Maelstrom: a node serves whatever it understands.
  */
-import type { Violation } from "../definition.ts";
+
 import type { Body, Message } from "../message.ts";
+import type { Violation } from "../violation.ts";
 import { isClient } from "./client-timeout.ts";
 import { checkJsonLimits, MAX_CLIENT_DEPTH, MAX_PEER_DEPTH } from "./json-limits.ts";
 

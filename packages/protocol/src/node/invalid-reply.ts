@@ -2,11 +2,12 @@
  * Judges a reply as its receiver will parse it. JSON drops a field that is `undefined`, for example, so such a field
  * is no mistake. A reply that is valid as it stands, as nearly all are, is not serialized for this.
  */
-import { type Definition, findReplyViolation, formatViolation, type Violation } from "../definition.ts";
+import { type Definition, findReplyViolation, formatViolation } from "../definition.ts";
 import type { InvalidReply } from "../exception.ts";
 import { parsePointer } from "../json-pointer.ts";
 import type { Body, Json } from "../message.ts";
 import { serializeAndReportLosses } from "../serialize-message.ts";
+import type { Violation } from "../violation.ts";
 
 /** An error's text is sent and logged for every request, and the value may be a node's whole state. */
 const MAX_QUOTED_CHARS = 100;

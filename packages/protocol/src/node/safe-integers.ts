@@ -2,8 +2,9 @@
  * Checks the numbers beyond ±(2⁵³ − 1), where doubles skip integers. 9007199254740993 parses as
  * 9007199254740992, so a node that stored it would acknowledge one value and return another.
  */
-import type { Violation } from "../definition.ts";
+
 import { escapePointerToken } from "../json-pointer.ts";
+import type { Violation } from "../violation.ts";
 
 /** @param readJson - returns the text from which the body was parsed */
 export type NumberCheck = (body: unknown, readJson?: () => string) => Violation | null;

@@ -1,9 +1,9 @@
 /** Wraps the runtime's timers, to report their tasks' errors and to cancel them all when the node stops. */
 import { isRpcError } from "../error/rpc-error.ts";
-import { reportException } from "../exception.ts";
 import { describeError } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
 import type { Runtime, Timer } from "../runtime.ts";
+import { reportException } from "./report-exception.ts";
 import { isThenable } from "./thenable.ts";
 import { whenAborted } from "./when-aborted.ts";
 

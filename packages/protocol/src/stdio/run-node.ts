@@ -1,8 +1,9 @@
 /** The entry points of a node's executable. */
-import { reportException } from "../exception.ts";
+
 import { describeError } from "../log/describe-error.ts";
 import { LOG_LEVELS } from "../log/logger.ts";
 import type { Node } from "../node/node.ts";
+import { reportException } from "../node/report-exception.ts";
 import type { ChoiceOption, Options, ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
 import { normalizeLogLevel, readInheritedOptions } from "./environment.ts";
