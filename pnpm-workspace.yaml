@@ -5,6 +5,7 @@ packages:
 # One version of each tool for the whole workspace; packages say "catalog:".
 catalog:
   "@types/node": ^20.19.43
+  "@vitest/coverage-v8": 5.1.2
   fast-check: ^4.11.0
   playwright-core: ^1.66.1
   tsup: 9.0.0

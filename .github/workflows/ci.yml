@@ -66,6 +66,19 @@ jobs:
           include-hidden-files: true
           retention-days: 1
 
+  coverage:
+    # Measuring slows the tests down, so this job runs beside `check`.
+    name: Coverage of packages/
+    runs-on: ubuntu-24.04
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/toolchains
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm coverage
+
   workflows:
     name: Workflows, shell, Python, Ruby and Rust
     runs-on: ubuntu-24.04
