@@ -25,6 +25,25 @@ test.each(["quick", "frugal"] as const)(
   },
 );
 
+test.each([
+  { profile: "quick", spreadMs: 400 },
+  { profile: "frugal", spreadMs: 1_600 },
+] as const)(
+  "$profile: at any point of a round, a value reaches all nodes within $spreadMs ms",
+  async ({ profile, spreadMs }) => {
+    const stepMs = 50;
+    const line = await createLine(createServer({ profile }));
+    await line.advance(2_000);
+    // The values that fall due span more than a round of either profile.
+    for (const value of VALUES.slice(0, 80)) {
+      await write(line, `n${value % line.nodes.length}`, value);
+      await line.advance(stepMs);
+      const dueValue = value + 1 - spreadMs / stepMs;
+      if (dueValue >= 0) expect(await line.isEverywhere(dueValue), `value ${dueValue}`).toBe(true);
+    }
+  },
+);
+
 test("frugal sends less than a quarter of quick's messages", async () => {
   const quick = await createLine(createServer({ profile: "quick" }));
   const frugal = await createLine(createServer({ profile: "frugal" }));
