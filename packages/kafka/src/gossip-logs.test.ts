@@ -1,6 +1,6 @@
 import { completeOptions, kafka } from "@gossip-glomers/protocol";
 import type { SentMessage } from "@gossip-glomers/protocol/testing";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { isBetweenNodes, settle, startCluster } from "../test/start-cluster.ts";
 import { GossipLogs } from "./gossip-logs.ts";
 import { createServer, type KafkaOptions } from "./index.ts";
@@ -110,6 +110,28 @@ test("without acks, a commit is answered before a list that arrives just after i
   await advance(0);
   const receivers = node("n0").sent.map(({ dest }) => dest);
   expect(receivers.filter((id) => id === "c2" || id === "c3")).toEqual(["c2", "c3"]);
+});
+
+describe.each([1, 2])("with %d acks", (acks) => {
+  test.each([
+    { id: "n0", eager: true, when: "at once" },
+    { id: "n2", eager: true, when: "at once" },
+    { id: "n0", eager: false, when: "in the next round" },
+    { id: "n2", eager: false, when: "in the next round" },
+  ])("if eager is $eager, a send leaves $id $when", async ({ id, eager }) => {
+    const { node, advance, send } = await setUp({ acks, eager, batchInterval: 1_000 });
+    await send(id, "other");
+    const midRoundAt = 5_500;
+    await advance(midRoundAt - node(id).world.now);
+    node(id).deliver("c2", { type: "send", msg_id: 100, key: "k", msg: "a" });
+    await advance(1);
+    // Only a send that has left the node survives this.
+    await node(id).restart();
+    await advance(SYNC_MS);
+
+    const { msgs } = await node(id).request("c1", kafka.poll, { offsets: { k: 0 } });
+    expect((msgs.k ?? []).map(([, msg]) => msg)).toEqual(eager ? ["a"] : []);
+  });
 });
 
 test("without acks, all gossip goes through the hub", async () => {
