@@ -3,7 +3,7 @@ import { checkScenarios } from "@gossip-glomers/config/scenarios";
 import { test } from "vitest";
 import { Model } from "../test/model.ts";
 import { play } from "../test/play.ts";
-import { drawKvScenario, drawResendingScenario } from "../test/scenario.ts";
+import { drawBarrierScenario, drawKvScenario, drawResendingScenario } from "../test/scenario.ts";
 
 test.each([
   { store: "lin-kv", numRuns: 60 },
@@ -21,5 +21,11 @@ test.each([
 test("every call keeps the guarantees if a resent request races its first copy", async () => {
   await checkScenarios(drawResendingScenario("lin-kv"), 60, async (scenario) => {
     new Model("lin-kv", await play(scenario)).check();
+  });
+});
+
+test("seq-kv: `sync` is a read barrier in each life of a node that keeps restarting", async () => {
+  await checkScenarios(drawBarrierScenario(), 15, async (scenario) => {
+    new Model("seq-kv", await play(scenario)).check();
   });
 });

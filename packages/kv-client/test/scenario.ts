@@ -119,6 +119,43 @@ export function drawResendingScenario(store: StoreName): fc.Arbitrary<KvScenario
   });
 }
 
+/**
+ * Draws a scenario in which a reader syncs after each of another node's writes, and often restarts in between.
+ * seq-kv remembers the reader's earlier lives, so a barrier that repeats one of their writes changes nothing.
+ */
+export function drawBarrierScenario(): fc.Arbitrary<KvScenario> {
+  function createCall(nodeId: string, method: Request["method"], value: Json = null): Request {
+    const limits = { deadlineMs: undefined, abortAfterMs: undefined };
+    return { kind: "call", nodeId, method, key: "key", value, from: undefined, mayResend: false, ...limits };
+  }
+
+  function listSteps(restartsByEpisode: readonly boolean[]): KvScenario["steps"] {
+    const events: (Request | Fault)[] = [];
+    for (const [index, restarts] of restartsByEpisode.entries()) {
+      events.push(createCall("n1", "write", index));
+      if (restarts) events.push({ kind: "restart", nodeId: "n0" });
+      events.push(createCall("n0", "sync"), createCall("n0", "read"));
+    }
+    // Each call ends within the pause.
+    return events.map((event) => ({ event, pauseMs: 20 }));
+  }
+
+  return fc.record({
+    nodeIds: fc.constant(listNodeIds(2)),
+    seed: fc.nat(1_000),
+    lossRate: fc.constant(0),
+    slowRate: fc.constant(0),
+    maxSlowLatencyMs: fc.constant(0),
+    steps: fc.array(fc.constantFrom(true, true, false), { maxLength: 20, size: "max" }).map(listSteps),
+    store: fc.constant("seq-kv"),
+    options: fc.constant({}),
+    hasSchema: fc.constant(false),
+    areValuesUnique: fc.constant(true),
+    errorRate: fc.constant(0),
+    lostStates: fc.constantFrom("wrapping", "clamped"),
+  });
+}
+
 function drawEvent(
   store: StoreName,
   nodeIds: readonly string[],
