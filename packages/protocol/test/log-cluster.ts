@@ -32,14 +32,17 @@ export interface LogCluster<Log = GossipLog<number>> {
   recordGossip(ms: number): Promise<string[]>;
 }
 
+/** The number of nodes, or their IDs. */
+type Nodes = number | readonly string[];
+
 type Latency = number | (() => number);
 
 export function createLogCluster(
-  nodeCount: number,
+  nodes: Nodes,
   options: GossipLogOptions,
   latencyMs?: Latency,
 ): Promise<LogCluster> {
-  return createCluster(nodeCount, (node, state) => new GossipLog(node, options, state), latencyMs);
+  return createCluster(nodes, (node, state) => new GossipLog(node, options, state), latencyMs);
 }
 
 export function createOffsetLogCluster(
@@ -51,7 +54,7 @@ export function createOffsetLogCluster(
 }
 
 export async function createCluster<Log>(
-  nodeCount: number,
+  nodes: Nodes,
   createLog: (node: Node, stateMachine: StateMachine<number>) => Log,
   latencyMs: Latency = 10,
 ): Promise<LogCluster<Log>> {
@@ -71,7 +74,7 @@ export async function createCluster<Log>(
   }
 
   const { node, world } = await cluster(setup, {
-    nodes: nodeCount,
+    nodes,
     latencyMs,
     loses: (message) => isDropped(message),
   });

@@ -1,3 +1,4 @@
+import { listNodeIds } from "@gossip-glomers/config/scenarios";
 import { expect, test } from "vitest";
 import { createLogCluster, type LogCluster } from "../../test/log-cluster.ts";
 import { probe } from "../testing/index.ts";
@@ -172,11 +173,34 @@ test("a node that reaches the hub only through a follower keeps following that f
 });
 
 /** Creates a quiet cluster with long rounds, so that every message of the next four seconds has another cause. */
-async function startBetweenRounds(nodeCount: number): Promise<LogCluster> {
-  const cluster = await createLogCluster(nodeCount, { intervalMs: 5_000, batchDelayMs: 100 });
+async function startBetweenRounds(nodes: number | readonly string[]): Promise<LogCluster> {
+  const cluster = await createLogCluster(nodes, { intervalMs: 5_000, batchDelayMs: 100 });
   await cluster.advance(5_500);
   return cluster;
 }
+
+// As text, n10 sorts before n2.
+test.each([
+  { nodeIds: listNodeIds(12), first: "n0", third: "n2", last: "n11" },
+  { nodeIds: listNodeIds(5).toReversed(), first: "n4", third: "n2", last: "n0" },
+])("nodes rank by their place in the list from $first to $last, and not by name", async (row) => {
+  const { nodeIds, first, third, last } = row;
+  const { node, advance, dropMessages, heal, recordGossip } = await startBetweenRounds(nodeIds);
+  async function appendOnLastNode(): Promise<string[]> {
+    node(last).log.append(8);
+    const routes = await recordGossip(5);
+    return routes.filter((route) => route.startsWith(`${last}>`));
+  }
+
+  const side = nodeIds.slice(2);
+  dropMessages(({ src, dest }) => side.includes(src) !== side.includes(dest));
+  for (const id of side) node(id).log.append(7);
+  await advance(3_000);
+  expect(await appendOnLastNode()).toEqual([`${last}>${third}`]);
+  heal();
+  await advance(5_000);
+  expect(await appendOnLastNode()).toEqual([`${last}>${first}`]);
+});
 
 test("a push is not repeated while a later one is in flight", async () => {
   const { node, advance, isolate, recordGossip } = await startBetweenRounds(2);
