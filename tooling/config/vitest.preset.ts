@@ -52,19 +52,12 @@ export interface TierSettings {
   readonly reporters?: Reporter[];
 }
 
-/**
- * @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected.
- * @param releasedTiers - the tiers of released tests that are not quick, by glob. Those files keep their names.
- */
-export function selectTier(mode: string, releasedTiers: Readonly<Record<string, string>> = {}): TierSettings {
+/** @param mode - Vitest's `--mode`. If that is no tier, all tiers are selected. */
+export function selectTier(mode: string): TierSettings {
   const isNamed = NAMED_TIERS.includes(mode);
   const include = [isNamed ? `{src,test}/**/*.${mode}.test.ts` : "{src,test}/**/*.test.ts"];
   const exclude = [...defaultExclude];
   if (mode === "quick") exclude.push(`**/*.{${NAMED_TIERS.join(",")}}.test.ts`);
-  for (const [glob, tier] of Object.entries(releasedTiers)) {
-    if (tier === mode) include.push(glob);
-    else if (mode === "quick") exclude.push(glob);
-  }
 
   // These tiers share the processors with compilers, so a run in real time could miss a timeout.
   const runsUnderLoad = mode === "quick" || mode === "slow";

@@ -3,15 +3,8 @@ import { pathWithPython } from "@gossip-glomers/config/python";
 import { preset, readOnce, selectTier } from "@gossip-glomers/config/vitest";
 import { defineConfig } from "vitest/config";
 
-const RELEASED_TIERS = {
-  "test/released/*/!(node-logs|which-program|*.real).test.ts": "slow",
-  "test/released/!(97e378c)/which-program.test.ts": "slow",
-  "test/released/0f13afb/node-logs.test.ts": "real",
-  "test/released/97e378c/which-program.test.ts": "real",
-};
-
 export default defineConfig(({ mode }) => {
-  const tier = selectTier(mode, RELEASED_TIERS);
+  const tier = selectTier(mode);
   return {
     ...preset,
     // The workloads in `test/workloads` import the API as a user does.

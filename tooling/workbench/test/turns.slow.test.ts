@@ -11,7 +11,7 @@ import { copyRun, findDebugArguments } from "./turns.ts";
 
 const createDirectory = useTempDirectories();
 
-const RELEASED = join(import.meta.dirname, "released/0f13afb");
+const RELEASED = join(import.meta.dirname, "released/check-runs");
 
 describe("a node that loses one of two values in a row", () => {
   function testNode(options: string) {

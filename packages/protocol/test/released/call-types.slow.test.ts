@@ -1,9 +1,9 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { compile } from "../compile.ts";
+import { compile } from "./compile.ts";
 
 test("the programs compile", () => {
-  const folder = join(import.meta.dirname, "programs");
+  const folder = join(import.meta.dirname, "programs/call-types");
   expect(compile(folder, readdirSync(folder))).toBe("");
 });

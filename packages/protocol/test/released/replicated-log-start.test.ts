@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createReplicatedLogs } from "../replicated-logs.ts";
+import { createReplicatedLogs } from "./replicated-logs.ts";
 
 test.each([
   { fullMesh: false, limitMs: 1_000 },

@@ -9,8 +9,8 @@ import {
 } from "@gossip-glomers/protocol";
 import { probe } from "@gossip-glomers/protocol/testing";
 import { describe, expect, test } from "vitest";
-import { callPeer } from "../call-peer.ts";
-import { sendRecords, serveRecords } from "./programs/bookkeeping.ts";
+import { callPeer } from "./call-peer.ts";
+import { sendRecords, serveRecords } from "./programs/call-types/bookkeeping.ts";
 
 interface Count {
   readonly count: number;

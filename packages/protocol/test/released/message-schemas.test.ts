@@ -2,7 +2,7 @@ import { broadcast, echo, message, type NodeSetup, serializeMessage } from "@gos
 import { probe } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";
 import { z } from "zod";
-import { callPeer } from "../call-peer.ts";
+import { callPeer } from "./call-peer.ts";
 
 const vote = message("vote", {
   request: z.object({ term: z.number().default(1) }),

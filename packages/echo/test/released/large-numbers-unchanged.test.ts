@@ -1,7 +1,7 @@
 import { converse } from "@gossip-glomers/config/converse";
 import { expect, test } from "vitest";
 
-const BIN = new URL("../../../dist/bin.js", import.meta.url);
+const BIN = new URL("../../dist/bin.js", import.meta.url);
 
 test.each(["1.5e300", "1e21", "9007199254740992"])("%s comes back unchanged", (literal) => {
   const replies = converse(BIN, [`"type":"echo","echo":${literal}`]);

@@ -1,7 +1,7 @@
 import { converse } from "@gossip-glomers/config/converse";
 import { expect, test } from "vitest";
 
-const BIN = new URL("../../../dist/bin.js", import.meta.url);
+const BIN = new URL("../../dist/bin.js", import.meta.url);
 
 test("an integer that would come back rounded is refused", () => {
   expect(converse(BIN, ['"type":"send","key":"k","msg":9007199254740993'])).toMatchObject([{ code: 12 }]);

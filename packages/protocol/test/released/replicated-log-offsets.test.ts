@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { createReplicatedLogs } from "../replicated-logs.ts";
+import { createReplicatedLogs } from "./replicated-logs.ts";
 
 test("ReplicatedLog without useOffsets replicates at once, and has no watermark", async () => {
   const { node, advance } = await createReplicatedLogs({});
