@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { converse } from "@gossip-glomers/config/converse";
 import { expect, test } from "vitest";
 

@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { converse } from "@gossip-glomers/config/converse";
 import { expect, test } from "vitest";
 

@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { createServer } from "@gossip-glomers/kafka";
 import { probe } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Holds since release 0f13afb5a.
 /** The package's typecheck is half of these tests. */
 import { type ClientOptions, type LinKv, linKv, type lwwKv, seqKv } from "@gossip-glomers/kv-client";
 import type { Json, Node } from "@gossip-glomers/protocol";

@@ -1,3 +1,4 @@
+// Holds since release 0f13afb5a.
 /** The package's typecheck is half of these tests. */
 import { type CallOptions, type LinKv, type LwwKv, linKv } from "@gossip-glomers/kv-client";
 import { attachServices } from "@gossip-glomers/kv-client/testing";

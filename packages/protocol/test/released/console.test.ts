@@ -1,3 +1,4 @@
+// Holds since release ff85fc637.
 /** While the library runs a node, stdout has only messages. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import * as protocol from "@gossip-glomers/protocol";
 import type * as stdio from "@gossip-glomers/protocol/stdio";
 import type * as testing from "@gossip-glomers/protocol/testing";

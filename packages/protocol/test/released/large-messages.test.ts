@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { PassThrough } from "node:stream";
 import { text } from "node:stream/consumers";
 import { echo } from "@gossip-glomers/protocol";

@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { broadcast, echo, message, type NodeSetup, serializeMessage } from "@gossip-glomers/protocol";
 import { probe } from "@gossip-glomers/protocol/testing";
 import { expect, test } from "vitest";

@@ -1,3 +1,4 @@
+// Holds since release 97e378c32.
 /** One small program for each way to define, handle and send a message. */
 import {
   type Check,

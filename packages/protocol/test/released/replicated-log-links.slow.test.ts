@@ -1,3 +1,5 @@
+// Holds since release c6e03fe5b.
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

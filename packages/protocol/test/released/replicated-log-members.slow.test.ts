@@ -1,3 +1,5 @@
+// Holds since release 4430117d6.
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { expect, test } from "vitest";
 import { createReplicatedLogs } from "./replicated-logs.ts";
 

@@ -1,3 +1,5 @@
+// Holds since release d1eee5477.
+
 import { expect, test } from "vitest";
 import { createReplicatedLogs } from "./replicated-logs.ts";
 

@@ -1,3 +1,5 @@
+// Holds since release a22059f72.
+
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";

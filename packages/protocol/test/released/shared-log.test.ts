@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import type { Node } from "@gossip-glomers/protocol";
 import { SharedLog, type SharedLogOptions, type State } from "@gossip-glomers/protocol/gossip";
 import { cluster } from "@gossip-glomers/protocol/testing";

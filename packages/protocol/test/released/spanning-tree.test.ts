@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { layOut, neighbours, spanningTree, type Topology } from "@gossip-glomers/protocol/topology";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";

@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { probe } from "@gossip-glomers/protocol/testing";
 import { type Commit, createServer } from "@gossip-glomers/txn";
 import { expect, test } from "vitest";

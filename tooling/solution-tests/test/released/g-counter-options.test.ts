@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { createServer } from "@gossip-glomers/g-counter";
 import { simulate } from "@gossip-glomers/workbench/simulate";
 import { test } from "vitest";

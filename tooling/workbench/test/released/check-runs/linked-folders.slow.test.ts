@@ -1,3 +1,5 @@
+// Holds since release c6e03fe5b.
+
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

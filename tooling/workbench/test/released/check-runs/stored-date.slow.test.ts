@@ -1,4 +1,5 @@
-/** This release recorded no date, and started every run on 1 January 2026. The stored run fails only in that year. */
+// Holds since release a22059f72.
+/** That release recorded no date, and started every run on 1 January 2026. The stored run fails only in that year. */
 import { cpSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { createHash } from "node:crypto";
 import { appendFileSync, cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";

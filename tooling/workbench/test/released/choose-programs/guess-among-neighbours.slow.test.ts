@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { expect, it } from "vitest";
 import { createFolder, createTemplate, ECHO, glomers, WRONG_ECHO, writeFiles } from "../user.ts";
 

@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { execFileSync } from "node:child_process";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createFolder, createTemplate, ECHO, glomers, writeFiles } from "../user.ts";

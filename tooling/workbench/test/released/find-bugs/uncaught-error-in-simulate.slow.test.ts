@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { spawnSync } from "node:child_process";
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,5 @@
+// Holds since release ff85fc637.
+
 import { expect, it } from "vitest";
 import { createFolder, glomers, WRONG_ECHO } from "../user.ts";
 

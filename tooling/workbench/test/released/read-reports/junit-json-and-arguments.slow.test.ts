@@ -1,3 +1,5 @@
+// Holds since release d1eee5477.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";

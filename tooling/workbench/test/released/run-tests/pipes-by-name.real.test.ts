@@ -1,3 +1,4 @@
+// Holds since release ff85fc637.
 /** Maelstrom gives a node pipes, which it may open by their names. */
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";

@@ -1,3 +1,5 @@
+// Holds since release c6e03fe5b.
+
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";
 

@@ -1,3 +1,5 @@
+// Holds since release c6e03fe5b.
+
 import { expect, it } from "vitest";
 import { createFolder, ECHO, glomers, HASHED_PROJECT, WRONG_ECHO, writeFiles } from "../user.ts";
 

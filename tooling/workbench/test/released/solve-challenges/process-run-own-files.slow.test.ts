@@ -1,4 +1,5 @@
-/** In this release, the process run had the user's own folders. */
+// Holds since release ff85fc637.
+/** In that release, the process run had the user's own folders. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
-/** This release had no process run. That run must not fail a node that passed here, or leave a file behind. */
+// Holds since release a22059f72.
+/** That release had no process run. That run must not fail a node that passed here, or leave a file behind. */
 import { spawnSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,5 @@
-/** In this release, a guessed program for Bun always ran as a process, and so met no gap in our stand-ins. */
+// Holds since release ff85fc637.
+/** In that release, a guessed program for Bun always ran as a process, and so met no gap in our stand-ins. */
 import { spawnSync } from "node:child_process";
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";

@@ -1,4 +1,5 @@
-/** In this release, a guessed program for Deno or Bun always ran as a process. */
+// Holds since release ff85fc637.
+/** In that release, a guessed program for Deno or Bun always ran as a process. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,3 +1,5 @@
+// Holds since release 97e378c32.
+
 import { expect, it } from "vitest";
 import { createTemplate, glomers, writeFiles } from "../user.ts";
 

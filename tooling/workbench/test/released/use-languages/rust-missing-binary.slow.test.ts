@@ -1,4 +1,5 @@
-/** In this release, `challenges` left the binary in `target/release`, where a job's next step could use it. */
+// Holds since release c6e03fe5b.
+/** In that release, `challenges` left the binary in `target/release`, where a job's next step could use it. */
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";
 

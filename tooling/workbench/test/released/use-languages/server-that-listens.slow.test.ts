@@ -1,3 +1,5 @@
+// Holds since release a22059f72.
+
 import { expect, it } from "vitest";
 import { createFolder, glomers } from "../user.ts";
 

@@ -1,3 +1,4 @@
+// Holds since release 97e378c32.
 /** A function of one's own may stand in for a method of the node. */
 import type { Definition, Node } from "@gossip-glomers/protocol";
 

@@ -1,3 +1,4 @@
+// Holds since release 97e378c32.
 /** A handler fits every message with the same payloads. */
 import {
   broadcast,

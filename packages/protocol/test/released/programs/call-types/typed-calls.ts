@@ -1,3 +1,4 @@
+// Holds since release 97e378c32.
 /** Programs that work, and so must compile. */
 import {
   broadcast,

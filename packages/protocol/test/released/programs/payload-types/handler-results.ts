@@ -1,3 +1,5 @@
+// Holds since release 0f13afb5a.
+
 import type { HandlerResult } from "@gossip-glomers/protocol";
 
 export function readTerm(result: HandlerResult<{ term?: number }>): number | undefined {

@@ -1,3 +1,4 @@
+// Holds since release 0f13afb5a.
 /** Payloads stay mutable for those who receive, build or wrap them. */
 import {
   type Contract,

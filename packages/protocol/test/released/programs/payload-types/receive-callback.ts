@@ -1,3 +1,4 @@
+// Holds since release 0f13afb5a.
 /** `receive` can be passed as a callback, and wrapped. */
 import type { Node } from "@gossip-glomers/protocol";
 

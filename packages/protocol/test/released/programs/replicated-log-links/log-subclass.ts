@@ -1,3 +1,5 @@
+// Holds since release c6e03fe5b.
+
 import { GossipLog } from "@gossip-glomers/protocol/gossip";
 
 export class ResettableLog extends GossipLog<number> {

@@ -1,3 +1,5 @@
+// Holds since release 4430117d6.
+
 import { type GossipLog, OffsetLog } from "@gossip-glomers/protocol/gossip";
 
 export class DurableLog extends OffsetLog<number> {

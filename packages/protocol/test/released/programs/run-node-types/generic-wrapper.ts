@@ -1,3 +1,4 @@
+// Holds since release a22059f72.
 /** A generic wrapper keeps the type parameter of `runNode`, which it can do only for a single signature. */
 import { runNode } from "@gossip-glomers/protocol/stdio";
 

@@ -1,3 +1,4 @@
+// Holds since release a22059f72.
 /** Uses the types of `runNode` and its options, and workloads whose values are any JSON. */
 import {
   broadcast,

@@ -1,3 +1,4 @@
+// Holds since release a22059f72.
 /** Functions that stand in for `runNode`, as in a user's test or wrapper. */
 import type { Node, Options, ValuesOf } from "@gossip-glomers/protocol";
 import { type Program, runNode } from "@gossip-glomers/protocol/stdio";
