@@ -7,7 +7,7 @@ export default defineConfig(({ mode }) => {
   const tier = selectTier(mode);
   return {
     ...preset,
-    // The workloads in `test/workloads` import the API as a user does.
+    // The workloads in `test/define-workloads/workloads` import the API as a user does.
     resolve: { alias: { "glomers/workload": "@gossip-glomers/engine/workload" } },
     test: {
       ...preset.test,
@@ -16,7 +16,7 @@ export default defineConfig(({ mode }) => {
       // This package has most of the long tests, so they outlast those of the others.
       maxWorkers: mode === "slow" || mode === "nightly" ? availableParallelism() : 1,
       pool: "forks",
-      globalSetup: "test/copy-fixtures.ts",
+      globalSetup: "test/utils/copy-fixtures.ts",
       // Import the nodes untransformed, as `glomers` does.
       server: { deps: { external: [...readOnce, /\/glomers-test-/, /\/test\/(fixtures|variants)\//] } },
     },

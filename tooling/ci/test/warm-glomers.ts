@@ -13,7 +13,7 @@ import { join } from "node:path";
 import { vi } from "vitest";
 import * as parts from "../../workbench/src/challenges/run/run-part.ts";
 import * as runs from "../../workbench/src/run/run-test.ts";
-import { runInProcess } from "../../workbench/test/in-process.ts";
+import { runInProcess } from "../../workbench/test/utils/in-process.ts";
 import { root } from "./documents.ts";
 
 const INSTALLATION = join(root, "tooling/glomers/dist");

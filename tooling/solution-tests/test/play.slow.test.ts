@@ -6,7 +6,7 @@ import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser
 import type { BrowserContext } from "playwright-core";
 import { transform } from "sucrase";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { bin, createTempDirectory, glomers, spawnGlomers } from "../../workbench/test/glomers.ts";
+import { bin, createTempDirectory, glomers, spawnGlomers } from "../../workbench/test/utils/glomers.ts";
 
 const directory = createTempDirectory();
 let context: BrowserContext;

@@ -1,7 +1,7 @@
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { useDebianCrates } from "../test/debian-crates.ts";
+import { useDebianCrates } from "../test/utils/debian-crates.ts";
 
 const NODES = fileURLToPath(new URL("nodes", import.meta.url));
 const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));

@@ -5,7 +5,7 @@ import { readStoredRun } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { findSilentNodes } from "./silent-nodes.ts";
 
-/** Runs of the real Maelstrom: see `workbench/test/stored-runs.ts`. */
+/** Runs of the real Maelstrom: see `workbench/test/utils/corpus.ts`. */
 const SAMPLE = join(import.meta.dirname, "../../../workbench/test/corpus");
 const CORPUS = process.env.GLOMERS_CORPUS ?? "";
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { gradeRun, type MetricName, PARTS } from "@gossip-glomers/engine";
 import type { PartSummary } from "@gossip-glomers/report/terminal";
 import { afterEach, beforeEach, describe, expect, it } from "vitest";
-import { createTempDirectory } from "../../test/glomers.ts";
+import { createTempDirectory } from "../../test/utils/glomers.ts";
 import { computeOlderDigests } from "../program/inputs/older-digests.ts";
 import { type InputSnapshot, snapshotInputs } from "../program/inputs/snapshot.ts";
 import {

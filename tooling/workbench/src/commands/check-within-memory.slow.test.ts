@@ -3,7 +3,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterAll, describe, expect, test } from "vitest";
-import { bin, createTempDirectory, environment, glomers, glomersInChild } from "../../test/glomers.ts";
+import { bin, createTempDirectory, environment, glomers, glomersInChild } from "../../test/utils/glomers.ts";
 import { admitHistory } from "../large-history/admit-history.ts";
 import type { MemoryLimits } from "../large-history/limits.ts";
 

@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { createTempDirectory, glomers } from "../../test/glomers.ts";
+import { createTempDirectory, glomers } from "../../test/utils/glomers.ts";
 import { exercises } from "../new/exercises.ts";
 
 const directory = createTempDirectory();

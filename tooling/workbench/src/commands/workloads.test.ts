@@ -1,7 +1,7 @@
 import { tmpdir } from "node:os";
 import { serviceContracts, workloadContracts } from "@gossip-glomers/protocol";
 import { expect, test } from "vitest";
-import { glomers } from "../../test/glomers.ts";
+import { glomers } from "../../test/utils/glomers.ts";
 
 // The service lin-kv has the requests of the workload lin-kv, and one more field.
 const CONTRACTS = Object.entries({ ...workloadContracts, ...serviceContracts });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { glomers } from "../../test/glomers.ts";
+import { glomers } from "../../test/utils/glomers.ts";
 import { createProject } from "./files/project.fixture.ts";
 
 test("a build is announced, and its failure has the exit code, the command and the output", async () => {

@@ -1,6 +1,6 @@
 /** The runner of `glomers play --bin`, on the real clock. */
 import { expect, test } from "vitest";
-import { fixture } from "../../test/glomers.ts";
+import { fixture } from "../../test/utils/glomers.ts";
 import { ProgramRunner } from "./program-runner.ts";
 
 test("a program's run is graded against the limits of its challenge", async () => {

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { buildTestCommand, parseTestArguments, splitShellWords } from "@gossip-glomers/engine";
 import { expect, onTestFinished, test } from "vitest";
-import { createTempDirectory } from "../../test/glomers.ts";
+import { createTempDirectory } from "../../test/utils/glomers.ts";
 import { splitAtTerminator } from "../cli/argv.ts";
 import { quoteScript, shortenReplayCommand } from "./script-file.ts";
 

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { exampleNames } from "@gossip-glomers/engine";
 import { selectWorkload } from "@gossip-glomers/engine/data";
 import { expect, test } from "vitest";
-import { glomers } from "../../test/glomers.ts";
-import { LOCK } from "../../test/workload-mistakes.ts";
+import { glomers } from "../../test/utils/glomers.ts";
+import { LOCK } from "../../test/utils/workload-mistakes.ts";
 import { createProject } from "../program/files/project.fixture.ts";
 import type { ExampleName } from "../simulate/api.ts";
 

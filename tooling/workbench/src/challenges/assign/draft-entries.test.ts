@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { glomers } from "../../../test/glomers.ts";
+import { glomers } from "../../../test/utils/glomers.ts";
 import { createProject, type Files } from "../../program/files/project.fixture.ts";
 
 describe("a draft from --save", () => {

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { glomers, glomersWithEnv } from "../../../test/glomers.ts";
+import { glomers, glomersWithEnv } from "../../../test/utils/glomers.ts";
 import { createProject } from "../../program/files/project.fixture.ts";
 
 const writeNode = (reply: string): string => `"init_ok dest in_reply_to ${reply}"`;

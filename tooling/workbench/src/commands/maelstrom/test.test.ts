@@ -1,7 +1,12 @@
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { type EnvOverrides, fixture, glomersWithEnv, useTempDirectories } from "../../../test/glomers.ts";
+import {
+  type EnvOverrides,
+  fixture,
+  glomersWithEnv,
+  useTempDirectories,
+} from "../../../test/utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 

@@ -1,0 +1,234 @@
+/** The commands test the user's program or say how to name it. They never let our solutions pass in its place. */
+
+import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { describe, expect, it } from "vitest";
+import { askWhichProgram } from "../../src/challenges/assign/assign-programs.ts";
+import { describeSolutions } from "../../src/challenges/assign/solutions.ts";
+import { stateVerdict } from "../../src/challenges/print/conclude.ts";
+import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
+import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
+import { getPart } from "../../src/challenges/results.fixture.ts";
+import { describeEvidence } from "../../src/program/describe-program.ts";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { allowProcessRun, fixture, glomers, glomersAnswering, glomersInstalledIn } from "../utils/glomers.ts";
+import { LIBRARY, writeEcho } from "../utils/guessed-or-named-program.ts";
+import { listVerdicts, toPattern } from "../utils/wording.ts";
+
+allowProcessRun();
+
+describe("in a folder with code, challenges", () => {
+  it.each([
+    ["cmd/broadcast/main.go", "package main\nfunc main() {}", "--module cmd/broadcast"],
+    ["03-broadcast.py", 'print("init_ok")', "--module 03-broadcast.py"],
+    ["src/node.zig", "", "--bin 'java -jar node.jar' --build make"],
+  ])("tests nothing if %s is all there is, and prints a command", async (file, text, options) => {
+    const { code, out, err } = await glomers(createProject({ [file]: text }), "challenges", "1");
+    expect(err).toContain(`\n  glomers challenges 1 ${options}\n`);
+    expect([code, out]).toEqual([254, ""]);
+  });
+
+  it("lists the nodes that are level, and its first command runs", async () => {
+    const path = createProject({
+      "node.mjs": LIBRARY,
+      "counter.mjs": writeEcho("0"),
+      "echo-one.mjs": writeEcho("echo"),
+      "echo-two.mjs": writeEcho("0"),
+    });
+    const { code, err } = await glomers(path, "challenges", "1", "--official");
+    const [first = "", second] = err.match(/(?<=^ {2}glomers ).*/gm) ?? [];
+    expect([code, first, second]).toEqual([
+      254,
+      "challenges 1 --official --module echo-one.mjs",
+      "challenges 1 --official --module echo-two.mjs",
+    ]);
+    expect((await glomers(path, ...splitShellWords(first))).code).toBe(0);
+  });
+
+  it("lets a person choose between level nodes, and does not ask again", async () => {
+    const path = createProject({
+      "node.mjs": LIBRARY,
+      "echo-one.mjs": writeEcho("0"),
+      "echo-two.mjs": writeEcho("echo"),
+    });
+    const menus: (readonly string[])[] = [];
+    async function select(_: string, choices: readonly string[]): Promise<number> {
+      menus.push(choices);
+      return choices.findIndex((choice) => choice.includes("echo-two.mjs"));
+    }
+    expect((await glomersAnswering(select, path, "challenges", "1")).code).toBe(0);
+    const { out } = await glomersAnswering(select, path, "challenges", "1", "--json");
+    expect(JSON.parse(out).tests).toMatchObject([
+      { program: { name: "echo-two.mjs", origin: "remembered" } },
+    ]);
+    expect(menus).toHaveLength(1);
+  });
+
+  it("fails a wrong node, and names it in the terminal, in JSON and in JUnit", async () => {
+    const path = createProject({ "node.mjs": LIBRARY, "bin.mjs": writeEcho('"wrong"') });
+    const { code, out } = await glomers(path, "challenges", "1", "--json", "--junit", "junit.xml");
+    const program = { kind: "module", name: "bin.mjs", args: [], build: null, origin: "guessed" };
+    expect(JSON.parse(out).tests).toMatchObject([{ verdict: "failed", program }]);
+    expect(readFileSync(join(path, "junit.xml"), "utf8")).toContain("Program: bin.mjs");
+    expect(code).toBe(1);
+    expect((await glomers(path, "challenges", "1")).out).toContain(
+      `Program  --module bin.mjs   (${describeEvidence(null)})`,
+    );
+  });
+
+  it("never starts a script that shows no sign of being a node", async () => {
+    const path = createProject({ "deploy.py": 'open("deployed", "w")' });
+    expect((await glomers(path, "challenges", "1")).code).toBe(254);
+    expect(existsSync(join(path, "deployed"))).toBe(false);
+  });
+});
+
+describe("challenges without parts", () => {
+  const repository = {
+    "node.mjs": LIBRARY,
+    "echo.mjs": writeEcho("echo"),
+    "unique-ids.mjs": 'import { serve } from "./node.mjs"; serve(function generate() { return { id: 1 }; });',
+    "3a.mjs": `import { serve } from "./node.mjs"; const messages = [];
+      serve(({ type, message }) => (type === "read" ? { messages } : (type === "broadcast" && messages.push(message), {})));`,
+  };
+  const table = toPattern(
+    `1 --module echo.mjs ${describeEvidence({ kind: "name" })} 2 --module unique-ids.mjs`,
+    "3a --module 3a.mjs",
+    `3b–3e ${NOT_ATTEMPTED} 4–6c ${NONE_FOUND}`,
+  );
+
+  it("prints the table, runs every part that has a program, and ends with the verdicts and the first failure", async () => {
+    const { code, out } = await glomers(createProject(repository), "challenges", "--seed", "1");
+    expect(out).toMatch(table);
+    expect(listVerdicts(out)).toEqual({
+      passed: "1 3a",
+      failed: "2",
+      unattempted: "3b 3c 3d 3e",
+      missing: expect.stringMatching(/^4 /),
+    });
+    expect(out).toMatch(toPattern(VERDICT_LABELS.missing, stateVerdict("2", "smoke")));
+    expect(out).toMatch(/^Again +glomers challenges 2 --seed 1\n$/m);
+    expect(code).toBe(1);
+  });
+
+  it("with --list prints the table, and runs nothing", async () => {
+    const path = createProject(repository);
+    expect((await glomers(path, "challenges", "--list")).out).toMatch(table);
+    expect(existsSync(join(path, "store"))).toBe(false);
+  });
+
+  it("runs the clear parts, asks for the others, and does not exit with 0", async () => {
+    const path = createProject({
+      "node.mjs": LIBRARY,
+      "echo.mjs": writeEcho("echo"),
+      "counter-a.py": '"add_ok"',
+      "counter-b.py": '"add_ok"',
+    });
+    const { code, out } = await glomers(path, "challenges");
+    expect(listVerdicts(out)).toMatchObject({ passed: "1", unclear: "4" });
+    expect(out).toContain(`${askWhichProgram(getPart("4"))}\n  glomers challenges 4 --module`);
+    expect(code).toBe(254);
+  });
+
+  it("goes on after a program that does not compile", async () => {
+    const path = createProject({
+      ...repository,
+      "unique-ids.mjs": 'import "./node.mjs"; import { generate } from "./missing.mjs"; generate();',
+    });
+    const { code, out } = await glomers(path, "challenges");
+    expect(out).toContain("missing.mjs");
+    expect(listVerdicts(out)).toMatchObject({ passed: "1 3a", unstarted: "2" });
+    expect(code).toBe(254);
+  });
+});
+
+describe("the commands in a repository's files", () => {
+  const commands = [
+    "maelstrom test -w echo --bin echo.mjs; touch ran",
+    "maelstrom test -w echo --bin $(touch ran)",
+    "maelstrom test -w echo --bin `touch ran`",
+    "maelstrom test -w echo --bin 'x; touch ran'",
+    "maelstrom test -w echo --bin echo.mjs -- '$(touch ran)'",
+    "maelstrom test -w broadcast --bin ran",
+    "maelstrom test -w kafka --bin ./touch.sh",
+  ];
+
+  it.each([
+    ["README.md", commands.join("\n")],
+    ["Makefile", `X := $(shell touch ran)\nran:\n\ttouch ran\n\t${commands.join("\n\t")} $(X)`],
+  ])("are read from a %s, and never run", async (name, text) => {
+    const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo"), [name]: text });
+    writeFileSync(join(path, "touch.sh"), `#!/bin/sh\ntouch ${path}/ran`, { mode: 0o755 });
+    const { out } = await glomers(path, "challenges");
+    expect(out).toMatch(new RegExp(`^1 +--module echo\\.mjs [^\\n]*${name}:\\d+ `, "m"));
+    expect(listVerdicts(out)).toMatchObject({ passed: "1" });
+    expect(existsSync(join(path, "ran"))).toBe(false);
+  });
+
+  it("give a build its words without a shell", async () => {
+    const path = createProject({
+      "$(touch ran)/pom.xml": "",
+      "$(touch ran)/mvnw": '#!/bin/sh\necho "parent $PPID, last $6"; exit 1',
+      "$(touch ran)/Echo.java": 'class Echo { void main() { "echo_ok" } }',
+    });
+    chmodSync(join(path, "$(touch ran)/mvnw"), 0o755);
+    const { out, err } = await glomers(path, "challenges", "1");
+    expect(out).toContain("./$(touch ran)/mvnw");
+    expect(err).toContain(`parent ${process.pid}, last $(touch ran)`);
+  });
+});
+
+describe("the solutions that come with glomers", () => {
+  /** Runs an installation that has a solution for challenge 1. */
+  async function runInstalled(path: string, ...args: readonly string[]) {
+    const installation = createProject({ "packages/echo/package.json": '{ "exports": "./server.mjs" }' });
+    cpSync(fixture("servers.mjs"), join(installation, "packages/echo/server.mjs"));
+    return { ...(await glomersInstalledIn(installation, path, ...args)), installation };
+  }
+
+  it.each([["--virtual"], ["--solutions", "--virtual"]])(
+    "run beside code with %s, and are named",
+    async (...flags) => {
+      const path = createProject({ "main.py": 'print("init_ok")' });
+      const { out, installation } = await runInstalled(path, "challenges", "1", ...flags);
+      expect(out.split("\n")[0]).toBe(describeSolutions({ directory: path, installDirectory: installation }));
+      const { tests } = JSON.parse((await runInstalled(path, "challenges", "1", "--json", ...flags)).out);
+      expect(tests).toMatchObject([{ verdict: "passed", program: { origin: "solutions" } }]);
+    },
+  );
+
+  it("end with the command for the node that --virtual has left out", async () => {
+    const path = createProject({ "echo.py": '"echo_ok"' });
+    const { out } = await runInstalled(path, "challenges", "1", "--virtual");
+    expect(out).toMatch(/echo\.py .*glomers challenges 1 --module echo\.py\n$/);
+  });
+
+  it("do not run on Maelstrom beside code, unless they are asked for", async () => {
+    const { code, err } = await runInstalled(
+      createProject({ "main.py": "" }),
+      "maelstrom",
+      "challenges",
+      "1",
+    );
+    expect(err).toContain("--solutions");
+    expect(code).toBe(254);
+  });
+});
+
+it("test runs the only node in the folder, and its Again line names it", async () => {
+  const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho("echo") });
+  const { code, out } = await glomers(path, "test", "-w", "echo", "--time-limit", "1");
+  expect(out).toMatch(/^Again +glomers test -w echo --time-limit 1 --module echo\.mjs --seed \d+$/m);
+  expect(code).toBe(0);
+});
+
+it.each([["challenges", "1"], ["test"], ["sweep", "-w", "echo"]])(
+  "%s ends with the compiler's output if the build fails",
+  async (...command) => {
+    const build = ["--build", "echo 'node.c:3: error' >&2; exit 2"];
+    const { code, err } = await glomers(createProject({}), ...command, "--bin", "node", ...build);
+    expect(err).toMatch(/\b2\b.*\nnode\.c:3: error\n$/);
+    expect(code).toBe(254);
+  },
+);

@@ -1,0 +1,54 @@
+/** The libraries of the templates that need a compiler, and every template with every workload. */
+import { execFile } from "node:child_process";
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import { promisify } from "node:util";
+import { workloadNames } from "@gossip-glomers/engine";
+import { afterAll, describe, expect, it } from "vitest";
+import { LANGUAGES } from "../../src/new/project.ts";
+import { languageNames } from "../../src/new/template-names.ts";
+import { createTempDirectory } from "../utils/glomers.ts";
+import {
+  BUILD_TIMEOUT_MS,
+  COMPILED_LANGUAGES,
+  createProject,
+  getEnvironment,
+  TOOLCHAINS,
+  testConversations,
+} from "../utils/template-libraries.ts";
+
+const run = promisify(execFile);
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+testConversations(directory, COMPILED_LANGUAGES);
+
+describe.for(languageNames)("the template in %s", { timeout: BUILD_TIMEOUT_MS }, (language) => {
+  it.skipIf(!TOOLCHAINS[language].isTested)(
+    "has a node for every workload that passes its first test",
+    async () => {
+      for (const workload of workloadNames) {
+        const cwd = await createProject(directory, language, workload);
+        await run("sh", ["-c", LANGUAGES[language].unitTestCommand ?? "false"], {
+          cwd,
+          env: getEnvironment(cwd),
+        });
+      }
+    },
+  );
+});
+
+it.skipIf(!TOOLCHAINS.rust.isTested)(
+  "the template in Rust has an empty node for every workload that compiles without a warning",
+  { timeout: BUILD_TIMEOUT_MS },
+  async () => {
+    // As programs of one project, they need only one build of the library.
+    const cwd = await createProject(directory, "rust", "echo");
+    for (const workload of workloadNames) {
+      const folder = await createProject(directory, "rust", workload, "--empty");
+      cpSync(join(folder, LANGUAGES.rust.source), join(cwd, `src/bin/${workload}.rs`));
+    }
+    const { stderr } = await run("cargo", ["build", "--quiet", "--bins"], { cwd, env: getEnvironment(cwd) });
+    expect(stderr).not.toContain("src/bin/");
+  },
+);

@@ -1,0 +1,13 @@
+/** The libraries of the templates that need no compiler. */
+import { afterAll } from "vitest";
+import { languageNames } from "../../src/new/template-names.ts";
+import { createTempDirectory } from "../utils/glomers.ts";
+import { COMPILED_LANGUAGES, testConversations } from "../utils/template-libraries.ts";
+
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+testConversations(
+  directory,
+  languageNames.filter((language) => !COMPILED_LANGUAGES.includes(language)),
+);

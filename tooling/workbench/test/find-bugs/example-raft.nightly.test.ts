@@ -1,0 +1,16 @@
+/** The example Raft as a program, in a long sweep. */
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { RAFT_FOLDER } from "../../bench/raft-bugs.ts";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { SWEEP_FAULTS } from "../../src/sweep/swarm.ts";
+import { glomers, useTempDirectories } from "../utils/glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+test("the Raft passes a sweep with all faults", async () => {
+  const program = ["-w", "lin-kv", "--module", join(RAFT_FOLDER, "main.ts")];
+  const range = ["--faults", SWEEP_FAULTS.join(), "--seeds", "20", "--jobs", "1"];
+  const { code, out } = await glomers(createDirectory().path, "sweep", ...program, ...range);
+  expect(code, out).toBe(exitCode.valid);
+});

@@ -1,0 +1,79 @@
+/** Kills at events, power losses and skewed clocks, from the sweep to the shrunk script. */
+
+import { parseTestArguments, splitShellWords, toTestArguments } from "@gossip-glomers/engine";
+import { expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import { runTest } from "../../src/run/run-test.ts";
+import { createBuiltInTest } from "../../src/run/test.ts";
+import { showsSameFailure } from "../../src/shrink/same-failure.ts";
+import { simplify } from "../../src/shrink/simplify.ts";
+import { Trials } from "../../src/shrink/trials.ts";
+import { glomers, useTempDirectories } from "../utils/glomers.ts";
+import { SMALL_RUNS, STORE } from "../utils/wal-store.ts";
+
+const createDirectory = useTempDirectories();
+
+/** Skips the shrinker's search for smaller seeds, which takes a thousand runs. */
+async function reduceToScript(again: string, variant: string, directory: string): Promise<readonly string[]> {
+  const options = parseTestArguments(splitShellWords(again), [variant]);
+  const subject = await resolveSubject(options.subject, directory);
+  const found = await runTest(createBuiltInTest(subject, options, options.seed ?? 0));
+  const trials = new Trials((outcome) => showsSameFailure(found.outcome, outcome), found, {
+    ms: Number.POSITIVE_INFINITY,
+  });
+  const shrunk = await simplify(found, trials);
+  return ["test", ...toTestArguments(shrunk.options), "--seed", String(shrunk.seed)];
+}
+
+test.each([
+  [
+    "reply-first",
+    "kill",
+    /kill n0 (after send|before write)/,
+    /n0 is killed just (after it sends|before it writes)/,
+  ],
+  ["no-sync", "power-loss", /power-loss n0/, /n0 loses power.*not synced, and lost:.*\/data\/log/],
+  ["no-directory-sync", "power-loss", /power-loss n0/, /n0 loses power.*directory entry \/data\/log/],
+  ["trust-clock", "clock", /clock n0 [+-]/, /n0's wall clock (jumps|runs)/],
+])("%s is found with %s, and its shrunk script passes once it is fixed", async (bug, fault, line, step) => {
+  const { path } = createDirectory();
+  const search = ["--faults", fault, "--seeds", "30", "--max-failures", "1", "--budget", "0"];
+  const sweep = await glomers(path, "sweep", ...STORE, ...SMALL_RUNS, ...search, "--", bug);
+  expect(sweep.code).toBe(exitCode.invalid);
+
+  const [, again = ""] = /^Again +glomers test (.*) -- \S+$/m.exec(sweep.out) ?? [];
+  const script = await reduceToScript(again, bug, path);
+  expect(script.join("\n")).toMatch(line);
+  const { code, out } = await glomers(path, ...script, "--", bug);
+  expect(code).toBe(exitCode.invalid);
+  expect(out.replaceAll(/\s*\n[\s│]*/g, " ")).toMatch(step);
+  expect((await glomers(path, ...script)).code).toBe(exitCode.valid);
+});
+
+test.each(["correct", "o-sync"])(
+  "a log that POSIX keeps safe passes all three faults: %s",
+  async (variant) => {
+    const search = ["--faults", "kill,power-loss,clock", "--seeds", "8"];
+    const { out } = await glomers(
+      createDirectory().path,
+      "sweep",
+      ...STORE,
+      ...SMALL_RUNS,
+      ...search,
+      "--",
+      variant,
+    );
+    expect(out).toContain("8 seeds: 8 valid");
+  },
+);
+
+test("a node that cannot restart is reported with its power loss, and shrunk to a script", async () => {
+  const search = ["--faults", "power-loss", "--seeds", "60", "--max-failures", "1", "--budget", "3600"];
+  const args = ["sweep", ...STORE, ...SMALL_RUNS, ...search, "--", "trust-log"];
+  const { out, err } = await glomers(createDirectory().path, ...args);
+  expect(out).toMatch(/^Shrunk seed \d+ in \d+ runs: 1 node, 1 operation, 1 fault/m);
+  const report = err.replaceAll(/\s+/g, " ");
+  expect(report).toMatch(/n0 was restarting\. At .* n0 loses power.*not synced, and lost:.*\/data\/log/);
+  expect(report).toMatch(/Again .* --at '\S+ power-loss n0/);
+});

@@ -1,0 +1,84 @@
+/** The small run of a report, for further programs, for several parts, and for candidates that hang. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parseTestArguments } from "@gossip-glomers/engine";
+import { afterAll, expect, test } from "vitest";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import { SHRINKING } from "../../src/run/progress.ts";
+import { createBuiltInTest } from "../../src/run/test.ts";
+import { Trials } from "../../src/shrink/trials.ts";
+import { PROGRAM } from "../utils/automatic-shrinking.ts";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  glomersInChild,
+  glomersInterruptedAt,
+} from "../utils/glomers.ts";
+
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+test("every part has its verdict before the first failure is shrunk", async () => {
+  const { code, out } = await glomersInterruptedAt(
+    SHRINKING,
+    directory.path,
+    "challenges",
+    "4",
+    "6a",
+    ...PROGRAM,
+  );
+  expect(out).toMatch(/^✗ 4 .*\n✗ 6a /m);
+  expect(code).toBe(130);
+});
+
+test("a log that hides a key's only message is shrunk to one send, under the same headline", async () => {
+  const program = ["--module", fixture("skips-only-message.mjs"), "--seed", "1"];
+  const args = ["-w", "kafka", "--node-count", "1", "--rate", "20", "--time-limit", "1", ...program];
+  const { out } = await glomers(directory.path, "test", ...args);
+  expect(out).toMatch(/^INVALID +No successful poll showed value/m);
+  expect(out).toMatch(/^The same failure in a simpler run on 1 node:/m);
+  expect(out).not.toContain("No poll ever");
+  expect(out.match(/ to send \d+/g)).toHaveLength(1);
+  expect(out).toMatch(/poll_ok.*\d+ more/);
+});
+
+test("a candidate whose node hangs is abandoned when the time is up", async () => {
+  const source = readFileSync(fixture("newest-total.mjs"), "utf8");
+  writeFileSync(
+    join(directory.path, "hangs.mjs"),
+    source.replace("const reply =", "for (;;);\nconst reply ="),
+  );
+  const options = parseTestArguments(["-w", "g-counter", "--module", "hangs.mjs"]);
+  const candidate = createBuiltInTest(await resolveSubject(options.subject, directory.path), options, 1);
+  const trials = new Trials(() => true, candidate, { ms: 2000 });
+  expect(await trials.tryCandidate(candidate)).toBeNull();
+  expect(trials.hasRunOutOfTime).toBe(true);
+});
+
+test.each([
+  ["is shrunk", ""],
+  ["keeps its verdict and is shrunk, although a smaller cluster hangs", "while (node.peers.length < 2);"],
+])("a server's failure %s", async (_, hang) => {
+  writeFileSync(
+    join(directory.path, "server.mjs"),
+    `const define = (type) => ({ type, replyType: type + "_ok", checkRequest: null, checkReply: null });
+     const add = define("add");
+     export function server(node) {
+       let total = 0;
+       node.on(define("read"), () => ({ value: total }));
+       node.on(add, ({ delta }, { src }) => {
+         ${hang}
+         total += delta;
+         if (!node.peers.includes(src)) for (const peer of node.peers) node.send(peer, add, { delta: total });
+       });
+     }`,
+  );
+  const { code, out } = await glomersInChild(
+    { GLOMERS_STEP_SECONDS: "2" },
+    directory.path,
+    ..."challenges 4 --module server.mjs --seed 1".split(" "),
+  );
+  expect(out).toMatch(/✗ incorrect behaviour in the smoke run.*but the adds sum to/s);
+  expect([code, out.includes("in a simpler run")]).toEqual([1, true]);
+});

@@ -1,0 +1,274 @@
+/**
+ * Verifies the reports of the broken nodes that claims-about-programs.nightly.test.ts cannot run: they need a
+ * project, another language, or faults of their own. One report of each is verified.
+ */
+import { copyFileSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { canTest } from "@gossip-glomers/config/languages";
+import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
+import { createProject } from "../../bench/node-project.ts";
+import { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import type { ResolvedSubject } from "../../src/program/resolved-subject.ts";
+import { failureCause } from "../../src/run/cause.ts";
+import { withExperiments } from "../../src/run/experiments.ts";
+import { type CompletedRun, runTest } from "../../src/run/run-test.ts";
+import { createBuiltInTest } from "../../src/run/test.ts";
+import { SWEEP_FAULTS, Swarm, type SweepRange } from "../../src/sweep/swarm.ts";
+import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
+import { verifyExperiments } from "../utils/verify-experiments.ts";
+import { verifyReport } from "../utils/verify-report.ts";
+
+const createDirectory = useTempDirectories();
+const { signal } = new AbortController();
+
+const IS_THOROUGH = process.env.CLAIM_RUNS !== undefined;
+
+const TEMPLATES = join(import.meta.dirname, "../../templates");
+const STARTERS = join(import.meta.dirname, "../../../playground/starters");
+const GO_FIXTURES = join(import.meta.dirname, "../../../guests/test/fixtures");
+
+const PARTITIONS =
+  "--node-count 3 --concurrency 2n --rate 15 --time-limit 3 --recovery 3 --nemesis partition --nemesis-interval 1";
+
+/** The templates for echo and unique-ids are correct. */
+const NAIVE_WORKLOADS = [
+  "broadcast",
+  "g-set",
+  "g-counter",
+  "kafka",
+  "lin-kv",
+  "txn-list-append",
+  "txn-rw-register",
+];
+
+/** That of bench/raft.ts, so that the seeds which it prints fail here too. */
+const SWEEP_RANGE: Omit<SweepRange, "subject"> = {
+  workload: "lin-kv",
+  isTargeted: true,
+  nodeCounts: [1, 2, 3, 5],
+  faults: SWEEP_FAULTS,
+  latenciesMs: [0, 10, 100],
+  distributions: ["constant", "uniform", "exponential"],
+  rates: [5, 10, 50],
+  timeLimitSeconds: 10,
+  recoverySeconds: 10,
+  maxLoss: 0.2,
+  testArguments: ["--final-phase"],
+};
+const MAX_SEEDS = 100;
+
+/** @param flags - those of `glomers test`. A value may have spaces. */
+async function verifyRun(
+  kind: "--module" | "--bin",
+  program: string,
+  flags: string,
+  ...args: string[]
+): Promise<void> {
+  const words = flags.split(/ (?=--)/).flatMap((flag) => flag.split(/ (.*)/, 2));
+  const options = parseTestArguments([kind, program, ...words], args);
+  const subject = await loadSubject(options.subject);
+  const run = await runTest(createBuiltInTest(subject, options, 1));
+  // An experiment in real time need not have the same result twice.
+  await verifyClaims(kind === "--bin" ? run : await withExperiments(run, signal));
+}
+
+/** Verifies the first run of a sweep of lin-kv that fails. Experiments on such long runs would take too long. */
+async function verifySweep(subject: Subject, range: Partial<SweepRange>, firstSeed = 1): Promise<void> {
+  const swarm = new Swarm({ ...SWEEP_RANGE, ...range, subject });
+  const loaded = await loadSubject(subject);
+  for (let seed = firstSeed; seed < firstSeed + MAX_SEEDS; seed++) {
+    const run = await runTest(createBuiltInTest(loaded, swarm.draw(seed), seed));
+    if (failureCause(run.outcome) !== null) return verifyClaims(run);
+  }
+  expect.unreachable("no seed shows the bug");
+}
+
+async function loadSubject(subject: Subject): Promise<ResolvedSubject> {
+  const loaded = await resolveSubject(subject, import.meta.dirname);
+  if (loaded.kind === "guest") onTestFinished(() => loaded.pool.takeIdleWorker()?.end());
+  return loaded;
+}
+
+async function verifyClaims(completed: CompletedRun): Promise<void> {
+  if (completed.outcome.kind === "crashed") expect.unreachable("the run could not be set up");
+  const { run, findings, status } = completed.outcome.judged;
+  const report = verifyReport(run, findings, chooseDecoder(completed.options.workload, run.events));
+  const experiments = await verifyExperiments(completed, findings);
+  expect([...new Set([...report.problems, ...experiments.problems])]).toEqual([]);
+  // In real time, the machine decides whether a bug shows.
+  if (completed.subject.kind !== "bin") expect(status).not.toBe("valid");
+}
+
+/** All languages have the same mistakes, so each takes a share of them, unless `CLAIM_RUNS` is set. */
+function selectWorkloads(...share: readonly string[]): readonly string[] {
+  return IS_THOROUGH ? NAIVE_WORKLOADS : share;
+}
+
+async function createFromTemplate(language: string, workload: string): Promise<string> {
+  const { path } = createDirectory();
+  await glomers(path, "new", "node", "--lang", language, "-w", workload);
+  return join(path, "node");
+}
+
+describe("all claims hold in JavaScript", () => {
+  test.each([
+    ["merges.mjs", "g-counter"],
+    ["miscounts.mjs", "g-counter"],
+    ["overwrites.mjs", "g-counter"],
+    ["server.mjs", "g-counter"],
+    ["retries-late.mjs", "broadcast"],
+    ["retries-twice.mjs", "broadcast"],
+    ["shares.mjs", "broadcast"],
+  ])("about lost-values/%s", (file, workload) =>
+    verifyRun("--module", fixture(`lost-values/${file}`), `-w ${workload} ${PARTITIONS}`),
+  );
+
+  describe.each([
+    ["library/*.ts", NAIVE_WORKLOADS],
+    ["js/*.mjs", selectWorkloads("g-set")],
+    ["ts/*.ts", selectWorkloads("lin-kv")],
+  ])("about the template %s", (pattern, workloads) => {
+    test.each(workloads)("for %s", (workload) => {
+      const file = pattern.replace("*", workload === "g-counter" ? "counter" : workload);
+      return verifyRun("--module", join(TEMPLATES, file), `-w ${workload} ${PARTITIONS}`);
+    });
+  });
+
+  test.each([
+    ["1", "echo"],
+    ["2", "unique-ids"],
+    ["3a", "broadcast"],
+    ["4", "g-counter"],
+    ["5a", "kafka"],
+    ["6a", "txn-rw-register"],
+  ])("about the playground's starter %s", (challenge, workload) =>
+    verifyRun("--module", join(STARTERS, `${challenge}.ts`), `-w ${workload} ${PARTITIONS} --latency 20`),
+  );
+
+  test.each([
+    ["wal-store.mjs", "reply-first", "kill"],
+    ["wal-store.mjs", "no-sync", "power-loss"],
+    ["wal-store.mjs", "no-directory-sync", "power-loss"],
+    ["wal-store.mjs", "trust-clock", "clock"],
+    ["durable-lin-kv.mjs", "reply-first", "kill"],
+  ] as const)("about %s %s", (file, bug, fault) => {
+    const range = { nodeCounts: [1], rates: [50], timeLimitSeconds: 2, faults: [fault] };
+    return verifySweep({ kind: "module", file: fixture(file), args: [bug] }, range);
+  });
+
+  test.each(["ping-pong", "flood"])("about the storm of %s", (mode) =>
+    verifyRun(
+      "--module",
+      fixture("subtle-nodes.mjs"),
+      "-w broadcast --node-count 5 --rate 10 --time-limit 5",
+      mode,
+    ),
+  );
+
+  // Each sweep starts at a seed that fails. No sweep has shown counts-old-votes.
+  test.each([
+    ["votes-twice", 27],
+    ["longest-log-wins", 55],
+    ["ignores-previous-term", 19],
+    ["always-truncates", 5],
+    ["commits-old-terms", 86],
+    ["confirms-unsent-entries", 5],
+    ["leader-reads-locally", 2],
+    ["forgets-vote", 19],
+    ["never-syncs", 22],
+  ] as const)("about the Raft with %s", (bug, seed) => {
+    const program = plantBug(RAFT_BUGS[bug], join(createDirectory().path, "raft"));
+    return verifySweep({ kind: "module", file: program, args: [] }, {}, seed);
+  });
+});
+
+describe.skipIf(!hasGo)("all claims hold in Go", { timeout: GO_BUILD_TIMEOUT_MS }, () => {
+  test.each(selectWorkloads("kafka"))("about the template for %s", async (workload) =>
+    verifyRun("--module", await createFromTemplate("go", workload), `-w ${workload} ${PARTITIONS}`),
+  );
+
+  test.each([
+    ["lost-values/main.go", "g-counter"],
+    ["lost-values/main.go", "broadcast"],
+    ["racing_broadcast.go", "broadcast"],
+  ])("about %s in %s", async (file, workload) => {
+    const folder = await createFromTemplate("go", workload);
+    copyFileSync(fixture(file), join(folder, "main.go"));
+    await verifyRun("--module", folder, `-w ${workload} ${PARTITIONS}`, "once");
+  });
+
+  test("about send-once.go", () =>
+    verifyRun(
+      "--module",
+      createProject("send-once.go", createDirectory().path),
+      `-w broadcast ${PARTITIONS}`,
+    ));
+
+  test.each(["slips", "no-reply", "late-reply", "overrun", "background-deadlock", "panic"])(
+    "about go-node %s",
+    (mode) =>
+      verifyRun(
+        "--module",
+        join(GO_FIXTURES, "go-node"),
+        "-w unique-ids --node-count 1 --time-limit 7",
+        mode,
+      ),
+  );
+
+  // This one takes as long as all other nodes in Go.
+  test.runIf(IS_THOROUGH)("about the storm of go-node", () =>
+    verifyRun(
+      "--module",
+      join(GO_FIXTURES, "go-node"),
+      "-w unique-ids --node-count 1 --time-limit 2",
+      "storm",
+    ),
+  );
+
+  const faulty = readFileSync(join(GO_FIXTURES, "go-races/faulty.go"), "utf8");
+  test.each(faulty.match(/(?<=^\t")[\w-]+(?=": func)/gm) ?? expect.unreachable())(
+    "about go-races %s",
+    (mode) => {
+      const load = "-w unique-ids --node-count 1 --concurrency 4 --rate 300 --time-limit 1 --preempt 10";
+      return verifyRun("--module", join(GO_FIXTURES, "go-races"), load, mode);
+    },
+  );
+});
+
+const SHORT_RUN = "--concurrency 2n --rate 50 --time-limit 1 --recovery 0.1";
+
+describe.skipIf(!canTest("python3"))("all claims hold in Python", () => {
+  test.concurrent.each([
+    ["forgets_zero.py", "-w broadcast --node-count 1", ""],
+    ["tells_the_time.py", "-w broadcast --node-count 1", ""],
+    ["durable_ids.py", "-w unique-ids --node-count 2", "same"],
+    ["int64_ids.py", "-w unique-ids --node-count 1", "repeat"],
+  ])("about %s", (file, flags, mode) => verifyRun("--bin", fixture(file), `${flags} ${SHORT_RUN}`, mode));
+
+  // Whichever node leads, it is cut off while another one is elected.
+  test.concurrent("about stale_raft.py", () => {
+    const load = "-w lin-kv --node-count 3 --concurrency 2n --rate 30 --time-limit 15";
+    return verifyRun(
+      "--bin",
+      fixture("stale_raft.py"),
+      `${load} --at 2-6s cut n0 --at 6-10s cut n1 --at 10-15s cut n2`,
+    );
+  });
+});
+
+describe.each([
+  ["python", "python3", "node.py"],
+  ["ruby", "ruby", "node.rb"],
+] as const)("all claims hold about the template in %s", (language, interpreter, file) => {
+  test.skipIf(!canTest(interpreter)).concurrent.each(selectWorkloads("broadcast", "txn-list-append"))(
+    "for %s",
+    async (workload) => {
+      const program = join(await createFromTemplate(language, workload), file);
+      await verifyRun("--bin", program, `-w ${workload} --node-count 2 --loss 0.5 ${SHORT_RUN}`);
+    },
+  );
+});

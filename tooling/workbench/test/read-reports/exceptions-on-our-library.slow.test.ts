@@ -1,0 +1,127 @@
+/** An exception of a node on our library is shown where it was thrown, as a module and as a program. */
+import { symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { readTrace } from "@gossip-glomers/history/store";
+import { describe, expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { glomers } from "../utils/glomers.ts";
+import { readFindings } from "../utils/wording.ts";
+
+const BIN = `import { runServer } from "@gossip-glomers/protocol/stdio";
+import { server } from "./server.mjs";
+runServer(server);`;
+
+/** The lines that a mistake can replace, by their numbers in `server.mjs`. */
+const LINES = { setup: 4, broadcast: 8, read: 11 };
+
+type Mistake = { readonly [place in keyof typeof LINES]?: string };
+
+function writeServer({
+  setup = "",
+  broadcast = "",
+  read = "return { messages: [...seen] };",
+}: Mistake): string {
+  return `import { broadcast, RpcError } from "@gossip-glomers/protocol";
+export function server(node) {
+  const seen = new Set();
+  ${setup}
+  node.serve(broadcast, {
+    topology() {},
+    broadcast({ message }) {
+      ${broadcast || "seen.add(message);"}
+    },
+    read() {
+      ${read}
+    },
+  });
+}`;
+}
+
+function createServerProject(mistake: Mistake): string {
+  const project = createProject({ "server.mjs": writeServer(mistake), "bin.mjs": BIN });
+  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(project, "node_modules"));
+  return project;
+}
+
+function findMarkedLine(screen: string): number {
+  return Number(/^▶ +server\.mjs:(\d+)/m.exec(screen)?.[1]);
+}
+
+describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
+  async function run(mistake: Mistake, nodeCount = 2) {
+    const project = createServerProject(mistake);
+    const options = `-w broadcast --module ${form} --node-count ${nodeCount} --time-limit 2 --seed 1`;
+    const { code, out, err } = await glomers(project, "test", ...options.split(" "));
+    const screen = out + err;
+    expect(screen).not.toMatch(/dist\/|flush|"in_reply_to":1} in the body/);
+    return { project, code, screen, markedLine: findMarkedLine(screen) };
+  }
+
+  test.each([
+    ["a timer's task", "node.every(100, () => seen.push(1));"],
+    ["a global timer", "setInterval(() => seen.push(1), 100);"],
+  ])("the exception of %s leads a failure, whose reason stays", async (_, setup) => {
+    const { project, code, markedLine } = await run({ setup });
+    expect({ code, markedLine }).toEqual({ code: exitCode.invalid, markedLine: LINES.setup });
+    expect(await readFindings(project)).toMatchObject([
+      { kind: "uncaught-error", story: { failedAt: [{ line: LINES.setup }] } },
+      { kind: "lost-element", severity: "error" },
+    ]);
+  });
+
+  test("an exception in a run that passes is one warning, and the log has only the author's frames", async () => {
+    const broadcast = "seen.add(message); if (message === 1) seen.push(message);";
+    const { project, code } = await run({ broadcast }, 1);
+    expect(code).toBe(exitCode.valid);
+    expect(await readFindings(project)).toMatchObject([
+      { kind: "uncaught-error", severity: "warning", story: { failedAt: [{ line: LINES.broadcast }] } },
+    ]);
+    const logs = readTrace(join(project, "store/latest")).events.filter((event) => event.kind === "log");
+    expect(logs.slice(1).map(({ line }) => line)).toEqual([`ERROR     at server.mjs:${LINES.broadcast}`]);
+  });
+
+  test("a challenge that passes lists the execution that threw", async () => {
+    const broadcast = "seen.add(message); if (message === 1) seen.push(message);";
+    const project = createServerProject({ broadcast });
+    const { code, out } = await glomers(
+      project,
+      ...`challenges 3a --module ${form} --virtual --seed 1`.split(" "),
+    );
+    expect(code).toBe(exitCode.valid);
+    expect(findMarkedLine(out)).toBe(LINES.broadcast);
+  });
+
+  test("an invalid reply is shown with its value", async () => {
+    const { project, markedLine, screen } = await run({ read: 'return { messages: "none" };' });
+    // That the reads have failed is no further finding.
+    expect(screen).not.toContain("Also found");
+    expect(markedLine).toBe(LINES.read);
+    const [finding] = await readFindings(project);
+    expect(finding?.story.phrases.headline).toMatchObject({
+      id: "reply-has-wrong-value",
+      params: { found: { json: '"none"' } },
+    });
+  });
+
+  test.each([
+    ['throw RpcError.abort("no");', "never-ok"],
+    ['throw "no";', "uncaught-error"],
+  ])("the error reply of `%s` has the line of the throw", async (read, kind) => {
+    const { project, markedLine } = await run({ read });
+    expect(markedLine).toBe(LINES.read);
+    expect((await readFindings(project))[0]?.kind).toBe(kind);
+  });
+
+  test.each([
+    ["the function that registers the handlers", "node.peers.sort();"],
+    ["an init hook", "node.onInit(() => node.every(() => {}, 100));"],
+  ])("the exception of %s is marked", async (_, setup) => {
+    expect(await run({ setup })).toMatchObject({ markedLine: LINES.setup });
+  });
+
+  test("an init hook that never ends gets no advice on stdout", async () => {
+    const { screen } = await run({ setup: "node.onInit(() => new Promise(() => {}));" });
+    expect(screen).toContain("onInit");
+  });
+});

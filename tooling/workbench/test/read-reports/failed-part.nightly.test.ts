@@ -1,0 +1,74 @@
+/** A part's report and its stored run say what a verdict on the run leaves out: a breach, a limit, a log, a timeout. */
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
+import { disk } from "@gossip-glomers/history/store";
+import { expect, it } from "vitest";
+import { readRawTrace } from "../../../diagnostics/test/proofs/raw-trace.ts";
+import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";
+import { verifyFactsOf } from "../../../diagnostics/test/proofs/verify-findings.ts";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { runPart } from "../utils/failed-part.ts";
+import { glomers } from "../utils/glomers.ts";
+import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";
+
+/** A pipe gets the verdict early, in a line of its own. */
+const MAX_PIPED_PARTS = MAX_ROWS + 1;
+
+it.each([
+  ["4", "ignores-adds-under-load", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
+  ["3c", "values-in-service", "which no node can have told it", /^▶.*lin-kv tells n\d that "n0" is \[0\]/m],
+  ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
+  ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],
+  ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", /n\d+ sends n\d+/],
+])("%s of the node %s fails with a story, which its valid run keeps", async (words, mode, headline, step) => {
+  const [part = "", ...flags] = words.split(" ");
+  const { directory, code, out } = await runPart(part, mode, ...flags);
+  expect(code).toBe(1);
+  expect(omitListing(out).trimEnd().split("\n").length).toBeLessThanOrEqual(MAX_PIPED_PARTS);
+  const more = await glomers(directory, "check", "store/latest", "--page");
+  for (const text of [out, more.out]) {
+    expect(text.replace(/\s+/g, " ")).toContain(headline);
+    expect(text).toMatch(step);
+  }
+  expect(more.out).toMatch(new RegExp(`^FAILED .*^Part +Challenge ${part} failed: `, "ms"));
+  expect(more.code).toBe(0);
+  const folder = join(directory, "store/latest");
+  expect(readFileSync(join(folder, "page.html"), "utf8")).toContain(`Challenge ${part} failed`);
+
+  const { run, part: stored } = checkRun(folder, NO_OVERRIDES, disk);
+  const findings = stored?.finding ? [stored.finding] : [];
+  const steps = findings.flatMap(({ story }) => story.steps);
+  const raw = readRawTrace(run.events, () => []);
+  expect([...verifyFactsOf(findings, run.events), ...verifySteps(steps, raw)]).toEqual([]);
+});
+
+it("an error in reply to the setup is no crash on the screen, although scripts are still told so", async () => {
+  const { directory, out } = await runPart("3a", "refuses-topology");
+  const checked = await glomers(directory, "check", "store/latest");
+  for (const text of [out, checked.out])
+    expect(text).toContain("a node could not be set up in the smoke run");
+  const { row: part } = JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
+  expect(part.shortfalls).toEqual(["crash in the smoke run"]);
+});
+
+it("a pass counts the requests that were never answered", async () => {
+  const { code, out } = await runPart("3c", "pulls-on-read");
+  expect(out.replace(/\s+/g, " ")).toMatch(
+    /warning: \d+ read requests were never answered\. .* was lost while/,
+  );
+  expect(code).toBe(0);
+  expect((await runPart("3b", "pulls-on-read")).out).not.toContain("never answered");
+});
+
+it.each([
+  ["--lang js", "node.mjs", /\n {2}gossip\(\{ message \}\) \{.*?\},/s, "unknown message type gossip"],
+  ["--library", "server.ts", /node\.on\(gossip.*/, 'does not serve "gossip"'],
+])("a template's missing handler is on the first screen, once: %s", async (flags, file, handler, log) => {
+  const directory = createProject({});
+  await glomers(directory, "new", "node", "-w", "broadcast", ...flags.split(" "));
+  const path = join(directory, "node", file);
+  writeFileSync(path, readFileSync(path, "utf8").replace(handler, ""));
+  const { out } = await glomers(join(directory, "node"), "challenges", "3b", "--seed", "1");
+  expect(out.replace(/\s+/g, " ").split(log), out).toHaveLength(2);
+});

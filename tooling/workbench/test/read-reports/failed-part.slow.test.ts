@@ -1,0 +1,36 @@
+/** The stored run of a part says which part it has failed, and why. */
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { readTitle } from "@gossip-glomers/report/html";
+import { expect, it } from "vitest";
+import { runPart } from "../utils/failed-part.ts";
+import { glomers } from "../utils/glomers.ts";
+
+it("the part adds one field to check --json, and a damaged file only takes that away", async () => {
+  const { directory } = await runPart("6b", "waits-for-service");
+  const readJson = async () => JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
+  const { row: part, ...ofRun } = await readJson();
+  expect(ofRun.valid).toBe(true);
+  expect(part).toMatchObject({
+    challenge: "6b",
+    run: "smoke",
+    outcome: "failed",
+    finding: { kind: "disqualified" },
+  });
+
+  const file = join(directory, "store/latest/row.json");
+  writeFileSync(file, JSON.stringify({ ...part, finding: { kind: "disqualified" } }));
+  expect(await readJson()).toEqual(ofRun);
+  rmSync(file);
+  expect(await readJson()).toEqual(ofRun);
+});
+
+it("an invalid run keeps its own headline, and names its part", async () => {
+  const { directory } = await runPart("3a", "unwritten");
+  const { code, out } = await glomers(directory, "check", "store/latest");
+  expect(out).toMatch(/^INVALID .*^Part [^\n]*\b3a\b[^\n]*\bsmoke\b/ms);
+  expect(out).toMatch(/\(operation \d+, .*^Numbers .*history\.edn/ms);
+  expect(code).toBe(1);
+  const page = readFileSync(join(directory, "store/latest/page.html"), "utf8");
+  expect(readTitle(page)).toMatch(/^Challenge 3a failed: \w/);
+});

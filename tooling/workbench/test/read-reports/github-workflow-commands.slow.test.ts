@@ -1,0 +1,18 @@
+/** Whatever a node or a build prints, GitHub's runner takes orders only from our own annotations. */
+import { expect, it } from "vitest";
+import { expectOnlyOurOrders, testEcho } from "../utils/github-workflow-commands.ts";
+
+it.each([
+  ["--log-stderr", ["--module", "program.mjs", "--log-stderr"]],
+  ["a crash", ["--module", "exits.mjs"]],
+  ["a build", ["--bin", "crash.mjs", "--build", "./crash.mjs"]],
+  ["a module's console", ["--module", "server.mjs", "--log-stderr"]],
+])("%s gives no orders", (_, args) => {
+  expectOnlyOurOrders(...args);
+});
+
+it("--json keeps the node's text", () => {
+  const { stdout } = testEcho("--module", "program.mjs", "--json");
+  expect(stdout).not.toContain("##[");
+  expect(JSON.parse(stdout).tests[0].findings[0].headline).toContain("##[error]forged");
+});

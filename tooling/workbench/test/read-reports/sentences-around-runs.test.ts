@@ -1,0 +1,58 @@
+/** The sentences that commands word around their runs, after the shortest runs that lead to them. */
+
+import { cpSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { SAMPLE } from "../utils/corpus.ts";
+import { ONE_ECHO } from "../utils/echo-runs.ts";
+import { fixture, glomers, glomersInstalledIn } from "../utils/glomers.ts";
+
+it("a pass leads to the next part", async () => {
+  const args = ["challenges", "1", "--official", "--module", fixture("servers.mjs")];
+  expect((await glomers(createProject({}), ...args)).out).toMatch(/^Next is challenge 2, .*^To begin 2:$/ms);
+});
+
+it("the stored run of a failed part names the part, and explains its numbers", async () => {
+  const row = { challenge: "1", run: "smoke", outcome: "failed", shortfalls: ["it is wrong"], finding: null };
+  const folder = createProject({ "run/row.json": JSON.stringify(row) });
+  cpSync(join(SAMPLE, "echo/015"), join(folder, "run"), { recursive: true });
+  const { out } = await glomers(folder, "check", "run");
+  expect(out).toMatch(/^Part +Challenge 1 failed: it is wrong\.$/m);
+  expect(out).toMatch(/^Numbers +"operation N" is entry N of the run's history\.edn/m);
+});
+
+it("the solutions say that they are simulated, and that the folder's node was not tested", async () => {
+  const installation = createProject({
+    "packages/echo/package.json": '{ "exports": "./server.mjs" }',
+    "packages/echo/server.mjs": readFileSync(fixture("servers.mjs"), "utf8"),
+  });
+  const folder = createProject({ "echo.py": '"echo_ok"' });
+  const { out } = await glomersInstalledIn(
+    installation,
+    folder,
+    "challenges",
+    "1",
+    "--virtual",
+    "--official",
+  );
+  expect(out).toMatch(/^Program {2}the solutions that come with glomers, and no node of yours$/m);
+  expect(out).toContain("This is a simulation in virtual time");
+  expect(out).toContain("echo.py was not tested. To test it: ");
+});
+
+it("valid runs are not shrunk, and `clean` says how many it deletes", async () => {
+  const folder = createProject({});
+  for (const seed of ["1", "2"])
+    await glomers(folder, "test", ...ONE_ECHO, "--module", fixture("servers.mjs"), "--seed", seed);
+  const shrunk = await glomers(folder, "shrink", "store/latest");
+  expect(shrunk).toEqual({
+    code: 0,
+    out: "The run does not fail, so there is nothing to shrink.\n",
+    err: "",
+  });
+  expect((await glomers(folder, "clean", "--keep", "1")).out).toContain("would delete 1 run of 2 in store");
+  expect((await glomers(folder, "clean", "--keep", "1", "--delete")).out).toMatch(
+    /^Deleted 1 run of 2 in store/,
+  );
+});

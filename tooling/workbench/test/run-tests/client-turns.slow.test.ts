@@ -1,0 +1,80 @@
+/** Clients take turns as Maelstrom's do, except in the repeat of a run in which they did not. */
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { phrase, render } from "@gossip-glomers/diagnostics";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { readTrace } from "@gossip-glomers/history/store";
+import { describe, expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { copyRun, findDebugArguments } from "../utils/client-turns.ts";
+import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+const RELEASED = join(import.meta.dirname, "../released/check-runs");
+
+describe("a node that loses one of two values in a row", () => {
+  function testNode(options: string) {
+    const args = splitShellWords(`-w broadcast --node-count 5 --rate 10 ${options}`);
+    return glomers(createDirectory().path, "test", "--module", fixture("one-slot-outbox.mjs"), ...args);
+  }
+
+  test.each([1, 2, 3])("fails with seed %d, which even turns hide", async (seed) => {
+    const options = `--time-limit 20 --seed ${seed}`;
+    expect((await testNode(options)).code).toBe(exitCode.invalid);
+    expect((await testNode(`${options} --even-turns`)).code).toBe(exitCode.valid);
+  });
+
+  test("is not said to need a fault that only shifted the turns", async () => {
+    const options = "--time-limit 2 --seed 4";
+    expect((await testNode(options)).code).toBe(exitCode.valid);
+    const { out } = await testNode(`${options} --at '0.01-0.02s cut n4'`);
+    expect(out).toContain(render(phrase("fails-without-faults")));
+  });
+});
+
+describe("a run of a release whose clients took even turns", () => {
+  test.each([
+    { name: "even-turns-run", folder: fixture("even-turns-run") },
+    { name: "older-run", folder: join(RELEASED, "older-run") },
+  ])("is repeated by debug and its page: $name", async ({ folder }) => {
+    const path = copyRun(folder);
+    await glomers(path, ...(await findDebugArguments(path)));
+    const readHistory = (run: string) =>
+      [...readTrace(join(path, run)).events].filter(({ kind }) => kind === "op");
+    expect(readHistory("store/latest")).toEqual(readHistory("run"));
+
+    const page = new URL((await glomers(path, "open", "run")).out.trim());
+    expect(readFileSync(page, "utf8")).toMatch(
+      /glomers test (--latency \d+ )?--even-turns --start-date \S+ -w broadcast/,
+    );
+  });
+});
+
+test("a sweep with --even-turns makes the run that its seed had in an older release", async () => {
+  const race = join(RELEASED, "swept-run/race.mjs");
+  const { path } = createDirectory();
+  const args = splitShellWords("-w g-counter --from 3 --seeds 1 --budget 0 --even-turns");
+  expect((await glomers(path, "sweep", "--module", race, ...args)).code).toBe(exitCode.invalid);
+  const readHistory = (run: string) => [...readTrace(run).events].filter(({ kind }) => kind === "op");
+  expect(readHistory(join(path, "store/latest"))).toEqual(readHistory(join(race, "..")));
+});
+
+test("challenges passes --even-turns on to its runs", async () => {
+  const { path } = createDirectory();
+  const args = ["--module", fixture("one-slot-outbox.mjs"), "--official", "--seed", "1"];
+  expect((await glomers(path, "challenges", "3b", ...args)).code).toBe(exitCode.invalid);
+  expect((await glomers(path, "challenges", "3b", ...args, "--even-turns")).code).toBe(exitCode.valid);
+});
+
+test("the command of an older release's run starts this copy, since that release lacks --even-turns", async () => {
+  const { path } = createDirectory();
+  cpSync(join(RELEASED, "swept-run"), join(path, "old/run"), { recursive: true });
+  for (const name of ["run.json", "failure.json"]) {
+    const file = join(path, "old/run", name);
+    writeFileSync(file, readFileSync(file, "utf8").replace("glomers test", "node older/bin.js test"));
+  }
+  expect((await glomers(path, "failures", "old")).out).toMatch(/^glomers test --even-turns /m);
+  const page = new URL((await glomers(path, "open", "old/run")).out.trim());
+  expect(readFileSync(page, "utf8")).toContain("glomers test --even-turns ");
+});

@@ -1,0 +1,34 @@
+/** The files of nodes that run as processes. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { fixture, glomers, scriptOperations, useTempDirectories } from "../utils/glomers.ts";
+
+const createDirectory = useTempDirectories();
+
+const TEST = ["test", "-w", "unique-ids", "--bin", fixture("durable_ids.py"), "--node-count", "2"];
+
+test("a node's data directory survives a kill, and is not kept with a valid run", async () => {
+  const directory = createDirectory();
+  const before = scriptOperations("n0 generate", "n1 generate");
+  const args = [...before, "--at", "0.5-0.6s kill n1", "--at", "2s n1 generate"];
+  const { code } = await glomers(directory.path, ...TEST, ...args);
+  expect(code).toBe(exitCode.valid);
+  const starts = directory.readCurrentRun("working-directory/starts.log").trim().split("\n");
+  expect(starts.sort()).toEqual(["n0", "n1", "n1"]);
+  expect(existsSync(join(directory.path, "store/current/data"))).toBe(false);
+});
+
+test("each node and run starts with an empty data directory, which a failed run keeps", async () => {
+  const directory = createDirectory();
+  const script = scriptOperations("n0 generate", "n0 generate", "n1 generate");
+  for (let run = 0; run < 2; run++) {
+    const { code } = await glomers(directory.path, ...TEST, ...script, "--", "same");
+    expect(code).toBe(exitCode.invalid);
+    const history = directory.readCurrentRun("history.edn");
+    expect(history.match(/:value "-1"/g)).toHaveLength(2);
+    const counts = ["n0", "n1"].map((node) => Number(directory.readCurrentRun(`data/${node}/counter`)));
+    expect(history.match(/:type :ok/g)).toHaveLength(counts.reduce((sum, count) => sum + count));
+  }
+});

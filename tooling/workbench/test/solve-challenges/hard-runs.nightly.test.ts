@@ -1,0 +1,178 @@
+/** The meaning of a pass of `glomers challenges`: whole parts on many subtle nodes, with their reasons and remarks. */
+import { splitShellWords } from "@gossip-glomers/engine";
+import { afterAll, describe, expect, it } from "vitest";
+import { createTempDirectory, glomers } from "../utils/glomers.ts";
+import { LUCKY_COUNTER_SEED, run, runHardOnly } from "../utils/hard-runs.ts";
+
+const directory = createTempDirectory();
+afterAll(() => directory.remove());
+
+describe("a part fails", () => {
+  it("if its node needs a fresh seq-kv, with the reason and a command that repeats the hard run", async () => {
+    const { code, out } = await run(
+      directory.path,
+      "challenges 4 --verbose",
+      "plain-read",
+      LUCKY_COUNTER_SEED,
+    );
+    expect(out).toContain("incorrect behaviour in the stale reads run");
+    expect(out.replace(/\s+/g, " ")).toContain("seq-kv is as stale as it may be");
+    expect(code).toBe(1);
+
+    const [, command = ""] = /^This run +glomers (test .*)$/m.exec(out) ?? [];
+    const repeated = await glomers(directory.path, ...splitShellWords(command));
+    const headline = /^INVALID .*$/m;
+    expect(repeated.out).toContain(headline.exec(out)?.[0]);
+  });
+
+  it.each([
+    ["4", "lost-update", /incorrect behaviour in the (smoke|stale reads|contention) run/],
+    ["3c", "no-retry", /incorrect behaviour in the healed partition run/],
+    ["3d", "no-retry", /incorrect behaviour in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
+    [
+      "3e",
+      "no-retry",
+      /incorrect behaviour in the healed partition run.*\sbuilds\son\s3d,\swhose\spage\sasks/s,
+    ],
+    ["3b", "hangs-late", /✗ 3b .* incorrect behaviour$.*n1 (stopped answering|never answered)/ms],
+    ["6b", "waits-for-service", /transactions through a service in the \w+ run.*not totally available/s],
+    ["3c", "values-in-service", /values kept in a service in the smoke run/],
+    ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
+    [
+      "4",
+      "fails-on-missing-key",
+      /incorrect behaviour in the smoke run.*did not find the key "total" in seq-kv/s,
+    ],
+    ["4", "ignores-adds", /in the smoke run.*n[12] did not serve an add request at the end/s],
+    ["4", "ignores-adds-under-load", /in the healthy cluster run.*n1 and n2 never answered an add\./s],
+    ["5b", "steps-over-gap", /incorrect behaviour in the slow node run/],
+    ["3a", "unwritten", /incorrect behaviour in the smoke run/],
+    ["1", "sometimes-malformed", /✗ 1 .* malformed reply$/m],
+  ])("%s: %s", async (part, mode, reason) => {
+    const { code, out } = await run(directory.path, `challenges ${part} --verbose`, mode);
+    expect(out).toMatch(reason);
+    expect(code).toBe(1);
+  });
+
+  it("if its counter gives up on a refused cas, also with a seed whose random adds hide that", async () => {
+    const { code, out } = await run(directory.path, "challenges 4", "gives-up-on-cas", LUCKY_COUNTER_SEED);
+    expect(out).toContain("in the last add run");
+    expect(code).toBe(1);
+  });
+
+  it("only in the official run with --official", async () => {
+    const { out } = await run(directory.path, "challenges 3a --official --verbose", "unwritten");
+    expect(out).toMatch(/✗ 3a .* incorrect behaviour$/m);
+  });
+});
+
+describe("a part passes", () => {
+  it.each([
+    ["3b", "no-retry", "needs no retries where there are no partitions"],
+    ["3b", "values-in-service", "its page does not forbid"],
+    ["3c", "paced", "keeps up with the official rate, but not with a burst"],
+  ])("%s: %s, which %s", async (part, mode) => {
+    expect((await run(directory.path, `challenges ${part}`, mode)).code).toBe(0);
+  });
+
+  it.each([
+    ["4", "polling", /warning in the stale reads run: The nodes keep asking seq-kv/],
+    ["4", "waits-in-init", /warning in the stale reads run: The nodes keep asking seq-kv/],
+    ["3a", "warms-up", /not tested: the hard runs from smoke on/],
+    ["3a --official", "no-retry", /not tested: the hard runs and the final phase, which --official skips/],
+    ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
+    ["3a", "answers-init-twice", /twice\. On Maelstrom .* ignores the node .* already answer init/],
+    ["3a", "repeats-values", /warning: .*(twice|more than once)/],
+  ])("%s: %s, with a remark", async (part, mode, warning) => {
+    const { code, out } = await run(directory.path, `challenges ${part}`, mode);
+    expect(out.replace(/\s+/g, " ")).toMatch(warning);
+    expect(code).toBe(0);
+  });
+});
+
+describe("the rolling partition finds an acknowledgement that removes another entry of a retry queue", () => {
+  it.each([
+    ["3c", "removes-by-stale-index", 1],
+    ["3c", "removes-by-stale-index", 2],
+    ["3c", "removes-by-stale-index", 3],
+    ["3d", "leaf-clears-queue", 1],
+  ])("%s: %s, with seed %i", async (id, mode, seed) => {
+    const completed = await runHardOnly(id, mode, { seed });
+    expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: "invalid" });
+  });
+
+  it("and passes a queue that removes just the acknowledged one", async () => {
+    const completed = await runHardOnly("3c", "retry-queue");
+    expect(completed.at(-1)?.evidence).toMatchObject({ run: "rolling partition", problem: null });
+  });
+});
+
+describe("the hard runs do not accuse a node that relies on", () => {
+  it.each([
+    ["the order of a link", "5b", "streams-log"],
+    ["a service to save its state in the background", "6b", "saves-in-background"],
+    ["seq-kv retaining only 32 states", "4", "pads-history"],
+  ])("%s", async (_, id, mode) => {
+    const completed = await runHardOnly(id, mode);
+    expect(
+      completed.filter(({ verdict }) => verdict !== "passed").map(({ evidence }) => evidence.run),
+    ).toEqual([]);
+  });
+});
+
+it.each(["hangs-on-timeout", "exits-on-timeout"])(
+  "only a wrong result fails the slow node run: %s",
+  async (mode) => {
+    const completed = await runHardOnly("5b", mode);
+    expect(completed.map(({ verdict }) => verdict)).toEqual(["passed", "passed", "too slow"]);
+  },
+);
+
+it.each(["plain-read", "gives-up-on-cas"])(
+  "a counter that needs a fresh seq-kv also fails with the short recovery of real time: %s",
+  async (mode) => {
+    const completed = await runHardOnly("4", mode, { isRealTime: true, seed: LUCKY_COUNTER_SEED });
+    expect(completed.at(-1)?.evidence).toMatchObject({
+      problem: "invalid",
+      run: expect.stringMatching(/stale reads|last add/),
+    });
+  },
+);
+
+describe("the short recovery of real time", () => {
+  async function runAsProcess(mode: string) {
+    const completed = await runHardOnly("3c", mode, { isRealTime: true });
+    return completed.map(({ verdict, run }) => `${verdict} after ${run.options.recoverySeconds} s`);
+  }
+
+  it("does not accuse a node that gossips every few seconds", async () => {
+    expect(await runAsProcess("slow-gossip")).toEqual(
+      [11, 29, 13, 13, 28].map((seconds) => `passed after ${seconds} s`),
+    );
+  });
+
+  it("is enough for a node at which nothing succeeds", async () => {
+    const completed = await runHardOnly("4", "fails-on-missing-key", { isRealTime: true });
+    expect(completed.map(({ verdict, run }) => [verdict, run.options.recoverySeconds])).toEqual([
+      ["failed", 1],
+    ]);
+  });
+
+  it("gives way to the full one before a node is accused", async () => {
+    expect(await runAsProcess("no-retry")).toEqual([
+      "passed after 1 s",
+      "passed after 1 s",
+      "failed after 13 s",
+    ]);
+  });
+});
+
+it.each(["ping-pong", "flood"])("a program in virtual time is stopped by a storm: %s", async (mode) => {
+  const { out, err } = await run(
+    directory.path,
+    "test -w broadcast --node-count 5 --rate 10 --time-limit 5",
+    mode,
+  );
+  expect(out).toContain("stopped by a storm");
+  expect(err).toBe("");
+});

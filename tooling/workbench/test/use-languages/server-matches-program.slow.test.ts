@@ -1,0 +1,65 @@
+/** A differential test: a module that exports `server` meets what the same code meets as a program. */
+
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { exitCode } from "../../src/cli/exit-code.ts";
+import { glomers, readStoredText } from "../utils/glomers.ts";
+import { createBothForms, expectCodeInBothForms, FORMS, run } from "../utils/server-matches-program.ts";
+import { expectShown, readFindings } from "../utils/wording.ts";
+
+test.each([
+  { name: "counter", code: exitCode.valid },
+  { name: "racingCounter", code: exitCode.invalid },
+])("$name exits with $code in both forms", ({ name, code }) =>
+  expectCodeInBothForms(name, "g-counter", code),
+);
+
+test("--latency 0 still lets no requests of a module overlap", async () => {
+  const { code } = await run(
+    createBothForms("racingCounter"),
+    "server.mjs",
+    "-w g-counter --rate 200 --latency 0 --json",
+  );
+  expect(code).toBe(exitCode.valid);
+});
+
+test.each(["forgetsCatch", "throwsInMicrotask", "throwsInTimer"])(
+  "%s: its node logs the error and goes on, and the report names it",
+  async (name) => {
+    const project = createBothForms(name);
+    for (const form of FORMS) {
+      const { code, out, err } = await run(project, form, "-w echo --log-stderr");
+      expect(code, form).toBe(exitCode.valid);
+      expect(out + err, form).toMatch(/n1: .*Error/);
+      expect(out + err, form).not.toMatch(/n0: .*Error/);
+      expectShown(out, await readFindings(project), "error-uncaught", { nodes: ["n1"] });
+    }
+  },
+);
+
+test("state in the module belongs to one node, and ends with it", async () => {
+  const project = createBothForms("keepsValuesInModule");
+  for (const form of FORMS) {
+    const runWith = (...faults: readonly string[]) =>
+      glomers(
+        project,
+        ...`test -w broadcast --module ${form} --node-count 3 --time-limit 4 --seed 1 --json`.split(" "),
+        ...faults,
+      );
+    expect(await runWith("--test-count", "2"), form).toMatchObject({ code: exitCode.valid });
+    expect(await runWith("--at", "1-3s cut n0"), form).toMatchObject({ code: exitCode.invalid });
+    expect(await runWith("--at", "3-4s kill n0"), form).toMatchObject({ code: exitCode.invalid });
+  }
+});
+
+test("the clock, timers and randomness work, and follow the seed", async () => {
+  for (const form of FORMS) {
+    const directory = createBothForms("generatesRandomIds");
+    const recordTrace = async (): Promise<string> => {
+      expect(await run(directory, form, "-w unique-ids"), form).toMatchObject({ code: exitCode.valid });
+      return readStoredText(join(directory, "store/latest/trace.jsonl"));
+    };
+    const first = await recordTrace();
+    expect((await recordTrace()) === first, form).toBe(true);
+  }
+});

@@ -1,0 +1,18 @@
+/** Repeats the stored run of a release whose clients took even turns. */
+import { cpSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { splitShellWords } from "@gossip-glomers/engine";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { glomers } from "./glomers.ts";
+
+export function copyRun(folder: string): string {
+  const path = createProject({});
+  cpSync(folder, join(path, "run"), { recursive: true });
+  symlinkSync(join(import.meta.dirname, "../variants"), join(path, "variants"));
+  return path;
+}
+
+export async function findDebugArguments(path: string): Promise<readonly string[]> {
+  const { err } = await glomers(path, "debug", "run");
+  return splitShellWords(/ (test -.*)/.exec(err)?.[1] ?? "");
+}

@@ -1,0 +1,18 @@
+/** Runs the Go programs of the package `guests`. */
+import { join } from "node:path";
+import { createTestDirectory, glomers } from "./glomers.ts";
+
+export const FIXTURES = join(import.meta.dirname, "../../../guests/test/fixtures");
+
+/** Returns the report, and that of `check` on the stored run. */
+export async function testAndCheck(
+  module: string,
+  variant: string,
+  options: string,
+): Promise<readonly string[]> {
+  const { path } = createTestDirectory();
+  const args = [...`--module ${module} --node-count 1 --seed 1 ${options}`.split(" "), "--store", path];
+  const tested = await glomers(FIXTURES, "test", ...args, "--verbose", "--", variant);
+  const checked = await glomers(FIXTURES, "check", join(path, "latest"));
+  return [tested, checked].map(({ out, err }) => (out + err).replace(/\s+/g, " "));
+}

@@ -1,0 +1,72 @@
+/** Runs a part, or some of its runs, on a node of `fixtures/subtle-nodes.mjs`. */
+import {
+  getFirstConditions,
+  type Overlap,
+  type Part,
+  type PlannedRun,
+  planRuns,
+  withoutTargets,
+} from "@gossip-glomers/engine";
+import { getPart } from "../../src/challenges/results.fixture.ts";
+import { createExecutor, type Executor } from "../../src/challenges/run/create-executor.ts";
+import { executePlan } from "../../src/challenges/run/execute-plan.ts";
+import { createProcessRunner } from "../../src/challenges/run/process-runner.ts";
+import { createVirtualRunner } from "../../src/challenges/run/virtual-runner.ts";
+import { createProject } from "../../src/program/files/project.fixture.ts";
+import { resolveSubject } from "../../src/program/resolve-subject.ts";
+import { fixture, glomers } from "./glomers.ts";
+import { createContext, createTask } from "./move-to-real-time.ts";
+
+export const PROGRAM = fixture("subtle-nodes.mjs");
+/** With this seed, `plain-read` passes the smoke run, and `gives-up-on-cas` the stale reads run too. */
+export const LUCKY_COUNTER_SEED = 10;
+
+export function run(folder: string, command: string, mode: string, seed = 1) {
+  return glomers(folder, ...command.split(" "), "--module", PROGRAM, "--seed", String(seed), "--", mode);
+}
+
+export async function createPart(id: string, mode: string, { seed = 1, file = PROGRAM } = {}) {
+  const part = withoutTargets(getPart(id));
+  const task = createTask(part, file, { subject: { kind: "module", file, args: [mode] }, seed });
+  const directory = createProject({});
+  const subject = await resolveSubject(task.subject, directory);
+  return { part, executor: createExecutor(task, subject, createContext(directory), () => {}) };
+}
+
+/** The executor always simulates. With `isRealTime`, its runs are scheduled and examined like those of `--bin`. */
+export async function execute(
+  part: Part,
+  plan: readonly PlannedRun[],
+  executor: Executor,
+  { isRealTime = false, overlapsWith = "none" }: { isRealTime?: boolean; overlapsWith?: Overlap } = {},
+) {
+  const { signal } = new AbortController();
+  const settings = { part, plan, signal, directory: ".", notify: () => {} };
+  const asProcess = createProcessRunner(
+    { ...settings, overlapsWith, waitUntilAlone: async () => {} },
+    executor,
+  );
+  const runner = isRealTime ? asProcess : createVirtualRunner(part, executor, signal);
+  const conditions = getFirstConditions(isRealTime ? "real" : "virtual");
+  const { runs } = await executePlan({
+    ...settings,
+    conditions,
+    openRunner: async () => runner,
+  }).finally(asProcess.close);
+  return runs;
+}
+
+/** Makes only the hard runs of a part, in virtual time. They may be scheduled as for `--bin`. */
+export async function runHardOnly(
+  id: string,
+  mode: string,
+  { isRealTime = false, seed = 1, file = PROGRAM } = {},
+) {
+  const { part, executor } = await createPart(id, mode, { seed, file });
+  const plan = planRuns(part).filter(({ kind }) => kind === "hard");
+  const executed = await execute(part, plan, executor, { isRealTime });
+  return executed.map(({ run, evidence }) => {
+    const verdict = evidence.problem === null ? (evidence.excuse ?? "passed") : "failed";
+    return { run, evidence, verdict };
+  });
+}

@@ -1,0 +1,122 @@
+/**
+ * The code on a screen is the code that stored, merged or dropped the value, and it has run.
+ *
+ * In the fixtures, `// at: name` marks a mistake, and `// innocent` a line that only reveals one or passes messages on.
+ */
+import { cpSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
+import { parseTrace, type RunCode } from "@gossip-glomers/history";
+import { describe, expect, test } from "vitest";
+import { createTestDirectory, fixture, glomers } from "./glomers.ts";
+
+export function script(workload: string, nodeCount: number, ...lines: readonly string[]): string[] {
+  return ["-w", workload, "--node-count", String(nodeCount), ...lines.flatMap((line) => ["--at", line])];
+}
+
+export const TWO_ADDS = script("g-counter", 1, "1s n0 add 3", "2s n0 add 4");
+export const ADDS_AT_TWO_NODES = script("g-counter", 2, "0.1s n0 add 3", "0.2s n1 add 4");
+export const DESCENDING = script(
+  "broadcast",
+  2,
+  "1s n0 broadcast 9",
+  "2s n0 broadcast 4",
+  "3s n0 broadcast 12",
+);
+export const CUT_OFF = script("broadcast", 3, "0s n1 broadcast 1", "1-3s cut n0", "2s n1 broadcast 4");
+export const CUT_OFF_LONG = script("broadcast", 3, "0s n1 broadcast 1", "1-9s cut n0", "2s n1 broadcast 4");
+
+export async function runFixture(file: string, args: readonly string[], edit = (source: string) => source) {
+  const directory = createTestDirectory();
+  const folder = join(directory.path, "node");
+  const isGo = file.endsWith(".go");
+  if (isGo) await glomers(directory.path, "new", "node", "--lang", "go", "-w", "echo");
+  cpSync(fixture("lost-values"), folder, { recursive: true });
+  symlinkSync(join(import.meta.dirname, "../../node_modules"), join(directory.path, "node_modules"));
+  const source = edit(readFileSync(join(folder, file), "utf8"));
+  writeFileSync(join(folder, file), source);
+  const store = ["--store", join(directory.path, "store")];
+  const result = await glomers(
+    folder,
+    "test",
+    "--module",
+    isGo ? "." : file,
+    ...args,
+    "--seed",
+    "1",
+    ...store,
+  );
+  const recorded: RunCode = JSON.parse(directory.readCurrentRun("code.json"));
+  return { ...result, directory, recorded, lines: source.split("\n") };
+}
+
+/** Makes each line within a function log its number, which owes nothing to stacks or to the recorder. */
+function addLogging(source: string, log: string): string {
+  const lines = source.split("\n");
+  const start = lines.findIndex((line) => line.startsWith("func "));
+  const logged = lines.map((line, index) => {
+    const call = `${log}("ran ${index + 1}.");`;
+    if (/^\s+(\} catch|node\.on\()/.test(line)) return `${line} ${call}`;
+    return index > start && /^\s+\w/.test(line) ? `${call} ${line}` : line;
+  });
+  return logged.join("\n");
+}
+
+interface Mistake {
+  readonly file: string;
+  /** The name in the line's `// at:` comment. */
+  readonly mistake: string;
+  readonly args: readonly string[];
+  /** A part of the screen that shows the values involved. */
+  readonly note: string;
+}
+
+export function testMistakes(mistakes: readonly Mistake[]): void {
+  describe.each(mistakes)(
+    "$file, with a mistake at $mistake",
+    { timeout: GO_BUILD_TIMEOUT_MS },
+    ({ file, mistake, args, note }) => {
+      const isSkipped = file.endsWith(".go") && !hasGo;
+
+      test.skipIf(isSkipped)(
+        "has that line on the screen, with its values, and no innocent one",
+        async () => {
+          const { code, out, lines } = await runFixture(file, args);
+          const listed = [...out.matchAll(/^[ ▶] [ ⋮] \S+:(\d+) /gm)].map(
+            ([, line]) => lines[Number(line) - 1],
+          );
+          expect(code, out).toBe(1);
+          expect(listed.join("\n"), out).toContain(`// at: ${mistake}`);
+          expect(listed.join("\n"), out).not.toContain("// innocent");
+          expect(out).toContain(note);
+          expect(out).not.toContain("wire.mjs");
+          // The lost message went to n0.
+          expect(out).not.toContain('peer = "n2"');
+        },
+      );
+
+      test.skipIf(isSkipped)("is cited only for lines that the node has logged", async () => {
+        const log = { "main.go": "println", "server.mjs": "node.log.warn" }[file] ?? "console.error";
+        const { directory, recorded } = await runFixture(file, args, (source) => addLogging(source, log));
+        const { events } = parseTrace(directory.readCurrentRun("trace.jsonl"));
+        const sent = events.flatMap((event) =>
+          event.kind === "send" && event.source ? { ...event.source, node: event.src } : [],
+        );
+        const listed = recorded.executions.flatMap(({ node, lines }) =>
+          lines.map((line) => ({ ...line, node })),
+        );
+        for (const citations of [sent, listed]) {
+          const own = citations.filter((citation) => citation.file === file);
+          const unproven = own.filter(
+            ({ node, line }) =>
+              !events.some(
+                (event) => event.kind === "log" && event.node === node && event.line.includes(`ran ${line}.`),
+              ),
+          );
+          expect(own).not.toEqual([]);
+          expect(unproven).toEqual([]);
+        }
+      });
+    },
+  );
+}

@@ -1,0 +1,36 @@
+/** A temporary workspace for `glomers maelstrom challenges`, and a stand-in for Maelstrom. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
+import { onTestFinished } from "vitest";
+import { SAMPLE } from "./corpus.ts";
+import { createTempDirectory, type EnvOverrides, fixture } from "./glomers.ts";
+
+/** Creates a workspace that solves echo and unique-ids. Each node records its process id in `pids`. */
+export function createWorkspace(): { readonly path: string; readonly pids: string } {
+  const { path, remove } = createTempDirectory();
+  onTestFinished(remove);
+  const pids = join(path, "pids");
+  mkdirSync(pids);
+  for (const challenge of ["echo", "unique-ids"]) {
+    const folder = join(path, "packages", challenge);
+    mkdirSync(folder, { recursive: true });
+    const args = ["never", "--pids", pids];
+    const rows = { [challenge === "echo" ? "1" : "2"]: { args } };
+    writeFileSync(join(folder, "package.json"), JSON.stringify({ bin: "bin.sh", glomers: { rows } }));
+    const program = `#!/bin/sh\nexec ${process.execPath} ${fixture("misbehave.mjs")} "$@"\n`;
+    writeFileSync(join(folder, "bin.sh"), program, { mode: 0o755 });
+  }
+  return { path, pids };
+}
+
+export function replayEnv(runs: Readonly<Record<string, string>>, more: EnvOverrides = {}): EnvOverrides {
+  const folders = Object.fromEntries(Object.entries(runs).map(([name, run]) => [name, join(SAMPLE, run)]));
+  return {
+    GLOMERS_MAELSTROM: fixture("stand-in-maelstrom.mjs"),
+    STAND_IN_REPLAY: JSON.stringify(folders),
+    STAND_IN_SECONDS: "0.1",
+    STAND_IN_TIMEOUT: String(HANG_TIMEOUT_MS / 1000),
+    ...more,
+  };
+}

@@ -1,0 +1,17 @@
+/** Creates projects with `glomers new`. */
+import { join } from "node:path";
+import type { WorkloadName } from "@gossip-glomers/protocol";
+import type { LanguageName } from "../../src/new/template-names.ts";
+import { glomers, type TempDirectory } from "./glomers.ts";
+
+/** Returns the path of the project. */
+export async function createProject(
+  directory: TempDirectory,
+  folder: string,
+  language: LanguageName,
+  workload: WorkloadName,
+  ...flags: readonly string[]
+): Promise<string> {
+  await glomers(directory.path, "new", folder, "--lang", language, "--workload", workload, ...flags);
+  return join(directory.path, folder);
+}

@@ -1,0 +1,69 @@
+/**
+ * Lets a slow test expect a sentence without spelling it. The sentence comes from the code that words it, so a
+ * rewording fails only that code's quick test.
+ */
+import { type Finding, type Phrase, type PhraseId, phrase, render } from "@gossip-glomers/diagnostics";
+import { expect } from "vitest";
+import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
+import { glomers } from "./glomers.ts";
+
+/** In `toPattern`, this matches any number, and captures it. */
+export const ANY_NUMBER = 987;
+
+/** In `toPattern`, this matches any text without spaces. */
+export const ANY_WORD = "«word»";
+
+/** In `toPattern`, this matches any text. */
+export const ANY_TEXT = "«text»";
+
+/** In `toPattern`, this matches any phrase within another. */
+export const ANY_PHRASE: Phrase = phrase("reply-value", { value: ANY_TEXT });
+
+/** Matches these sentences in this order, however they are wrapped, and whatever stands between them. */
+export function toPattern(...sentences: readonly (string | Phrase)[]): RegExp {
+  const sources = sentences.map((sentence) =>
+    (typeof sentence === "string" ? sentence : render(sentence))
+      .trim()
+      .replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")
+      .replace(/\s+/g, "\\s+")
+      .replace(new RegExp(`${ANY_NUMBER}(\\\\\\.0+)?`, "g"), "(\\d+(?:[.,]\\d+)*)")
+      .replaceAll(ANY_WORD, "\\S*")
+      .replaceAll(ANY_TEXT, "[^]*?"),
+  );
+  return new RegExp(sources.join("[^]*?"));
+}
+
+/** Returns the findings of a stored run, as `check --json` prints them. */
+export async function readFindings(directory: string, run = "store/latest"): Promise<readonly Finding[]> {
+  return JSON.parse((await glomers(directory, "check", run, "--json")).out).findings;
+}
+
+/** Returns the phrases with this id at any depth of the data, except in the further cases of a finding. */
+export function findPhrases(data: unknown, id: PhraseId): readonly Phrase[] {
+  if (typeof data !== "object" || data === null) return [];
+  const nested = Object.entries(data).flatMap(([key, value]) =>
+    key === "others" ? [] : findPhrases(value, id),
+  );
+  return isPhrase(data) && data.id === id ? [data, ...nested] : nested;
+}
+
+function isPhrase(data: object): data is Phrase {
+  return "id" in data && "params" in data;
+}
+
+/** Expects the first phrase with this id in the findings to have these params, and the output to show it. */
+export function expectShown(output: string, findings: unknown, id: PhraseId, params: object = {}): void {
+  const [found] = findPhrases(findings, id);
+  expect(found, output).toMatchObject({ id, params });
+  expect(output).toMatch(toPattern(render(found ?? [])));
+}
+
+/** Reads the summary of a whole repository: the parts that each verdict lists. */
+export function listVerdicts(output: string): Readonly<Record<string, string>> {
+  const verdicts: Record<string, string> = {};
+  for (const [verdict, label] of Object.entries(VERDICT_LABELS)) {
+    const [, parts] = new RegExp(`^${toPattern(label).source} +(\\d.*)$`, "m").exec(output) ?? [];
+    if (parts !== undefined) verdicts[verdict] = parts;
+  }
+  return verdicts;
+}

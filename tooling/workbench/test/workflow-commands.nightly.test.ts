@@ -1,7 +1,0 @@
-/** GitHub's runner takes no orders from a node that runs in real time. */
-import { it } from "vitest";
-import { expectOnlyOurOrders } from "./workflow-commands.ts";
-
-it("a process that crashes gives no orders", () => {
-  expectOnlyOurOrders("--bin", "crash.mjs");
-});
