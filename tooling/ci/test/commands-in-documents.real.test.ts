@@ -1,4 +1,4 @@
 /** The commands of the pages that use the real clock. */
-import { createProject, testPages } from "./run-pages.ts";
+import { createReadersProject, testPages } from "./run-pages.ts";
 
-testPages("real", createProject());
+testPages("real", createReadersProject());

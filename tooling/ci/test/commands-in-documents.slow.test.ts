@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { documents, root } from "./documents.ts";
-import { checkPage, createProject, pages, REGISTRY_COMMAND, testPages } from "./run-pages.ts";
+import { checkPage, createReadersProject, pages, REGISTRY_COMMAND, testPages } from "./run-pages.ts";
 
-const project = createProject();
+const project = createReadersProject();
 
 testPages("virtual", project);
 

@@ -5,7 +5,7 @@ import { stripVTControlCharacters } from "node:util";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
 import { drawTerminal } from "./figures/terminal.ts";
-import { createProject } from "./run-pages.ts";
+import { createReadersProject } from "./run-pages.ts";
 import { runProgram } from "./run-program.ts";
 
 /** A first attempt at unique ids: every node counts from 1. Its lines are short, so that the picture fits a phone. */
@@ -31,7 +31,7 @@ const COMMAND = "challenges 2 --seed 1";
 
 const TITLE = "glomers explains why a node fails challenge 2: two nodes gave out the same id";
 
-const { scratch, env } = createProject();
+const { scratch, env } = createReadersProject();
 
 test("the README's picture shows the report of its run", async () => {
   const bin = join(root, "tooling/glomers/dist/bin.js");

@@ -31,7 +31,7 @@ export interface Project {
 }
 
 /** Returns a project that lasts until the file's last test. */
-export function createProject(): Project {
+export function createReadersProject(): Project {
   const scratch = mkdtempSync(join(tmpdir(), "glomers-pages-"));
   afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 

@@ -14,7 +14,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { createProject } from "./node-project.ts";
+import { layOutNode } from "./node-project.ts";
 
 const REAL_RUN_SECONDS = 30;
 
@@ -49,9 +49,9 @@ const folder = mkdtempSync(join(tmpdir(), "glomers-bench-budgets-"));
 process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 
 const locateNode = (name: string): string => fileURLToPath(new URL(`nodes/${name}`, import.meta.url));
-const goProject = createProject("chatter.go", folder);
-const pythonNode = join(createProject("chatter.py", folder), "chatter.py");
-const rustProject = createProject("chatter.rs", folder);
+const goProject = layOutNode("chatter.go", folder);
+const pythonNode = join(layOutNode("chatter.py", folder), "chatter.py");
+const rustProject = layOutNode("chatter.rs", folder);
 
 const PROCESS_GUESTS = ["python", "rust"];
 

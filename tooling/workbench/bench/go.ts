@@ -14,7 +14,7 @@ import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { PARTS } from "@gossip-glomers/engine/data";
-import { createProject } from "./node-project.ts";
+import { layOutNode } from "./node-project.ts";
 
 const DEFAULT_NODES = { "3b": "star.go", "3d": "star.go", "5b": "shared-log.go", "6c": "last-write-wins.go" };
 
@@ -71,7 +71,7 @@ const { values, positionals } = parseArgs({
   options: { "skip-bin": { type: "boolean" } },
 });
 printRow(["challenge", "--module", "--bin", "speed-up"]);
-const defaults = Object.entries(DEFAULT_NODES).map(([row, node]) => `${row}=${createProject(node, folder)}`);
+const defaults = Object.entries(DEFAULT_NODES).map(([row, node]) => `${row}=${layOutNode(node, folder)}`);
 for (const pair of positionals.length > 0 ? positionals : defaults) {
   const [row, path] = pair.split("=");
   const part = PARTS.find(({ id }) => id === row);

@@ -16,7 +16,7 @@ import { parseArgs } from "node:util";
 import { findOrBuild, OWN_BIN } from "./build-commit.ts";
 import { ROWS, type Row } from "./loop-rows.ts";
 import { measureStart, measureWait } from "./measure-wait.ts";
-import { createProject } from "./node-project.ts";
+import { layOutNode } from "./node-project.ts";
 
 const START = "start";
 const REAL_TIME = "real-time";
@@ -42,7 +42,7 @@ function listMeasures(row: Row | typeof START, rival: string | undefined): reado
   const variants = bins.map((bin) => ({ bin, row }));
   if (rival === REAL_TIME) variants.push({ bin: OWN_BIN, row: { ...row, way: "--bin" } });
   return variants.map((variant) => {
-    const project = createProject(row.node, scratch);
+    const project = layOutNode(row.node, scratch);
     return () => measureWait(variant.bin, variant.row, project);
   });
 }

@@ -7,7 +7,7 @@ const NODES = fileURLToPath(new URL("nodes", import.meta.url));
 const TEMPLATES = fileURLToPath(new URL("../templates", import.meta.url));
 
 /** Lays out a project as `glomers new` does, for a file in `nodes/`. Returns its new folder in `parent`. */
-export function createProject(node: string, parent: string): string {
+export function layOutNode(node: string, parent: string): string {
   const project = mkdtempSync(join(parent, "project-"));
   if (node.endsWith(".rs")) {
     mkdirSync(join(project, "src"));

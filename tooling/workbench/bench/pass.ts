@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { findOrBuild, OWN_BIN } from "./build-commit.ts";
-import { createProject } from "./node-project.ts";
+import { layOutNode } from "./node-project.ts";
 
 const BASELINE = "c6e03fe5";
 
@@ -104,7 +104,7 @@ const otherBin = findOrBuild(values.against, scratch);
 
 printRow(`best of ${rounds}`, ["CPU: other", "this build", "ratio", "wall: other", "this build", "ratio"]);
 for (const row of rows) {
-  const project = row.node === null ? scratch : createProject(row.node, scratch);
+  const project = row.node === null ? scratch : layOutNode(row.node, scratch);
   fillCaches(otherBin, row, project);
   fillCaches(OWN_BIN, row, project);
   const other: Times[] = [];

@@ -13,8 +13,8 @@ import { startRegistry } from "./registry.ts";
 import { run } from "./run.ts";
 import {
   checkOneNodeClass,
-  createProject,
   installGlobally,
+  installInNewProject,
   type Project,
   readInstalledFile,
 } from "./user.ts";
@@ -46,7 +46,10 @@ await release();
 print("The first release is published");
 const projects: Project[] = [];
 for (const manager of ["npm", "pnpm"] as const) {
-  const project = await createProject({ manager, cwd: join(folder, manager), env: registry.env }, names);
+  const project = await installInNewProject(
+    { manager, cwd: join(folder, manager), env: registry.env },
+    names,
+  );
   await checkOneNodeClass(project, names);
   if (manager === "npm") {
     await followPages(project);
@@ -78,7 +81,7 @@ for (const project of projects) {
 
   for (const name of [KV_CLIENT, KAFKA]) {
     const cwd = join(folder, `${manager}-${basename(name)}`);
-    const alone = await createProject({ ...project, cwd }, [name]);
+    const alone = await installInNewProject({ ...project, cwd }, [name]);
     await run(alone, "node", "--input-type=module", "-e", `import "${name}";`);
     print(`${manager} installs ${name} alone`);
   }

@@ -19,7 +19,7 @@ const require = createRequire(import.meta.url);
 const TSC = join(import.meta.dirname, "../../../../node_modules/.bin/tsc");
 const TYPE_ROOT = dirname(dirname(require.resolve("@types/node/package.json")));
 
-export async function createProject(project: Project, names: readonly string[]): Promise<Project> {
+export async function installInNewProject(project: Project, names: readonly string[]): Promise<Project> {
   mkdirSync(project.cwd);
   writeFileSync(join(project.cwd, "package.json"), JSON.stringify({ private: true, type: "module" }));
   await run(project, project.manager, "add", ...names);

@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
-import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { listPythons } from "@gossip-glomers/config/python";
 import { needsRealTime } from "@gossip-glomers/engine";
 import { describe, expect, it, vi } from "vitest";
@@ -12,16 +13,6 @@ import type { RunSelfTest } from "../../src/self-test.ts";
 import { useTempDirectories } from "../temp-directories.ts";
 
 const createDirectory = useTempDirectories();
-
-/** A file with a shebang is made executable. */
-function createProject(files: Readonly<Record<string, string | Uint8Array>>): string {
-  const { path: directory } = createDirectory();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(directory, name)), { recursive: true });
-    writeFileSync(join(directory, name), text, { mode: String(text).startsWith("#!") ? 0o755 : 0o644 });
-  }
-  return directory;
-}
 
 describe.each(listPythons())("with Python $version", ({ version, executable }) => {
   const PATH = `${dirname(executable)}:${process.env.PATH}`;

@@ -1,5 +1,5 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../program/files/project.fixture.ts";
 import { readBuildId, writeBuildId } from "./build-id.ts";
 
 const BUNDLE = { "bin.js": "start();", "runner/start.py": "start()" };

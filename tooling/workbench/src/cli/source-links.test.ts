@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
-import { createProject } from "../program/files/project.fixture.ts";
 import { linkSourcePlaces } from "./source-links.ts";
 
 const URL_HERE = pathToFileURL(import.meta.filename).href;

@@ -1,7 +1,7 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { expect, test } from "vitest";
 import { writeRunWithoutGraphs } from "../../test/utils/corpus.ts";
-import { createProject } from "../program/files/project.fixture.ts";
 import { recheck, renderRecheck } from "./recheck.ts";
 import { renderMaelstromVerdict } from "./verdict.ts";
 

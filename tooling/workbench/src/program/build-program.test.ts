@@ -1,6 +1,6 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
 import { glomers } from "../../test/utils/glomers.ts";
-import { createProject } from "./files/project.fixture.ts";
 
 test("a build is announced, and its failure has the exit code, the command and the output", async () => {
   const build = "echo oops >&2; exit 2";

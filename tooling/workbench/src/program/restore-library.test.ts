@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "./files/project.fixture.ts";
 import { restoreLibrary } from "./restore-library.ts";
 
 const CLONE = {

@@ -1,8 +1,8 @@
 /** A file that is taken for a node's is hidden from a repeat, and can leave a failing part not judged. */
 import { closeSync, openSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, onTestFinished, test } from "vitest";
-import { createProject } from "../program/files/project.fixture.ts";
 import { listWrittenFiles } from "./folder-view.ts";
 
 function createSubject() {

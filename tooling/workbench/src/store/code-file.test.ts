@@ -1,5 +1,5 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
-import { createProject } from "../program/files/project.fixture.ts";
 import { readCodeFile } from "./code-file.ts";
 
 test("a listing of an earlier release opens, without its mark on a call that always failed", () => {

@@ -1,5 +1,5 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, test } from "vitest";
-import { createProject } from "../program/files/project.fixture.ts";
 import type { FailureRecord } from "../shrink/failure-record.ts";
 import { summarizeFailures } from "./failure-summary.ts";
 

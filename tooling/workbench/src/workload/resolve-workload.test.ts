@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { exampleNames } from "@gossip-glomers/engine";
 import { selectWorkload } from "@gossip-glomers/engine/data";
 import { expect, test } from "vitest";
 import { glomers } from "../../test/utils/glomers.ts";
 import { LOCK } from "../../test/utils/workload-mistakes.ts";
-import { createProject } from "../program/files/project.fixture.ts";
 import type { ExampleName } from "../simulate/api.ts";
 
 test.each([

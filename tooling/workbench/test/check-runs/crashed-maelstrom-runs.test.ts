@@ -5,12 +5,12 @@
  */
 import { cpSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { NO_OVERRIDES, readJudgedRun } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { createRecordedOutput } from "../../src/cli/recorded-output.fixture.ts";
 import { checkCommand } from "../../src/commands/check-runs.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { findLatestRun } from "../../src/store/find-runs.ts";
 import { renderRunPage } from "../../src/store/write-page.ts";
 import { SAMPLE } from "../utils/corpus.ts";

@@ -1,8 +1,8 @@
 /** The choice of a program, where a guess or a command line must be started in real time. */
 import { cpSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { describe, expect, it, onTestFinished } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers, glomersInChild, glomersWithEnv, spawnGlomers } from "../utils/glomers.ts";
 import {
   BUILD_FLAGS,

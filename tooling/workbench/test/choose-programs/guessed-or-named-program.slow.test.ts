@@ -2,6 +2,7 @@
 
 import { chmodSync, cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
 import { askWhichProgram } from "../../src/challenges/assign/assign-programs.ts";
@@ -11,7 +12,6 @@ import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-pro
 import { VERDICT_LABELS } from "../../src/challenges/print/render-verdicts.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { describeEvidence } from "../../src/program/describe-program.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { allowProcessRun, fixture, glomers, glomersAnswering, glomersInstalledIn } from "../utils/glomers.ts";
 import { LIBRARY, writeEcho } from "../utils/guessed-or-named-program.ts";
 import { listVerdicts, toPattern } from "../utils/wording.ts";

@@ -6,10 +6,9 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, type Files, writeFiles } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
 import { NONE_FOUND, NOT_ATTEMPTED } from "../../src/challenges/print/render-program-table.ts";
-import { createProject, type Files } from "../../src/program/files/project.fixture.ts";
-import { writeFiles } from "../released/user.ts";
 import { glomers } from "../utils/glomers.ts";
 
 interface Fixture {

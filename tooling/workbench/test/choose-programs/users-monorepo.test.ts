@@ -1,6 +1,7 @@
 /** A folder named `packages/echo` is anybody's. Only solutions get this project's stricter targets. */
+
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "../utils/glomers.ts";
 
 const TARGET = "msgs/op ≤";

@@ -7,14 +7,14 @@ import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { workloadNames } from "@gossip-glomers/engine";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, environment, fixture, glomers } from "../utils/glomers.ts";
-import { createProject } from "../utils/new-projects.ts";
+import { runNew } from "../utils/new-projects.ts";
 
 const run = promisify(execFile);
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
 
 it.each(workloadNames)("the node for %s on our library passes the test in its README", async (workload) => {
-  const folder = await createProject(directory, `solved-${workload}`, "ts", workload, "--library");
+  const folder = await runNew(directory, `solved-${workload}`, "ts", workload, "--library");
   const [, args = ""] =
     /glomers (test .* --module .*)/.exec(readFileSync(join(folder, "README.md"), "utf8")) ?? [];
   const { out, err } = await glomers(directory.path, ...args.split(" "), "--seed", "1");
@@ -24,7 +24,7 @@ it.each(workloadNames)("the node for %s on our library passes the test in its RE
 it.skipIf(!hasGo)(
   "go test fails for the empty node, and passes for one that is written as on Fly.io's pages",
   async () => {
-    const cwd = await createProject(directory, "go-empty", "go", "g-counter", "--empty");
+    const cwd = await runNew(directory, "go-empty", "go", "g-counter", "--empty");
     await expect(run("go", ["test"], { cwd })).rejects.toMatchObject({
       stdout: expect.stringContaining("the add handler is not written yet"),
     });
@@ -37,7 +37,7 @@ it.skipIf(!hasGo)(
 it.skipIf(!hasGo)(
   "the Go template's library fails where the official one does",
   async () => {
-    const folder = await createProject(directory, "go-failures", "go", "echo");
+    const folder = await runNew(directory, "go-failures", "go", "echo");
     copyFileSync(fixture("library_test.go"), join(folder, "maelstrom/library_test.go"));
     const cwd = join(folder, "maelstrom");
     const { stdout } = await run("go", ["test", "-vet=off"], { cwd }).catch((error) => error);
@@ -47,7 +47,7 @@ it.skipIf(!hasGo)(
 );
 
 it("the generated test also runs under Vitest", async () => {
-  const cwd = await createProject(directory, "in-a-project", "js", "echo");
+  const cwd = await runNew(directory, "in-a-project", "js", "echo");
   mkdirSync(join(cwd, "node_modules"));
   const vitest = join(import.meta.dirname, "../../node_modules/vitest");
   symlinkSync(vitest, join(cwd, "node_modules/vitest"));

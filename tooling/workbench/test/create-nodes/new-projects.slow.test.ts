@@ -9,7 +9,7 @@ import { workloadNames } from "@gossip-glomers/engine";
 import type { WorkloadName } from "@gossip-glomers/protocol";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, fixture, glomers } from "../utils/glomers.ts";
-import { createProject } from "../utils/new-projects.ts";
+import { runNew } from "../utils/new-projects.ts";
 
 const run = promisify(execFile);
 const directory = createTempDirectory();
@@ -38,7 +38,7 @@ it.each([
 ] as const)(
   "the library in %s calls the services in virtual time, for the author's lines",
   async (language, extension) => {
-    const folder = await createProject(directory, `${language}-counter`, language, "g-counter");
+    const folder = await runNew(directory, `${language}-counter`, language, "g-counter");
     const source = readFileSync(fixture("cas-counter.mjs"), "utf8");
     writeFileSync(
       join(folder, `node.${extension}`),
@@ -54,28 +54,21 @@ it.each([
 it.each(["server.ts", "bin.ts"])(
   "a node on our library and kv-client runs from %s, with nothing installed",
   async (file) => {
-    const folder = await createProject(
-      directory,
-      `library-${file}`,
-      "ts",
-      "g-counter",
-      "--library",
-      "--empty",
-    );
+    const folder = await runNew(directory, `library-${file}`, "ts", "g-counter", "--library", "--empty");
     copyFileSync(fixture("cas-counter.ts"), join(folder, "server.ts"));
     await expectCounterToPass(join(folder, file));
   },
 );
 
 it("a clone of a project on our library runs, although it has no node_modules", async () => {
-  const folder = await createProject(directory, "clone", "ts", "g-counter", "--library", "--empty");
+  const folder = await runNew(directory, "clone", "ts", "g-counter", "--library", "--empty");
   copyFileSync(fixture("cas-counter.ts"), join(folder, "server.ts"));
   rmSync(join(folder, "node_modules"), { recursive: true });
   await expectCounterToPass(join(folder, "server.ts"));
 });
 
 it("the library's bin.ts keeps stdout for messages, although its server prints as it loads", async () => {
-  const folder = await createProject(directory, "prints-at-load", "ts", "echo", "--library");
+  const folder = await runNew(directory, "prints-at-load", "ts", "echo", "--library");
   appendFileSync(join(folder, "server.ts"), 'console.log("starting up");\n');
   const body = { type: "init", msg_id: 1, node_id: "n0", node_ids: ["n0"] };
   const input = `${JSON.stringify({ src: "c0", dest: "n0", body })}\n`;
@@ -91,7 +84,7 @@ it("the library's bin.ts keeps stdout for messages, although its server prints a
 it.skipIf(!hasGo)(
   "the Go template's library supports RPC and the key-value services",
   async () => {
-    const folder = await createProject(directory, "go-counter", "go", "g-counter");
+    const folder = await runNew(directory, "go-counter", "go", "g-counter");
     copyFileSync(fixture("cas-counter.go"), join(folder, "main.go"));
     await expectCounterToPass(folder);
   },
@@ -119,7 +112,7 @@ it.each([
   "the TypeScript templates with %s type-check, and so does the example in their README",
   async (file, flags) => {
     const create = (workload: WorkloadName, ...more: string[]) =>
-      createProject(directory, [file, workload, ...more].join("-"), "ts", workload, ...flags, ...more);
+      runNew(directory, [file, workload, ...more].join("-"), "ts", workload, ...flags, ...more);
     const folders = await Promise.all([
       ...workloadNames.map((workload) => create(workload)),
       ...workloadNames.map((workload) => create(workload, "--empty")),

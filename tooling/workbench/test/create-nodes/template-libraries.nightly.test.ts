@@ -11,7 +11,7 @@ import { createTempDirectory } from "../utils/glomers.ts";
 import {
   BUILD_TIMEOUT_MS,
   COMPILED_LANGUAGES,
-  createProject,
+  createFromTemplate,
   getEnvironment,
   TOOLCHAINS,
   testConversations,
@@ -28,7 +28,7 @@ describe.for(languageNames)("the template in %s", { timeout: BUILD_TIMEOUT_MS },
     "has a node for every workload that passes its first test",
     async () => {
       for (const workload of workloadNames) {
-        const cwd = await createProject(directory, language, workload);
+        const cwd = await createFromTemplate(directory, language, workload);
         await run("sh", ["-c", LANGUAGES[language].unitTestCommand ?? "false"], {
           cwd,
           env: getEnvironment(cwd),
@@ -43,9 +43,9 @@ it.skipIf(!TOOLCHAINS.rust.isTested)(
   { timeout: BUILD_TIMEOUT_MS },
   async () => {
     // As programs of one project, they need only one build of the library.
-    const cwd = await createProject(directory, "rust", "echo");
+    const cwd = await createFromTemplate(directory, "rust", "echo");
     for (const workload of workloadNames) {
-      const folder = await createProject(directory, "rust", workload, "--empty");
+      const folder = await createFromTemplate(directory, "rust", workload, "--empty");
       cpSync(join(folder, LANGUAGES.rust.source), join(cwd, `src/bin/${workload}.rs`));
     }
     const { stderr } = await run("cargo", ["build", "--quiet", "--bins"], { cwd, env: getEnvironment(cwd) });

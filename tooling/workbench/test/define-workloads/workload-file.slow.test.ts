@@ -28,7 +28,7 @@ const CONTENDED = [
   "1",
 ];
 
-function createProject(): string {
+function copyLockWorkload(): string {
   const { path } = createDirectory();
   copyFileSync(new URL("workloads/lock.ts", import.meta.url), join(path, "lock.ts"));
   return path;
@@ -36,7 +36,7 @@ function createProject(): string {
 
 /** Returns the project of a failed run, and the first line of its report. */
 async function createFailedRun(): Promise<{ readonly path: string; readonly headline: string }> {
-  const path = createProject();
+  const path = copyLockWorkload();
   const { code, out } = await glomers(path, "test", ...SERVER, ...CONTENDED, ...BUG);
   expect(code).toBe(1);
   return { path, headline: out.split("\n")[0] ?? "" };
@@ -50,7 +50,14 @@ function findAgain(out: string): readonly string[] {
 
 test("the built command passes a correct node under faults", async () => {
   const faults = ["--nemesis", "partition", "--faults", "pause", "--nemesis-interval", "1"];
-  const { code, out } = await glomersInChild({}, createProject(), "test", ...SERVER, ...CONTENDED, ...faults);
+  const { code, out } = await glomersInChild(
+    {},
+    copyLockWorkload(),
+    "test",
+    ...SERVER,
+    ...CONTENDED,
+    ...faults,
+  );
   expect(out).toMatch(/^VALID +lock\D+2\b/);
   expect(code).toBe(0);
 });
@@ -65,14 +72,14 @@ test.each([
         .replace("export default", "module.exports ="),
   ],
 ])("%s is loaded as JavaScript", async (file, convert) => {
-  const path = createProject();
+  const path = copyLockWorkload();
   const source = readFileSync(join(path, "lock.ts"), "utf8").replace(" as number | null", "");
   writeFileSync(join(path, file), convert(source));
   expect((await glomers(path, "test", ...SERVER, ...CONTENDED, "-w", file)).code).toBe(0);
 });
 
 test("failures groups the runs of one model by the operation that was wrong, and not by its values", async () => {
-  const path = createProject();
+  const path = copyLockWorkload();
   const source = readFileSync(join(path, "lock.ts"), "utf8");
   // Each of these models contradicts the correct server in one way.
   const models = [
@@ -91,7 +98,7 @@ test("failures groups the runs of one model by the operation that was wrong, and
 });
 
 test("sweep finds the bug, and shrinks it to a run that fails until the bug is fixed", async () => {
-  const path = createProject();
+  const path = copyLockWorkload();
   const search = ["--node-counts", "2", "--time-limit", "3", "--max-failures", "1", "--budget", "3600"];
   const { code, out } = await glomers(path, "sweep", ...SERVER, ...search, ...BUG);
   expect(code).toBe(1);
@@ -103,7 +110,7 @@ test("sweep finds the bug, and shrinks it to a run that fails until the bug is f
 });
 
 test("explore finds the bug with its default operations, and none in the correct node", async () => {
-  const path = createProject();
+  const path = copyLockWorkload();
   expect((await glomers(path, "explore", ...SERVER, "--losses", "0", ...BUG)).code).toBe(1);
   expect((await glomers(path, "explore", ...SERVER, "--losses", "0")).code).toBe(0);
 });
@@ -120,12 +127,12 @@ test("a whole program is swept in worker threads, which load the file themselves
     "--budget",
     "0",
   ];
-  expect((await glomers(createProject(), ...sweep, "--node-counts", "1")).code).toBe(0);
-  expect((await glomers(createProject(), ...sweep, "--node-counts", "2")).code).toBe(1);
+  expect((await glomers(copyLockWorkload(), ...sweep, "--node-counts", "1")).code).toBe(0);
+  expect((await glomers(copyLockWorkload(), ...sweep, "--node-counts", "2")).code).toBe(1);
 });
 
 test("--watch tests again when the workload changes, and outlives a mistake in it", async () => {
-  const path = createProject();
+  const path = copyLockWorkload();
   const watch = spawnGlomers(path, ["test", ...SERVER, "--time-limit", "1", "--watch"]);
   onTestFinished(() => watch.kill("SIGKILL"));
   await watch.waitForOutput("Ctrl-C");
@@ -193,7 +200,7 @@ describe("a stored run", () => {
   });
 
   test("is not judged by an example of the same name", async () => {
-    const path = createProject();
+    const path = copyLockWorkload();
     writeFileSync(
       join(path, "lock.ts"),
       readFileSync(join(path, "lock.ts"), "utf8").replace('"lock"', '"mutex"'),

@@ -9,7 +9,7 @@ import { canTest } from "@gossip-glomers/config/languages";
 import { parseTestArguments, type Subject } from "@gossip-glomers/engine";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { chooseDecoder } from "../../../diagnostics/test/proofs/value-decoders.ts";
-import { createProject } from "../../bench/node-project.ts";
+import { layOutNode } from "../../bench/node-project.ts";
 import { plantBug, RAFT_BUGS } from "../../bench/raft-bugs.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import type { ResolvedSubject } from "../../src/program/resolved-subject.ts";
@@ -202,11 +202,7 @@ describe.skipIf(!hasGo)("all claims hold in Go", { timeout: GO_BUILD_TIMEOUT_MS 
   });
 
   test("about send-once.go", () =>
-    verifyRun(
-      "--module",
-      createProject("send-once.go", createDirectory().path),
-      `-w broadcast ${PARTITIONS}`,
-    ));
+    verifyRun("--module", layOutNode("send-once.go", createDirectory().path), `-w broadcast ${PARTITIONS}`));
 
   test.each(["slips", "no-reply", "late-reply", "overrun", "background-deadlock", "panic"])(
     "about go-node %s",

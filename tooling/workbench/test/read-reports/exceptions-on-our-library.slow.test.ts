@@ -1,10 +1,10 @@
 /** An exception of a node on our library is shown where it was thrown, as a module and as a program. */
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { readTrace } from "@gossip-glomers/history/store";
 import { describe, expect, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "../utils/glomers.ts";
 import { readFindings } from "../utils/wording.ts";
 

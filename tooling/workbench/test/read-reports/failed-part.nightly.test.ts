@@ -1,13 +1,13 @@
 /** A part's report and its stored run say what a verdict on the run leaves out: a breach, a limit, a log, a timeout. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { checkRun, NO_OVERRIDES } from "@gossip-glomers/engine/stored";
 import { disk } from "@gossip-glomers/history/store";
 import { expect, it } from "vitest";
 import { readRawTrace } from "../../../diagnostics/test/proofs/raw-trace.ts";
 import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";
 import { verifyFactsOf } from "../../../diagnostics/test/proofs/verify-findings.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { runPart } from "../utils/failed-part.ts";
 import { glomers } from "../utils/glomers.ts";
 import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";

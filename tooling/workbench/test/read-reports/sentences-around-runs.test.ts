@@ -2,8 +2,8 @@
 
 import { cpSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { SAMPLE } from "../utils/corpus.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, glomersInstalledIn } from "../utils/glomers.ts";

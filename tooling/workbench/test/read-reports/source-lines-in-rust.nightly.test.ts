@@ -1,9 +1,9 @@
 /** The lines that reports cite for a program on the Rust template. */
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { writeFiles } from "@gossip-glomers/config/create-project";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { writeFiles } from "../released/user.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";
 import { isSupported, listSenders, locate } from "../utils/rust-programs.ts";

@@ -2,11 +2,11 @@
 
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { writeFiles } from "@gossip-glomers/config/create-project";
 import { hasPlace, type SourceLocation } from "@gossip-glomers/history";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { readCodeFile } from "../../src/store/code-file.ts";
-import { writeFiles } from "../released/user.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";
 import { isSupported, listSenders, locate } from "../utils/rust-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";

@@ -1,6 +1,7 @@
 /** A report names the lines of the author, although most runs take no stacks. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { writeFiles } from "@gossip-glomers/config/create-project";
 import { broadcast, message, type Node } from "@gossip-glomers/protocol";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
@@ -32,11 +33,9 @@ export function server(node) {
 
 const OPTIONS = "-w g-counter --node-count 2 --time-limit 10 --rate 5 --seed 1".split(" ");
 
-function createProject(file: string, source: string): TempDirectory {
+function writeModule(file: string, source: string): TempDirectory {
   const directory = createDirectory();
-  mkdirSync(dirname(join(directory.path, file)), { recursive: true });
-  writeFileSync(join(directory.path, file), source);
-  writeFileSync(join(directory.path, "package.json"), '{ "type": "module" }');
+  writeFiles(directory.path, { [file]: source, "package.json": '{ "type": "module" }' });
   symlinkSync(join(import.meta.dirname, "../../node_modules"), join(directory.path, "node_modules"));
   return directory;
 }
@@ -52,7 +51,7 @@ const findLine = (label: string): number =>
   COUNTER.split("\n").findIndex((line) => line.endsWith(`// ${label}`)) + 1;
 
 test("each message has the line of its send, rpc, call of kv-client or handler, even if it is a retry", async () => {
-  const directory = createProject("src/server.js", COUNTER);
+  const directory = writeModule("src/server.js", COUNTER);
   await glomers(directory.path, "test", "--module", "src/server.js", ...OPTIONS, "--loss", "0.3");
   expect(listSenders(directory)).toEqual(
     new Set([
@@ -72,7 +71,7 @@ test("each message has the line of its send, rpc, call of kv-client or handler, 
 });
 
 test("the report, the JSON and the stored run name the line, and the page gets its code", async () => {
-  const directory = createProject("server.js", COUNTER);
+  const directory = writeModule("server.js", COUNTER);
   const location = `server.js:${findLine("read")}`;
   const { out } = await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
   expect(out).toContain(`${location}  read: () => ({ value: -1 }),`);
@@ -85,7 +84,7 @@ test("the report, the JSON and the stored run name the line, and the page gets i
 });
 
 test("a bundle without a source map gets no lines", async () => {
-  const directory = createProject("dist/index.js", COUNTER);
+  const directory = writeModule("dist/index.js", COUNTER);
   const { code } = await glomers(directory.path, "test", "--module", "dist/index.js", ...OPTIONS);
   expect(code).toBe(1);
   expect(directory.readCurrentRun("trace.jsonl")).not.toContain('"source"');
@@ -94,14 +93,14 @@ test("a bundle without a source map gets no lines", async () => {
 test("a server whose repeat differs keeps its first run", async () => {
   // With this import, the nodes of all runs share a realm.
   const source = `import "node:vm";\nglobalThis.starts ??= 0;\n${COUNTER.replace("-1", "-starts").replace("const kv", "starts += 1; const kv")}`;
-  const directory = createProject("server.js", source);
+  const directory = writeModule("server.js", source);
   await glomers(directory.path, "test", "--module", "server.js", ...OPTIONS);
   expect(directory.readCurrentRun("trace.jsonl")).toContain('"value":-2');
   expect(directory.readCurrentRun("trace.jsonl")).not.toContain('"source"');
 });
 
 test("the repeat does not log a node's console a second time", async () => {
-  const directory = createProject("server.js", COUNTER.replace("// add", 'console.log("adding", delta);'));
+  const directory = writeModule("server.js", COUNTER.replace("// add", 'console.log("adding", delta);'));
   const { out } = await glomersInChild({}, directory.path, "test", "--module", "server.js", ...OPTIONS);
   const adds = directory.readCurrentRun("history.edn").match(/:type :invoke, :process \d+, :f :add/g) ?? [];
   const logs = ["n0", "n1"].map((node) => directory.readCurrentRun(`node-logs/${node}.log`)).join("");
@@ -146,7 +145,7 @@ describe("a program in JavaScript", () => {
       `  if (body.type === "echo") { ${onEcho} }`,
       "}",
     ];
-    return createProject("echo.mjs", lines.join("\n"));
+    return writeModule("echo.mjs", lines.join("\n"));
   }
 
   const INIT_OK = 'reply({ type: "init_ok" });';

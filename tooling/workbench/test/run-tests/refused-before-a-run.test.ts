@@ -1,8 +1,8 @@
 /** The commands refuse these programs and options before any run begins, with the exit code 254 and a remedy. */
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { fixture, glomers, useTempDirectories } from "../utils/glomers.ts";
 

@@ -1,13 +1,13 @@
 /** When a run of a challenge moves from virtual to real time, and what it reports then. */
 import { copyFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { withoutTargets } from "@gossip-glomers/engine";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { getPart } from "../../src/challenges/results.fixture.ts";
 import { makeRuns } from "../../src/challenges/run/make-runs.ts";
 import type { PartTask } from "../../src/challenges/run/task.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { createProgram } from "../../src/program/program.ts";
 import { fixture, glomers } from "../utils/glomers.ts";
 import {

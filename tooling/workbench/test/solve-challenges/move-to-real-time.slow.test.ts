@@ -1,7 +1,8 @@
 /** When a run of a challenge must stay in virtual time. */
+
+import { createProject } from "@gossip-glomers/config/create-project";
 import { OptionError } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "../utils/glomers.ts";
 import {
   createTask,

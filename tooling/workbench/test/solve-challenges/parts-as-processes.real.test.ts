@@ -1,8 +1,8 @@
 /** Programs as processes. Each exits at once or gives a wrong reply, so a busy machine cannot change its verdict. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers, scriptOperations } from "../utils/glomers.ts";
 import { createRepository, env } from "../utils/glomers-json.ts";
 import { BUILD_FLAGS, LIBRARY_THAT_LOGS, TELLTALE } from "../utils/guessed-or-named-program.ts";

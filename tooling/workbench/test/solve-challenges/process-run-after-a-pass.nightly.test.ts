@@ -1,11 +1,11 @@
 /** The process run reaches code that passes in virtual time, and fails on the real runtime. */
 import { readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
 import { expect, it } from "vitest";
 import { stripsTypes } from "../../src/new/node-version.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";

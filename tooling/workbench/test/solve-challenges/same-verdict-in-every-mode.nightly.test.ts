@@ -11,7 +11,7 @@ const PASSED = 0;
 const FAILED = 1;
 const NOT_JUDGED = 2;
 
-function createProject(): string {
+function copySubtleNodes(): string {
   const { path } = createDirectory();
   copyFileSync(fixture("subtle-nodes.mjs"), join(path, "node.mjs"));
   return path;
@@ -42,7 +42,7 @@ describe.each([
     "--",
     mode,
   ];
-  const run = (...options: string[]) => glomers(createProject(), ...listArguments(...options));
+  const run = (...options: string[]) => glomers(copySubtleNodes(), ...listArguments(...options));
 
   it("fails if --official does, with or without shrinking", async () => {
     expect((await run("--official", "--json")).code).toBe(officialCode);
@@ -55,7 +55,7 @@ describe.each([
     for (const jobs of ["1", "2"]) {
       const { out } = await glomersInChild(
         {},
-        createProject(),
+        copySubtleNodes(),
         ...listArguments(other, "--jobs", jobs, "--json"),
       );
       expect(readVerdict(out, part)).toEqual(readVerdict(alone.out, part));
@@ -63,7 +63,7 @@ describe.each([
   });
 
   it("has the same verdict under --watch", async () => {
-    const watch = spawnGlomers(createProject(), listArguments("--watch"));
+    const watch = spawnGlomers(copySubtleNodes(), listArguments("--watch"));
     onTestFinished(() => watch.kill("SIGKILL"));
     const out = await watch.waitForOutput("Waiting for a change");
     expect(out).toContain(code === PASSED ? "1 part passed." : `Challenge ${part} failed`);
@@ -85,7 +85,7 @@ it("a backup, notes and a script in the folder change nothing", async () => {
 });
 
 it.each(["1", "3"])("only the failure that is shown is shrunk: --jobs %s", async (jobs) => {
-  const path = createProject();
+  const path = copySubtleNodes();
   const options = ["--module", "node.mjs", "--seed", "1", "--jobs", jobs];
   const { code } = await glomersInChild({}, path, "challenges", "6", ...options, "--", "invents-value");
   expect(code).toBe(FAILED);
@@ -112,7 +112,7 @@ describe.concurrent("in real time", () => {
   it.each([["--official"], ["--jobs", "1"]])(
     "a crash late in the recovery fails the part: %s",
     async (...options) => {
-      const { code, out } = await run(createProject(), "crashes-when-idle", ...options);
+      const { code, out } = await run(copySubtleNodes(), "crashes-when-idle", ...options);
       expect(out).toContain("n0 exits");
       expect(code).toBe(FAILED);
     },
@@ -122,7 +122,7 @@ describe.concurrent("in real time", () => {
     { mode: "unwritten", kinds: ["never-ok"] },
     { mode: "malformed-and-slow", kinds: ["malformed-reply"] },
   ])("a run ends once its part is decided, and calls no value lost: $mode", async ({ mode, kinds }) => {
-    const path = createProject();
+    const path = copySubtleNodes();
     const { code, out } = await run(path, mode, "--json");
     expect(code).toBe(FAILED);
     expect(readVerdict(out, "3a").kinds).toEqual(kinds);
@@ -134,7 +134,7 @@ describe.concurrent("in real time", () => {
   });
 
   it.each(["1", "2"])("an earlier run's journal is neither blamed nor deleted: --jobs %s", async (jobs) => {
-    const path = createProject();
+    const path = copySubtleNodes();
     writeFileSync(join(path, "journal"), "777\n");
     const { code, out } = await run(path, "keeps-journal", "--jobs", jobs);
     expect(out).toMatch(/did\s+not\s+recur\s+without\s+journal/);
@@ -146,7 +146,7 @@ describe.concurrent("in real time", () => {
     const { path } = createDirectory();
     const env = { TMPDIR: path, JOURNAL: join(path, "n0.journal") };
     const options = ["--bin", "node node.mjs", "--seed", "1", "--jobs", "1"];
-    return glomersInChild(env, createProject(), "challenges", "3a", ...options, "--", mode);
+    return glomersInChild(env, copySubtleNodes(), "challenges", "3a", ...options, "--", mode);
   }
 
   it("a journal at an absolute path is named, and its node is not judged", async () => {

@@ -1,9 +1,9 @@
 /** Correct nodes that fail a first attempt in real time, and pass only through a rule of the table of attempts. */
 import { once } from "node:events";
 import { createServer } from "node:net";
+import { createProject } from "@gossip-glomers/config/create-project";
 import type { CommandResult } from "@gossip-glomers/report/terminal";
 import { expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomersInChild, repeatWhileBusy } from "../utils/glomers.ts";
 
 /** @param setup - statements that may use `send`, `peers` and `handlers` */

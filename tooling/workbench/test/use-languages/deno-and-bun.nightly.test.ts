@@ -1,9 +1,9 @@
 /** Programs for Deno and Bun on both clocks, with the real runtimes. */
 import { readdirSync } from "node:fs";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";
 import { glomersInChild } from "../utils/glomers.ts";
 

@@ -1,7 +1,8 @@
 /** Programs for Deno and Bun in virtual time. Neither has to be installed. */
+
+import { createProject } from "@gossip-glomers/config/create-project";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { listRememberedPrograms } from "../../src/program/find/remembered.ts";
 import { bunNode, denoNode, NODES } from "../utils/deno-and-bun.ts";
 import { glomers } from "../utils/glomers.ts";

@@ -1,9 +1,9 @@
 /** When a Python program runs in real time, and the limits of the machine that stop it in virtual time. */
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers, glomersInChild, repeatWhileBusy } from "../utils/glomers.ts";
 import { ECHO, NEEDS_PROCESSES, WRONG_ECHO } from "../utils/python-programs.ts";

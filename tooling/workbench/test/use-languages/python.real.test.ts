@@ -1,8 +1,9 @@
 /** A Python program leaves virtual time, and runs as a process. */
+
+import { createProject } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers } from "../utils/glomers.ts";
 import { NEEDS_PROCESSES, WRONG_ECHO } from "../utils/python-programs.ts";

@@ -2,13 +2,12 @@
 
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, writeFiles } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
 import { describeRounds, describeWait } from "../../src/watch/watch.ts";
-import { writeFiles } from "../released/user.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers, WITH_PROCESS_RUN } from "../utils/glomers.ts";
 import { ECHO, WRONG_ECHO } from "../utils/python-programs.ts";

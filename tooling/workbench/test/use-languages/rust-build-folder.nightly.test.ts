@@ -2,9 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { environment, glomers } from "../utils/glomers.ts";
 
 const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';

@@ -2,10 +2,9 @@
 import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, writeFiles } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
-import { writeFiles } from "../released/user.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { environment, glomers, glomersInChild, spawnGlomers } from "../utils/glomers.ts";
 import { createCrate, ECHO, isSupported, MANIFEST, WRONG_ECHO } from "../utils/rust-programs.ts";

@@ -1,12 +1,12 @@
 /** A Cargo project in virtual time. The shim's own tests are in `guests`. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeFiles } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { chooseProgram, NO_FLAGS } from "../../src/program/find/choose-program.ts";
 import { Folder } from "../../src/program/find/folder.ts";
 import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
-import { writeFiles } from "../released/user.ts";
 import { challenge } from "../utils/echo-runs.ts";
 import { allowProcessRun, environment, glomers } from "../utils/glomers.ts";
 import { createCrate, ECHO, isSupported, MANIFEST, WRONG_ECHO } from "../utils/rust-programs.ts";

@@ -4,11 +4,11 @@
  */
 import { readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { parseTrace } from "@gossip-glomers/history";
 import { afterAll, expect, test } from "vitest";
 import { runCode } from "../../../playground/test/run-code.ts";
 import { exitCode } from "../../src/cli/exit-code.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers, readStoredText } from "../utils/glomers.ts";
 
 const BIN = readFileSync(join(import.meta.dirname, "../../templates/library/bin.ts"), "utf8");

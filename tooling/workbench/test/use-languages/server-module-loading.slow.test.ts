@@ -1,8 +1,9 @@
 /** How the modules of a server are loaded, and what they see of the machine. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { mkdirSync, readFileSync, symlinkSync } from "node:fs";
+import { join } from "node:path";
+import { type Files, writeFiles } from "@gossip-glomers/config/create-project";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { bin, glomers, glomersInChild, useTempDirectories } from "../utils/glomers.ts";
@@ -12,8 +13,6 @@ const createDirectory = useTempDirectories();
 
 // Some of these servers define globals or register loaders.
 afterAll(endIdleWorkers);
-
-type Files = Readonly<Record<string, string>>;
 
 const ESM_HEADER = 'import { uniqueIds } from "@gossip-glomers/protocol";';
 
@@ -30,12 +29,9 @@ function toEsModule(preamble: string): string {
   return `${ESM_HEADER}\n${preamble}\nexport ${SERVER_BODY}`;
 }
 
-function createProject(files: Files) {
+function writeBesideLibraries(files: Files) {
   const directory = createDirectory();
-  for (const [name, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(directory.path, name)), { recursive: true });
-    writeFileSync(join(directory.path, name), text);
-  }
+  writeFiles(directory.path, files);
   mkdirSync(join(directory.path, "node_modules"), { recursive: true });
   const scope = "node_modules/@gossip-glomers";
   symlinkSync(join(import.meta.dirname, "../..", scope), join(directory.path, scope));
@@ -194,7 +190,7 @@ test.each<[kind: string, files: Files]>([
     },
   ],
 ])("each node gets its own instance of %s, and the seed repeats the run", async (_, files) => {
-  const { path, readCurrentRun } = createProject(files);
+  const { path, readCurrentRun } = writeBesideLibraries(files);
   const recordTrace = async (): Promise<string> => {
     const { out, err } = await glomers(path, ...listArguments(files));
     expect(err + out).not.toMatch(/Error|Failed/);
@@ -216,7 +212,7 @@ test("ids from a package's counter collide, and the listing has what the handler
     "node_modules/counter/index.js": CJS_COUNTER,
   };
   const args = "test -w unique-ids --module server.mjs --node-count 2 --time-limit 2 --seed 1".split(" ");
-  const { code, out } = await glomers(createProject(files).path, ...args);
+  const { code, out } = await glomers(writeBesideLibraries(files).path, ...args);
   expect(out).toMatch(/server\.mjs:3 .*about to count/);
   expect(code).toBe(exitCode.invalid);
 });
@@ -229,7 +225,7 @@ test("a package gets the seeded globals too", async () => {
     "node_modules/ids/index.js":
       "module.exports = () => [Date.now(), Math.random(), crypto.randomUUID()].join();",
   };
-  const { path, readCurrentRun } = createProject(files);
+  const { path, readCurrentRun } = writeBesideLibraries(files);
   expect(await glomers(path, ...listArguments(files))).toMatchObject({ code: exitCode.valid });
   const trace = readCurrentRun("trace.jsonl");
   await glomers(path, ...listArguments(files));
@@ -247,7 +243,7 @@ test.each<[mistake: string, preamble: string, message: string]>([
   ["a file that throws", 'import "./throws.mjs";', "throws.mjs:2"],
 ])("importing %s is a bad argument", async (_, preamble, message) => {
   const files = { "server.mjs": toEsModule(preamble), "count.mjs": ESM_COUNTER, "throws.mjs": "\nnull.x;" };
-  const { code, err } = await glomers(createProject(files).path, ...listArguments(files));
+  const { code, err } = await glomers(writeBesideLibraries(files).path, ...listArguments(files));
   expect(err).toContain(message);
   expect(code).toBe(exitCode.badArguments);
 });
@@ -257,7 +253,7 @@ test.each([
   ["a whole program", "process.pid;"],
 ])("an exception at the top of a server for %s is marked, without a frame of ours", async (_, preamble) => {
   const files = { "server.mjs": toEsModule(`${preamble}\nconst size = config.size;`) };
-  const { code, err } = await glomers(createProject(files).path, ...listArguments(files));
+  const { code, err } = await glomers(writeBesideLibraries(files).path, ...listArguments(files));
   expect(err).toMatch(/^▶ +server\.mjs:3 +const size = config\.size;$/m);
   expect(err.match(/^ +at .*/gm)).toEqual(["    at server.mjs:3"]);
   expect(code).toBe(exitCode.badArguments);
@@ -266,7 +262,7 @@ test.each([
 test("a module sees --env and the shell's variables, and prints once for each start of a node", async () => {
   const preamble = `console.log(process.env.GREETING, process.env.WHO); ${ESM_COUNTER}`;
   const files = { "server.mjs": toEsModule(preamble) };
-  const { path, readCurrentRun } = createProject(files);
+  const { path, readCurrentRun } = writeBesideLibraries(files);
   const args = [...listArguments(files), "--env", "WHO=you"];
   const { out } = await glomersInChild({ GREETING: "hello" }, path, ...args);
   expect(readCurrentRun("node-logs/n0.log")).toBe("hello you\n");
@@ -291,7 +287,7 @@ test("a handler reads and writes real files, and each node has a data directory 
       });`,
     "prefix.txt": "id-",
   };
-  const { path } = createProject(files);
+  const { path } = writeBesideLibraries(files);
   expect(await glomers(path, ...listArguments(files))).toMatchObject({ code: exitCode.valid, err: "" });
   expect(readFileSync(join(path, "ids.log"), "utf8")).toBe("id-n2..1");
 });
@@ -311,7 +307,7 @@ test("a seed gives a server the same random numbers as a whole program and in on
     export const server = (node) => node.serve(uniqueIds, {
       generate: () => ({ id: [Math.random(), node.runtime.random(), crypto.randomUUID(), randomInt(99)].join() }),
     });`;
-  const { path, readCurrentRun } = createProject({
+  const { path, readCurrentRun } = writeBesideLibraries({
     "one.mjs": server,
     "whole.mjs": `${server} process.pid;`,
   });
@@ -333,7 +329,7 @@ test("the nodes of a run find no file that our trial start has written or remove
       });
       ${SERVE_IDS}
     }`;
-  const { path } = createProject({ "server.mjs": server, "n0.todo": "all: ", "n1.todo": "all: " });
+  const { path } = writeBesideLibraries({ "server.mjs": server, "n0.todo": "all: ", "n1.todo": "all: " });
   expect(await testOnce(path, "server.mjs")).toMatchObject({ code: exitCode.valid, err: "" });
   expect(readFileSync(join(path, "n0/members"), "utf8")).toBe("all: n0,n1");
 });
@@ -348,7 +344,9 @@ test("a handler may call a package that loads a file by a computed path", async 
     "node_modules/lazy/index.js": "module.exports = (name) => require([__dirname, name].join('/'));",
     "node_modules/lazy/prefix.js": 'module.exports = "id-";',
   };
-  expect(await testOnce(createProject(files).path, "server.mjs")).toMatchObject({ code: exitCode.valid });
+  expect(await testOnce(writeBesideLibraries(files).path, "server.mjs")).toMatchObject({
+    code: exitCode.valid,
+  });
 });
 
 test("a handler reaches the files around its package, and copies them to its data directory", async () => {
@@ -361,7 +359,7 @@ test("a handler reaches the files around its package, and copies them to its dat
         return { id: crypto.randomUUID() };
       },
     });`;
-  const { path } = createProject({
+  const { path } = writeBesideLibraries({
     "node/server.mjs": server,
     "node/package.json": "{}",
     "prefix.txt": "id-",
@@ -381,7 +379,7 @@ test.each<[need: string, preamble: string, handler: string]>([
       "node_modules/sandbox/package.json": "{}",
       "node_modules/sandbox/index.js": 'module.exports = require("node:vm").runInNewContext("1");',
     };
-    const { code, err } = await glomersInChild({}, createProject(files).path, ...listArguments(files));
+    const { code, err } = await glomersInChild({}, writeBesideLibraries(files).path, ...listArguments(files));
     expect(err).toMatch(/^note: server\.mjs/);
     expect(code).toBe(exitCode.valid);
   },
@@ -390,7 +388,7 @@ test.each<[need: string, preamble: string, handler: string]>([
 test.each(["test --seed 1", "sweep --seeds 3"])(
   "under %s, a server whose package needs Node's real modules only in a handler passes, with one note",
   async (command) => {
-    const { path, readCurrentRun } = createProject({
+    const { path, readCurrentRun } = writeBesideLibraries({
       "server.mjs": `${ESM_HEADER} import evaluate from "sandbox"; let count = 0;
         export const server = (node) => node.serve(uniqueIds, {
           generate: () => ({ id: node.id + " " + (count += evaluate("1")) }),
@@ -433,7 +431,7 @@ test.each<[when: string, preamble: string, bin: string, quote: string | null]>([
   ["after the owner's own redirect", PRINTS_LATER, `console.log = console.error;\n${SERVE_STREAMS}`, null],
 ])("a console.log %s gets a warning only if it reaches the bin's stdout", async (_, preamble, bin, quote) => {
   const files = { "server.mjs": toEsModule(preamble), "bin.mjs": bin };
-  const { code, err } = await glomersInChild({}, createProject(files).path, ...listArguments(files));
+  const { code, err } = await glomersInChild({}, writeBesideLibraries(files).path, ...listArguments(files));
   expect(err).toEqual(quote === null ? "" : expect.stringContaining(quote));
   expect(code).toBe(exitCode.valid);
 });
@@ -447,7 +445,7 @@ test("servers that must run in one realm, and share their values there, get no v
       broadcast: ({ message }) => void values.add(message),
       read: () => ({ messages: [...values] }),
     });`;
-  const { path } = createProject({ "server.mjs": server });
+  const { path } = writeBesideLibraries({ "server.mjs": server });
   const { code, err } = await glomers(path, ..."test -w broadcast --module server.mjs --seed 1".split(" "));
   // Only the advice on shared state names this function.
   expect(err).toContain("`server`");
@@ -463,7 +461,7 @@ test("an error that the host creates is an instance of the server's RpcError", a
       },
     });`;
   const files = { "server.mjs": server };
-  expect(await glomers(createProject(files).path, ...listArguments(files))).toMatchObject({
+  expect(await glomers(writeBesideLibraries(files).path, ...listArguments(files))).toMatchObject({
     code: exitCode.valid,
   });
 });
@@ -471,7 +469,7 @@ test("an error that the host creates is an instance of the server's RpcError", a
 test("a debugger that knows only the main thread stops at a breakpoint in a server", async () => {
   // Without a debugger, `process` would make this a whole program.
   const files = { "server.ts": toEsModule(`${ESM_COUNTER} process.env.HOME;`) };
-  const { path } = createProject(files);
+  const { path } = writeBesideLibraries(files);
   const child = spawn(process.execPath, ["--inspect-brk=0", bin, ...listArguments(files)], { cwd: path });
   onTestFinished(() => void child.kill("SIGKILL"));
   const [banner] = await once(child.stderr, "data");
@@ -499,7 +497,9 @@ test("Ctrl-C ends a run that is simulated faster than it is stored", async () =>
     "server.mjs": toEsModule(`setTimeout(() => console.log("under way"), 8_000); ${ESM_COUNTER}`),
   };
   const args = "test -w unique-ids --module server.mjs --time-limit 100000 --rate 1000 --seed 1".split(" ");
-  const child = spawn(process.execPath, [bin, ...args, "--log-stderr"], { cwd: createProject(files).path });
+  const child = spawn(process.execPath, [bin, ...args, "--log-stderr"], {
+    cwd: writeBesideLibraries(files).path,
+  });
   onTestFinished(() => void child.kill("SIGKILL"));
   await new Promise<void>((resolve) => {
     for (const stream of [child.stdout, child.stderr])

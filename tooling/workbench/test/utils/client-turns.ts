@@ -1,8 +1,8 @@
 /** Repeats the stored run of a release whose clients took even turns. */
 import { cpSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { glomers } from "./glomers.ts";
 
 export function copyRun(folder: string): string {

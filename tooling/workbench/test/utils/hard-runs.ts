@@ -1,4 +1,6 @@
 /** Runs a part, or some of its runs, on a node of `fixtures/subtle-nodes.mjs`. */
+
+import { createProject } from "@gossip-glomers/config/create-project";
 import {
   getFirstConditions,
   type Overlap,
@@ -12,7 +14,6 @@ import { createExecutor, type Executor } from "../../src/challenges/run/create-e
 import { executePlan } from "../../src/challenges/run/execute-plan.ts";
 import { createProcessRunner } from "../../src/challenges/run/process-runner.ts";
 import { createVirtualRunner } from "../../src/challenges/run/virtual-runner.ts";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
 import { fixture, glomers } from "./glomers.ts";
 import { createContext, createTask } from "./move-to-real-time.ts";

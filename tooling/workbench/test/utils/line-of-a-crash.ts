@@ -42,7 +42,7 @@ export function testCrashes(crashes: Readonly<Record<string, Crash>>): void {
     it.skipIf(!isInstalled(crash.needs))(
       "names the author's line and keeps the message, in the terminal and in --json",
       async ({ expect }) => {
-        const folder = await createProject(createDirectory().path, crash);
+        const folder = await buildCrashingNode(createDirectory().path, crash);
         const [file = "", source = ""] = Object.entries(crash.files)[0] ?? [];
         const line = source.split("\n").findIndex((text) => text.endsWith("HERE")) + 1;
         const args = [
@@ -88,7 +88,7 @@ function isInstalled(command: string | undefined): boolean {
   return isFound;
 }
 
-async function createProject(path: string, { template, files, build }: Crash): Promise<string> {
+async function buildCrashingNode(path: string, { template, files, build }: Crash): Promise<string> {
   const folder = join(path, "node");
   if (template !== undefined) await glomers(path, "new", "node", "--lang", template, "-w", "echo");
   for (const [name, source] of Object.entries(files)) {

@@ -5,7 +5,7 @@ import type { LanguageName } from "../../src/new/template-names.ts";
 import { glomers, type TempDirectory } from "./glomers.ts";
 
 /** Returns the path of the project. */
-export async function createProject(
+export async function runNew(
   directory: TempDirectory,
   folder: string,
   language: LanguageName,

@@ -1,7 +1,7 @@
 /** Runs a command on a fixture, and returns its screen as a terminal shows it. */
 import { copyFileSync } from "node:fs";
 import { join } from "node:path";
-import { createProject } from "../../src/program/files/project.fixture.ts";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { fixture, glomers } from "./glomers.ts";
 
 /** A listing is as long as its handler. All else fits a terminal of 35 rows, with the lines of `--watch`. */

@@ -1,7 +1,7 @@
 /** Echo nodes in Rust, and the lines that a run cites for a Rust program. */
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { canTest } from "@gossip-glomers/config/languages";
-import { createProject, type Files } from "../../src/program/files/project.fixture.ts";
 import { readStoredText } from "./glomers.ts";
 
 export const MANIFEST = '[package]\nname = "echo"\nversion = "0.1.0"\nedition = "2021"\n';

@@ -1,8 +1,8 @@
 /** Runs a server of `fixtures/both-forms.mjs` as a module and as a program. */
 import { copyFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { fixture, glomers } from "./glomers.ts";
 
 export const FORMS = ["server.mjs", "bin.mjs"];

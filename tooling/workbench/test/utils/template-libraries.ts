@@ -49,7 +49,7 @@ export const COMPILED_LANGUAGES: readonly LanguageName[] = ["go", "rust"];
 
 let projectCount = 0;
 
-export async function createProject(
+export async function createFromTemplate(
   directory: TempDirectory,
   language: LanguageName,
   workload: WorkloadName,
@@ -111,7 +111,7 @@ export function testConversations(directory: TempDirectory, languages: readonly 
     const test = it.skipIf(!TOOLCHAINS[language].isTested);
 
     test("holds a conversation with an rpc, a timeout, a refused cas and a periodic task", async () => {
-      const folder = await createProject(directory, language, "echo");
+      const folder = await createFromTemplate(directory, language, "echo");
       const source = readFileSync(fixture(`conversation/${TOOLCHAINS[language].fixture}`), "utf8");
       const program = language === "ts" ? source.replace("maelstrom.mjs", "maelstrom.ts") : source;
       writeFileSync(join(folder, LANGUAGES[language].source), program);
@@ -173,7 +173,10 @@ export function testConversations(directory: TempDirectory, languages: readonly 
     // Go's library fails where the official one does, which handles such a message without knowing its own ID.
     if (language !== "go") {
       test("keeps a message that arrives before init until then", async () => {
-        const { send, expectMessage } = startNode(language, await createProject(directory, language, "echo"));
+        const { send, expectMessage } = startNode(
+          language,
+          await createFromTemplate(directory, language, "echo"),
+        );
         send("n2", { type: "echo", msg_id: 7, echo: "early" });
         send("c1", INIT);
         await expectMessage("c1", INIT_OK);
@@ -182,7 +185,7 @@ export function testConversations(directory: TempDirectory, languages: readonly 
     }
 
     test("has an empty node that acknowledges the topology, refuses the rest, and ends with its input", async () => {
-      const node = startNode(language, await createProject(directory, language, "broadcast", "--empty"));
+      const node = startNode(language, await createFromTemplate(directory, language, "broadcast", "--empty"));
       node.send("c1", INIT);
       await node.expectMessage("c1", INIT_OK);
       node.send("c1", { type: "topology", msg_id: 2, topology: {} });

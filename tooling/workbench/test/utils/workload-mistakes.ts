@@ -1,9 +1,9 @@
 /** The source of a correct workload, the texts that tests replace in it, and the check of the report. */
 
 import { readFileSync } from "node:fs";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { parseTestArguments, WorkloadError } from "@gossip-glomers/engine/data";
 import { expect } from "vitest";
-import { createProject } from "../../src/program/files/project.fixture.ts";
 import { runTest } from "../../src/run/run-test.ts";
 import { loadWorkloadFile } from "../../src/workload/load-file.ts";
 import { createServer } from "../fixtures/lock-server.mjs";

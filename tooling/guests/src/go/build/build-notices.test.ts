@@ -3,7 +3,7 @@ import { listBuildNotices, listReleaseNotices } from "./build-notices.ts";
 import type { GoProject } from "./project.ts";
 
 /** No test here has files for one system, so `go` is never run. */
-function createProject(minorVersion: number): GoProject {
+function stubGoProject(minorVersion: number): GoProject {
   const toolchain = { version: `go1.${minorVersion}.1`, minorVersion, settings: {} };
   const invocation = { directory: ".", env: {} };
   return { toolchain, goroot: "", invocation, flags: [], patterns: [], scratchFolder: "" };
@@ -11,7 +11,7 @@ function createProject(minorVersion: number): GoProject {
 
 function listNotices(installedMinor: number, required: string): Promise<string[]> {
   const packages = [{ ImportPath: "lib", Module: { Path: "example.com/lib", GoVersion: required } }];
-  return listBuildNotices(createProject(installedMinor), packages, ".");
+  return listBuildNotices(stubGoProject(installedMinor), packages, ".");
 }
 
 test("a Go that gives loops another meaning than a module asks for gets a notice", async () => {
@@ -31,7 +31,7 @@ test.each([
 test("a symbol table in an unknown format gets a notice", () => {
   const listForMagic = (firstByte: number) =>
     listReleaseNotices(
-      createProject(99).toolchain,
+      stubGoProject(99).toolchain,
       [],
       Uint8Array.of(7, firstByte, 255, 255, 255, 0, 0, 1, 8),
     );

@@ -1,8 +1,8 @@
 import { join, relative } from "node:path";
 import { runInNewContext } from "node:vm";
+import { createProject, type ProjectFiles } from "@gossip-glomers/config/create-project";
 import MagicString, { Bundle } from "magic-string";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../../../test/create-project.ts";
 import { followBuildMap } from "./source-map.ts";
 
 const SOURCE = "const a = 1;\n\n  const longer = a + 1;\nlonger;";
@@ -21,7 +21,7 @@ function minify(sources: Readonly<Record<string, string>>, includeContent: boole
   return { code: bundle.toString(), map: bundle.generateMap({ hires: true, includeContent }) };
 }
 
-function follow(sources: Readonly<Record<string, string>>, files: Files, includeContent = true) {
+function follow(sources: Readonly<Record<string, string>>, files: ProjectFiles, includeContent = true) {
   const { code, map } = minify(sources, includeContent);
   const folder = createProject({ "dist/bin.js.map": map.toString(), ...files });
   const mapped = followBuildMap(`${code}\n//# sourceMappingURL=bin.js.map`, join(folder, "dist/bin.js"));
@@ -44,7 +44,7 @@ it("a map's own copy of a source counts for more than an edited file", () => {
   expect([...(texts?.values() ?? [])]).toEqual([SOURCE]);
 });
 
-it.each<[state: string, files: Files, isFollowed: boolean]>([
+it.each<[state: string, files: ProjectFiles, isFollowed: boolean]>([
   ["is unchanged", { "src/a.ts": SOURCE }, true],
   ["has moved its lines", { "src/a.ts": `\n${SOURCE}` }, false],
   ["is gone", {}, false],

@@ -1,13 +1,13 @@
 import { join, relative } from "node:path";
+import { createProject, type ProjectFiles } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../../../test/create-project.ts";
 import { resolveSpecifier } from "../build/resolve.ts";
 import { findCompilerSettings, listConfigFiles } from "./tsconfig.ts";
 
 const OLD = { compilerOptions: { target: "ES2020" } };
 const LEGACY = { compilerOptions: { experimentalDecorators: true } };
 
-it.each<[config: string, files: Files, definesFields: boolean]>([
+it.each<[config: string, files: ProjectFiles, definesFields: boolean]>([
   ["is missing", {}, true],
   ["has no target", { "tsconfig.json": {} }, true],
   ["has an old target", { "tsconfig.json": OLD }, false],
@@ -38,7 +38,7 @@ it.each<[config: string, files: Files, definesFields: boolean]>([
   expect(settings.useDefineForClassFields).toBe(definesFields);
 });
 
-it.each<[files: Files, isLegacy: boolean]>([
+it.each<[files: ProjectFiles, isLegacy: boolean]>([
   [{ "deno.json": LEGACY, "tsconfig.json": {} }, true],
   [{ "deno.jsonc": { tasks: {} }, "tsconfig.json": LEGACY }, true],
   [{ "deno.json": {} }, false],
@@ -47,13 +47,13 @@ it.each<[files: Files, isLegacy: boolean]>([
   expect(findCompilerSettings(path, path).experimentalDecorators).toBe(isLegacy);
 });
 
-const withPaths = (paths: object, rest: object = {}): Files => ({
+const withPaths = (paths: object, rest: object = {}): ProjectFiles => ({
   "tsconfig.json": { compilerOptions: { paths }, ...rest },
 });
 
 const BASE_URL = { "tsconfig.json": { compilerOptions: { baseUrl: "src" } } };
 
-it.each<[rule: string, specifier: string, files: Files, target: string | null]>([
+it.each<[rule: string, specifier: string, files: ProjectFiles, target: string | null]>([
   ["an alias has a star", "@/log", withPaths({ "@/*": ["./none/*", "./src/*"] }), "src/log.ts"],
   ["baseUrl is searched", "log.js", BASE_URL, "src/log.ts"],
   ["an alias goes before a package", "uuid", withPaths({ uuid: ["./src/log.ts"] }), "src/log.ts"],

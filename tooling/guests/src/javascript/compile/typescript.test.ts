@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { runInThisContext } from "node:vm";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../../../test/create-project.ts";
 import { compileTypeScript } from "./typescript.ts";
 
 function compile(text: string, compilerOptions: object = {}) {

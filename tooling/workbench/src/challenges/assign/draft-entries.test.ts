@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
 import { glomers } from "../../../test/utils/glomers.ts";
-import { createProject, type Files } from "../../program/files/project.fixture.ts";
 
 describe("a draft from --save", () => {
   const BROADCAST = '"broadcast_ok"';

@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { PARTS, type Subject } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../../program/files/project.fixture.ts";
 import { locateRecord, rememberPrograms } from "../../program/find/remembered.ts";
 import { describeReplacement, findReplacement, listRecordEntries } from "./replacement.ts";
 

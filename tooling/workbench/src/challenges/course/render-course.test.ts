@@ -1,8 +1,8 @@
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { COURSE_ENDING } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { createProject } from "../../program/files/project.fixture.ts";
 import { getPart } from "../results.fixture.ts";
 import { COURSE } from "./next-step.ts";
 import { renderEnding, renderMaelstromSteps, renderSummary } from "./render-course.ts";

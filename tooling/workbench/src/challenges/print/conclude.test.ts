@@ -1,9 +1,9 @@
 import { chmodSync } from "node:fs";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { PARTS } from "@gossip-glomers/engine";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { createProject } from "../../program/files/project.fixture.ts";
 import { JAVASCRIPT_LANGUAGE } from "../../program/runtimes/javascript.ts";
 import { listRealTimeCommand, stateVerdict } from "./conclude.ts";
 

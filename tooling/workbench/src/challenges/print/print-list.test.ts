@@ -1,6 +1,6 @@
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
 import { glomers, glomersWithEnv } from "../../../test/utils/glomers.ts";
-import { createProject } from "../../program/files/project.fixture.ts";
 
 const writeNode = (reply: string): string => `"init_ok dest in_reply_to ${reply}"`;
 

@@ -1,6 +1,6 @@
 import { join, relative } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { findCargoBinary, isRustProgram } from "./find-binary.ts";
 
 const manifest = (name: string, rest = ""): string => `[package]\nname = "${name}"\n${rest}`;

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { createProject } from "../files/project.fixture.ts";
 import { findCargoBinary } from "./find-binary.ts";
 import { planGuestBuild, planProcessLaunch } from "./plan-build.ts";
 import { claimTargetFolder, keepVersion, locateTargetFolder } from "./target-folder.ts";

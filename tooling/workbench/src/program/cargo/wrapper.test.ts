@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "../files/project.fixture.ts";
 import { findOwnersWrapper } from "./wrapper.ts";
 
 const configure = (wrapper: string): string => `[build]\nrustc-workspace-wrapper = "${wrapper}"`;

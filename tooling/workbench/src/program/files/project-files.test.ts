@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject } from "./project.fixture.ts";
 import { listProjectFiles } from "./project-files.ts";
 
 it("the nearest .gitignore decides which files belong to a project", () => {

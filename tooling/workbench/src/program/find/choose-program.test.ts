@@ -1,7 +1,7 @@
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
 import { formatSubject } from "../describe-program.ts";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { chooseProgram, NO_FLAGS } from "./choose-program.ts";
 import { Folder } from "./folder.ts";
 import { rememberPrograms } from "./remembered.ts";

@@ -1,8 +1,8 @@
 import { appendFileSync, mkdirSync, rmSync, utimesSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import type { Subject } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { InputWatcher } from "./input-watcher.ts";
 import { findInputScope } from "./scope.ts";
 

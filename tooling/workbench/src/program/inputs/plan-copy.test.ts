@@ -1,7 +1,7 @@
 import { truncateSync } from "node:fs";
 import { join, relative } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { planCopy, QUICK_COPY } from "./plan-copy.ts";
 import { findInputScope } from "./scope.ts";
 

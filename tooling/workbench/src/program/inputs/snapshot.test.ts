@@ -1,8 +1,8 @@
 import { appendFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import type { Subject } from "@gossip-glomers/engine";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { snapshotInputs } from "./snapshot.ts";
 
 const PROTOCOL = '"init_ok echo_ok in_reply_to"';

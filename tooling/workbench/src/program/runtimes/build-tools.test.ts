@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { expect, it } from "vitest";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { mayHaveBuildTool } from "./build-tools.ts";
 
 const manifest = (fields: object): Files => ({ "package.json": JSON.stringify(fields) });

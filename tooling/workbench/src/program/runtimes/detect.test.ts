@@ -1,6 +1,6 @@
 import { join } from "node:path";
+import { createProject } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
-import { createProject } from "../files/project.fixture.ts";
 import { detectLanguage, detectRuntime, toProcess } from "./detect.ts";
 import { GO } from "./go.ts";
 import { JAVASCRIPT } from "./javascript.ts";

@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { buildJavaScriptGuest } from "@gossip-glomers/guests/node";
 import { describe, expect, it } from "vitest";
 import { stripsTypes } from "../../new/node-version.ts";
 import { tryStart } from "../../run/try-start.ts";
-import { createProject, type Files } from "../files/project.fixture.ts";
 import { hasExecuteBit } from "../files/source-tree.ts";
 import { findStartProblem } from "./own-start.ts";
 

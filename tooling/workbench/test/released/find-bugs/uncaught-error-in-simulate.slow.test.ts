@@ -33,14 +33,14 @@ import { simulate } from "${SIMULATE}";
 import { server } from "./server.mjs";
 test("peers acknowledge", () => simulate(server, { workload: "broadcast", nodes: 2, seeds: 1, timeLimit: 1 }));`;
 
-function createProject(): string {
+function writeServerAndTest(): string {
   const folder = createFolder({ "server.mjs": SERVER, "server.test.mjs": TEST });
   symlinkSync(join(import.meta.dirname, "../../../node_modules"), join(folder, "node_modules"));
   return folder;
 }
 
 it("a test that calls simulate fails with an error that a node has not caught", () => {
-  const options = { cwd: createProject(), encoding: "utf8" } as const;
+  const options = { cwd: writeServerAndTest(), encoding: "utf8" } as const;
   const { status, stdout } = spawnSync(process.execPath, ["--test", "server.test.mjs"], options);
   expect(stdout).toContain("AssertionError");
   expect(status).toBe(1);
@@ -48,6 +48,6 @@ it("a test that calls simulate fails with an error that a node has not caught", 
 
 it("glomers test names an error that a node has not caught", () => {
   const line = "test -w broadcast --module server.mjs --node-count 2 --time-limit 1 --seed 1";
-  const { out, err } = glomers(createProject(), line);
+  const { out, err } = glomers(writeServerAndTest(), line);
   expect(out + err).toContain("AssertionError");
 });

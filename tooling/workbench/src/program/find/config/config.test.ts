@@ -1,7 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../../files/project.fixture.ts";
 import { findEntry } from "./config.ts";
 import { expandHome } from "./expand-home.ts";
 import schema from "./glomers.schema.json" with { type: "json" };

@@ -1,8 +1,8 @@
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
+import { createProject, type Files } from "@gossip-glomers/config/create-project";
 import { splitShellWords } from "@gossip-glomers/engine";
 import { describe, expect, it } from "vitest";
-import { createProject, type Files } from "../../files/project.fixture.ts";
 import { findPrograms } from "./find-programs.ts";
 
 function findNodes(files: Files) {
