@@ -1,6 +1,6 @@
 /** Whatever a node or a build prints, GitHub's runner takes orders only from our own annotations. */
 import { expect, it } from "vitest";
-import { expectOnlyOurOrders, testEcho } from "../utils/github-workflow-commands.ts";
+import { expectOnlyOurOrders, testEcho } from "../utils/forged-workflow-commands.ts";
 
 it.each([
   ["--log-stderr", ["--module", "program.mjs", "--log-stderr"]],
