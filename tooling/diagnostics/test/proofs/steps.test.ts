@@ -21,6 +21,18 @@ test("a step that is drawn as a silence must not describe a reply", () => {
   expect(isAccepted({ role: "silence", phrase: phrase("step-confirms", { node: "n0" }) }, {})).toBe(false);
 });
 
+test("a node is said to throw only if its log has an exception at that time", () => {
+  const thrown = { origin: "timer", message: "Error: oops", frames: [], lineCount: 1 } as const;
+  const raw = readRawTrace([{ kind: "log", at: 5, node: "n0", line: "Error: oops", thrown }], () => []);
+  function verifyThrow(node: string, at: number): readonly string[] {
+    const throws = phrase("step-throws", { node });
+    return verifySteps([{ role: "silence", phrase: throws, sentence: render(throws), at }], raw);
+  }
+  expect(verifyThrow("n0", 5)).toEqual([]);
+  expect(verifyThrow("n0", 6)).toHaveLength(1);
+  expect(verifyThrow("n1", 5)).toHaveLength(1);
+});
+
 test("a step must give the value that its message has", () => {
   const describeRead = (result: string | null) =>
     phrase("step-txn-returns", { node: "n0", client: "c1", hasWrites: false, reads: [{ key: "0", result }] });

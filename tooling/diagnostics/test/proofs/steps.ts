@@ -61,6 +61,7 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
     step.phrase.id === "step-repeated" ? unnest(step.phrase.params.step) : step.phrase,
   );
   if (phrase.id === "step-no-reply" && !phrase.params.isLate && wasEverAnswered(step, raw)) return false;
+  if (phrase.id === "step-throws") return hasThrown(raw, phrase.params.node, step.at);
   if (step.role === "silence") return canDescribeSilence(phrase);
 
   const message = raw.messages.find(({ id }) => id === step.message);
@@ -77,6 +78,12 @@ function isTrueStep(step: StoryStep, raw: RawTrace): boolean {
     default:
       return true;
   }
+}
+
+function hasThrown(raw: RawTrace, node: string, at: Nanoseconds): boolean {
+  return raw.events.some(
+    (event) => event.kind === "log" && event.node === node && event.at === at && event.thrown !== undefined,
+  );
 }
 
 function wasEverAnswered({ operation }: StoryStep, raw: RawTrace): boolean {
