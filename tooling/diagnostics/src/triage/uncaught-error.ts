@@ -2,7 +2,7 @@
  * Shows the exceptions that a node on our library has not caught. The library lets such a node go on, so its run may be
  * valid, or fail much later and elsewhere:
  *
- *     n0 and n1 did not catch 84 errors like "TypeError: …", from gossiper.ts:14.
+ *     n0 and n1 threw 84 errors like "TypeError: …", from gossiper.ts:14.
  *
  * The story is the execution that threw. Nothing here claims that the exception has caused a failure.
  *

@@ -20,7 +20,7 @@ test.each<[Phrase, string]>([
   [phrase("faults-unofficial", { faults: ["kill", "pause"] }), "No official challenge has kills or pauses."],
   [
     phrase("error-uncaught", { nodes: ["n1"], count: 2, text: "oops", frame: null }),
-    'n1 did not catch 2 errors like "oops".',
+    'n1 threw 2 errors like "oops".',
   ],
   [phrase("fails-without-faults"), "The run also fails in a healthy cluster."],
   [

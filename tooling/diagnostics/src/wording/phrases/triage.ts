@@ -130,7 +130,7 @@ export const TRIAGE_WORDING = {
   "logged-error-repeatedly": (p: { node: string; count: number; text: string }): string =>
     `${p.node} logged ${p.count} errors like ${quote(p.text)}.`,
   "error-logged": (p: ErrorCount): string => `${listNodes(p.nodes)} logged ${describeErrors(p)}.`,
-  "error-uncaught": (p: ErrorCount): string => `${listNodes(p.nodes)} did not catch ${describeErrors(p)}.`,
+  "error-uncaught": (p: ErrorCount): string => `${listNodes(p.nodes)} threw ${describeErrors(p)}.`,
   "service-error-logged": ({ nodes, text, count }: Omit<ErrorCount, "frame">): string =>
     `${listNodes(nodes)} logged ${count === 1 ? "an error reply of a service:" : `${count} error replies of services, like`} ${quote(text)}.`,
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
