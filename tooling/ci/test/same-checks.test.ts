@@ -21,9 +21,9 @@ function collectRunScripts(value: unknown): readonly string[] {
 }
 
 test.each(
-  [...localScript.matchAll(/\bbash (\.ci\/\w+)|\.ci\/pnpm (?:run )?([\w:]+)/g)].map(([, script, name]) => [
-    script ?? name,
-  ]),
+  [...localScript.matchAll(/\bbash (\.ci\/\w+)|\.ci\/pnpm (?:run |exec turbo run \/\/#)?([\w:]+)/g)].map(
+    ([, script, name]) => [script ?? name],
+  ),
 )("the workflow CI runs %s, too", (command) => expect(workflowScripts).toContain(command));
 
 test.each(["test", "test:all"])(
