@@ -105,6 +105,7 @@ test("only the root's script makes versions, and a break then reaches no user as
     expect(manifest).toMatchObject({ version: "2.0.0" });
     expect(readFileSync(join(folder, "CHANGELOG.md"), "utf8")).toContain("Fix a bug.");
   }
+  expect(readManifest(join(copy, "package.json")).version).toBe("2.0.0-git");
 });
 
 /** @returns the changelog of echo */
@@ -115,6 +116,24 @@ function makeVersionsIn(clone: string): string {
   execFileSync(process.execPath, ["tooling/config/src/versioning/bin.ts", "version"], options);
   return readFileSync(join(clone, "packages/echo/CHANGELOG.md"), "utf8");
 }
+
+test("a patch of a solution raises only that solution, and the command lines that bundle it", () => {
+  addChangeset("@gossip-glomers/kafka");
+  makeVersionsIn(copy);
+  const raised = publishedPackages(copy).filter(({ manifest }) => manifest.version !== "1.0.0");
+  expect(raised.map(({ folder }) => basename(folder)).sort()).toEqual(["glomers", "kafka", "workbench"]);
+});
+
+test("the changelog of a first version has only its changeset, without a commit or a new peer", () => {
+  const manifest = { ...readManifest(join(copy, "packages/echo/package.json")), version: "0.0.0" };
+  rmSync(join(copy, "packages/echo/CHANGELOG.md"));
+  change("packages/echo/package.json", JSON.stringify(manifest));
+  addChangeset("@gossip-glomers/echo", "minor");
+  addChangeset("@gossip-glomers/protocol", "major");
+  expect(makeVersionsIn(copy)).toBe(
+    "# @gossip-glomers/echo\n\n## 0.1.0\n\n### Minor Changes\n\n- Fix a bug.\n",
+  );
+});
 
 test("the root's script deepens a shallow checkout, so that the changelog names the commit", () => {
   addChangeset("@gossip-glomers/echo");

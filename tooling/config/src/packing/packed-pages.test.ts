@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { listDeadLinks, relinkPages } from "./packed-pages.ts";
 
 const MANIFEST = { name: "log", version: "1.0.0", files: ["dist"] };
+const REPOSITORY = { url: "git+https://example.com/log.git" };
 
 function createPackage(readme: string) {
   const root = mkdtempSync(join(tmpdir(), "glomers-pages-"));
@@ -26,14 +27,15 @@ test("a link to a file that is not packed names its path, or leads to the reposi
   expect(relinkPages(root, folder, MANIFEST)[0]?.after).toBe(
     "See `a` (`log/distant/a.md` in the repository).",
   );
-  const repository = { url: "git+https://example.com/log.git" };
-  expect(relinkPages(root, folder, { ...MANIFEST, repository })[0]?.after).toBe(
+  expect(relinkPages(root, folder, { ...MANIFEST, repository: REPOSITORY })[0]?.after).toBe(
     "See [`a`](https://example.com/log/blob/main/log/distant/a.md#top).",
   );
 });
 
-test("the note that a package is not on npm stays only until its first release", () => {
+test("the note that a package is not on npm stays, unless the package is packed for publication", () => {
   const { root, folder } = createPackage("Install:\n\n> **Not on npm yet.** Use\n> a clone.\n\n> A quote.\n");
-  expect(relinkPages(root, folder, { ...MANIFEST, version: "0.0.0" })).toEqual([]);
-  expect(relinkPages(root, folder, MANIFEST)[0]?.after).toBe("Install:\n\n> A quote.\n");
+  expect(relinkPages(root, folder, MANIFEST)).toEqual([]);
+  expect(relinkPages(root, folder, { ...MANIFEST, repository: REPOSITORY })[0]?.after).toBe(
+    "Install:\n\n> A quote.\n",
+  );
 });

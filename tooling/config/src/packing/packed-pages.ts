@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { relink } from "../../relink.ts";
-import { type Manifest, UNRELEASED_VERSION } from "./published.ts";
+import type { Manifest } from "./published.ts";
 
 export interface Edit {
   /** Relative to the package's folder. */
@@ -16,7 +16,7 @@ const ALWAYS_PACKED = ["README.md", "LICENSE"];
 export function relinkPages(
   root: string,
   folder: string,
-  { version, files = [], repository }: Manifest,
+  { files = [], repository }: Manifest,
 ): readonly Edit[] {
   const toRepositoryPath = (file: string): string => relative(root, join(folder, file));
   const packed = [...ALWAYS_PACKED, ...files].map(toRepositoryPath);
@@ -27,13 +27,14 @@ export function relinkPages(
   const pages = ["README.md", ...docs.filter(isPage).map((name) => join("docs", name))];
   return pages.flatMap((file) => {
     const before = readFileSync(join(folder, file), "utf8");
-    const text = version === UNRELEASED_VERSION ? before : removeUnpublishedNote(before);
+    // Only `.ci/ready-to-publish` names the repository. A tarball that a user packs in a clone is not on npm.
+    const text = repository === undefined ? before : removeUnpublishedNote(before);
     const after = relink(text, { page: toRepositoryPath(file), hasFile, baseUrl });
     return after === before ? [] : [{ file, before, after }];
   });
 }
 
-/** Removes the quoted paragraph that says how to install a package until its first release. */
+/** Removes the quoted paragraph that says how to install a package until it is on npm. */
 export function removeUnpublishedNote(page: string): string {
   return page.replace(/^> \*\*Not on npm yet\.\*\*.*\n(>.*\n)*\n?/gm, "");
 }

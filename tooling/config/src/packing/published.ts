@@ -20,9 +20,6 @@ export interface Manifest {
   readonly peerDependenciesMeta?: Readonly<Record<string, { readonly optional?: boolean }>>;
 }
 
-/** The version of a package before its first release. */
-export const UNRELEASED_VERSION = "0.0.0";
-
 /** Every package below `packages/` and `tooling/` that is not private. */
 export function publishedPackages(root: string): readonly { manifest: Manifest; folder: string }[] {
   return ["packages", "tooling"]

@@ -1,6 +1,6 @@
 /** The root's script `changeset`: the command line of Changesets, whose plans then have the inherited changesets too. */
 import { spawnSync } from "node:child_process";
-import { rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { devNull } from "node:os";
 import { join } from "node:path";
 import { readChangesets } from "@changesets/read";
@@ -16,7 +16,22 @@ const { status, error } = spawnSync("changeset", args, { stdio: "inherit", env }
 // Only a successful `version` has consumed them.
 for (const file of files) rmSync(file, { force: true });
 if (error !== undefined) throw error;
+if (args[0] === "version" && status === 0) await updateRootVersion();
 process.exitCode = status ?? 1;
+
+/**
+ * Changesets leaves the root alone, but npm installs it as `glomers` from a clone or a git URL. The suffix tells it
+ * from the published package of that name.
+ */
+async function updateRootVersion(): Promise<void> {
+  const { rootDir, packages } = await getPackages(process.cwd());
+  const path = join(rootDir, "package.json");
+  const manifest = JSON.parse(readFileSync(path, "utf8"));
+  const published = packages.find(({ packageJson }) => packageJson.name === manifest.name);
+  if (published === undefined) return;
+  const version = `${published.packageJson.version}-git`;
+  writeFileSync(path, `${JSON.stringify({ ...manifest, version }, null, 2)}\n`);
+}
 
 /**
  * Changesets names the commit that added each changeset, and deepens a shallow clone until it has found them all. If the

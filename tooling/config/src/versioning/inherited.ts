@@ -7,8 +7,8 @@
 import { basename } from "node:path";
 import type { readChangesets } from "@changesets/read";
 import type { Package } from "@manypkg/get-packages";
-import { UNRELEASED_VERSION } from "../packing/published.ts";
 import { listContents } from "./bundled.ts";
+import { isUnreleased } from "./unreleased.ts";
 
 export type Changeset = Awaited<ReturnType<typeof readChangesets>>[number];
 type Release = Changeset["releases"][number];
@@ -26,9 +26,7 @@ export function listInheritedChangesets(
   const ids = new Set(changesets.map(({ id }) => id));
   const originals = changesets.filter(({ id }) => !id.includes(ID_SEPARATOR));
   // A first release has no users to break, and its changelog only says what the package is.
-  const heirs = workspace.filter(
-    ({ packageJson }) => packageJson.private !== true && packageJson.version !== UNRELEASED_VERSION,
-  );
+  const heirs = workspace.filter((heir) => heir.packageJson.private !== true && !isUnreleased(heir));
   const inherited: Changeset[] = [];
   for (const heir of heirs) {
     const sources = listSources(heir, workspace);
