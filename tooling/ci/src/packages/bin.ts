@@ -60,6 +60,7 @@ const NEWEST_NPM = "npm@12.2.3";
 
 const { values: flags } = parseArgs({ options: { quick: { type: "boolean", default: false } } });
 const root = resolve(import.meta.dirname, "../../../..");
+const { bin: rootBins = {} } = readManifest(join(root, "package.json"));
 const require = createRequire(import.meta.url);
 /** The Node to test the packages on. By default it is the toolchain's. */
 const node = process.env.GLOMERS_CONSUMER_NODE || process.execPath;
@@ -107,7 +108,7 @@ async function prepareAllChecks(): Promise<Check[]> {
   const gitSource = { glomers: await cloneHead() };
   const glomersSteps = [checkPackages, checkGlomers];
   const guideSteps = [checkPackages, followGuide];
-  const all: Check[] = [];
+  const all: Check[] = [{ title: "the versions of this clone's bins", perform: checkVersionsInClone }];
   for (const manager of [NPM, PNPM]) {
     const { glomers = "", ...scoped } = await packAll(manager);
     const libraries = Object.fromEntries(Object.entries(scoped).filter(([name]) => LIBRARIES.includes(name)));
@@ -142,6 +143,7 @@ function listGuideChecks(npm: string, npmEnv: NodeJS.ProcessEnv, gitUrl: string)
     const command = findGitInstall(readGuide("try-your-node.md")).replace("git+URL", '"$GIT_URL"');
     const variables = { GIT_URL: gitUrl, TURBO_CACHE_DIR, npm_config_prefix: project };
     await run("sh", ["-c", command], project, { ...npmEnv, ...variables });
+    for (const bin of Object.keys(rootBins)) await checkVersion(bin, join(project, "bin", bin));
     await run(join(project, "bin/glomers"), "challenges 1 --virtual --seed 1".split(" "), project);
   }
 
@@ -219,6 +221,7 @@ async function checkPackages(project: string, names: readonly string[]): Promise
     if (dead.length > 0) throw new Error(`${name}: dead links: ${dead.join(", ")}`);
     entries.push(...listEntryPoints(manifest, files));
     for (const bin of Object.keys(manifest.bin ?? {})) {
+      await checkVersion(bin, binPath(project, bin));
       if (bin === "glomers") await run(binPath(project, bin), ["--help"], project);
       else await checkNode(binPath(project, bin), project);
     }
@@ -237,6 +240,21 @@ async function checkPackages(project: string, names: readonly string[]): Promise
     };
     await compile(["consumer.ts"], { module, moduleResolution, ...strictest, noEmit: true }, project);
   }
+}
+
+async function checkVersionsInClone(): Promise<void> {
+  for (const [bin, path] of Object.entries(rootBins)) await checkVersion(bin, join(root, path));
+}
+
+/** A bin has the version of its own package, also where `glomers` bundles it. */
+async function checkVersion(bin: string, path: string): Promise<void> {
+  const manifests = publishedPackages(root).map(({ manifest }) => manifest);
+  const owner = manifests.find(
+    (manifest) => manifest.name !== "glomers" && manifest.bin?.[bin] !== undefined,
+  );
+  const printed = (await run(path, ["--version"], folder)).trim();
+  if (printed !== owner?.version)
+    throw new Error(`${path} should have the version ${owner?.version}, but said: ${printed}`);
 }
 
 /** Checks that a node replies to `init`, and exits with 0 at the end of its input. */
