@@ -18,7 +18,7 @@ concurrency:
 jobs:
   mode:
     name: What is there to do?
-    # A new repository forbids workflows to open pull requests. See docs/internals/releasing.md.
+    # A new repository may not open pull requests, and npm does not trust it yet. See docs/internals/releasing.md.
     if: vars.RELEASES == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 10
