@@ -171,6 +171,14 @@ test.each(["test", "test:slow", "test:real"])(
   },
 );
 
+test.each(["typecheck", "test", "test:slow", "test:real"])(
+  "an edit of a test of the playground does not repeat the workbench's %s",
+  (task) => {
+    const files = [...collectHashedFiles(findTask(`@gossip-glomers/workbench#${task}`))];
+    expect(files.filter((file) => matchesGlob(file, "tooling/playground/**/*.test.ts"))).toEqual([]);
+  },
+);
+
 /** Returns the files that a task's hash covers, itself or through its dependencies, as paths from the root. */
 function collectHashedFiles(task: Task): ReadonlySet<string> {
   const files = new Set(globalFiles);
