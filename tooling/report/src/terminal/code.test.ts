@@ -300,7 +300,12 @@ describe("for a wrong reply that is computed from a store", () => {
   const writer = createExecution("n0", 2, [createLine(5, { role: "major", order: 1 })]);
   const steps = [createStep({ role: "answer", message: 20, isWrong: true, isGuilty: true })];
 
-  function listHandled(type: string, source = writer, fields: Partial<ExecutedLine> = {}, told = steps) {
+  function listHandled(
+    type: string,
+    source = writer,
+    fields: Partial<ExecutedLine> = {},
+    storySteps = steps,
+  ) {
     const reply = createLine(6, { action: "compute", messages: [20], order: 9, origins: [1], ...fields });
     const run = runOfEvents([
       { kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type } },
@@ -309,7 +314,7 @@ describe("for a wrong reply that is computed from a store", () => {
     ]);
     const code = { sources: [], executions: [{ ...source, at: 1 }, createExecution("n0", 1, [reply])] };
     const [listing = ""] = renderExecutedLines(
-      { steps: told, subject: { value: "27" } },
+      { steps: storySteps, subject: { value: "27" } },
       code,
       run,
       createStyle(false),
@@ -478,10 +483,10 @@ describe("for a value that a read lacks", () => {
   });
 
   it("draws the messages that may have erased it only while the one that did is unknown", () => {
-    const told = [...[1, 2].map((message) => createStep({ message, mayHaveErased: true })), ...steps];
+    const withSuspects = [...[1, 2].map((message) => createStep({ message, mayHaveErased: true })), ...steps];
     const erased = createCode({}, createExecution("n0", 2, [createLine(5, { effect: "erases" })]));
-    expect(citeExecutedLines(told, createCode({}), run)).toEqual(told);
-    expect(citeExecutedLines(told, erased, run).map(({ message }) => message)).toEqual([2, 20]);
+    expect(citeExecutedLines(withSuspects, createCode({}), run)).toEqual(withSuspects);
+    expect(citeExecutedLines(withSuspects, erased, run).map(({ message }) => message)).toEqual([2, 20]);
   });
 
   it("lists only the handler that erased it, and draws its message", () => {

@@ -1,4 +1,4 @@
-/** What a host is given for one run, and what it returns. */
+/** A host's input for one run, and its result. */
 import type { MachineLoad, RunConfig, RunOutcome } from "@gossip-glomers/engine";
 import type { IoReach } from "@gossip-glomers/guests/node";
 import type { SavedFile } from "@gossip-glomers/history";
