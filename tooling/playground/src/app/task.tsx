@@ -52,7 +52,7 @@ function Limits({ limits, hasPartition }: Pick<TaskProps, "limits" | "hasPartiti
       <ul class="limits">
         {limits.map(({ text, value, violation, isGoal }) => (
           <li key={text}>
-            <span>{isGoal === true ? `optional: ${text}` : text}</span>
+            <span>{`${isGoal === true ? "Optional" : "Required"}: ${text}`}</span>
             {value !== null && (
               <b class={violation === null ? "good" : "bad"}>
                 {value}
