@@ -1,8 +1,10 @@
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { workloadNames } from "@gossip-glomers/engine";
 import { afterAll, expect, it } from "vitest";
 import { createTempDirectory, glomers } from "../../test/utils/glomers.ts";
 import { exercises } from "../new/exercises.ts";
+import { identifyTemplate } from "../program/find/discovery/template.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -30,4 +32,36 @@ it("the counter's template says that it does not pass yet, unless its handlers a
   const create = (...args: string[]) => glomers(directory.path, "new", ...args, "-w", "g-counter");
   expect((await create("counter")).out).toContain(shortcoming);
   expect((await create("empty-counter", "--empty")).out).not.toContain(shortcoming);
+});
+
+it.each(workloadNames.filter((name) => name !== "echo"))(
+  "a folder named %s gets a node for echo, and the output names the option for that workload",
+  async (name) => {
+    const { out } = await glomers(directory.path, "new", `named/${name}/`);
+    expect(out).toContain("contains a node for echo");
+    expect(out).toContain(`add -w ${name} to your command`);
+  },
+);
+
+it.each(["quiet/echo", "quiet/my-node", "quiet/kafka -w kafka", "quiet/broadcast -w echo"])(
+  "new %s suggests no other workload",
+  async (words) => {
+    const { code, out } = await glomers(directory.path, "new", ...words.split(" "));
+    expect([code, out.includes("add -w")]).toEqual([0, false]);
+  },
+);
+
+it.each(["js", "ts", "python", "go", "ruby", "rust"])(
+  "the output for %s explains Maelstrom exactly if a file is named after it",
+  async (language) => {
+    const { out } = await glomers(directory.path, "new", `in-${language}`, "--lang", language, "--empty");
+    const [fileList = ""] = out.split("\n");
+    expect(out.includes("Maelstrom, the challenges' official tester")).toBe(fileList.includes("maelstrom"));
+  },
+);
+
+it("an empty node is recognised with its workload, also without its README", async () => {
+  await glomers(directory.path, "new", "bare", "-w", "unique-ids", "--empty");
+  rmSync(join(directory.path, "bare/README.md"));
+  expect(identifyTemplate(directory.path, "bare/node.mjs")?.workload).toBe("unique-ids");
 });

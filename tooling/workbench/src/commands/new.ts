@@ -1,5 +1,6 @@
 /** `glomers new`: creates a folder with a small node, and prints the command that tests it. */
 
+import { basename } from "node:path";
 import { flag, OptionError, oneOf, option, workloadNames } from "@gossip-glomers/engine";
 import { buildLoopCommand, findFirstPart } from "../challenges/course/next-step.ts";
 import { namePart, offerTask, renderGoal } from "../challenges/print/render-task.ts";
@@ -8,7 +9,7 @@ import { defineCommand } from "../cli/command.ts";
 import { exitCode } from "../cli/exit-code.ts";
 import { exercises } from "../new/exercises.ts";
 import { detectNodeVersion } from "../new/node-version.ts";
-import { planProject, resolveLanguage } from "../new/project.ts";
+import { type Language, planProject, resolveLanguage } from "../new/project.ts";
 import { type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
 import { writeProject } from "../new/write-project.ts";
 
@@ -30,9 +31,8 @@ export const create = defineCommand({
     }),
     workload: option({
       flags: "-w, --workload <name>",
-      fallback: "echo",
       parse: oneOf(workloadNames),
-      description: "what the node must do",
+      description: "what the node must do; echo if omitted",
     }),
     empty: flag({
       flags: "--empty",
@@ -48,7 +48,8 @@ export const create = defineCommand({
 Exit codes:
   0 the folder was created   254 bad arguments, or the folder is not empty`,
   read: ({ operands: [folder = ""], values }) => ({ folder, ...values }),
-  run({ folder, language: languageName, library, workload, empty }, context) {
+  run({ folder, language: languageName, library, workload: chosenWorkload, empty }, context) {
+    const workload = chosenWorkload ?? "echo";
     const template = chooseTemplate(languageName, library);
     const language = resolveLanguage(template, detectNodeVersion());
     const part = findFirstPart(workload);
@@ -60,20 +61,28 @@ Exit codes:
     writeProject(project, folder, context);
     const fileNames = [...new Set([...project.files.keys()].map(abbreviatePath))].join(", ");
     const lines = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`, ""];
+    const meantWorkload = workloadNames.find((name) => name === basename(folder));
+    if (chosenWorkload === null && meantWorkload !== undefined && meantWorkload !== workload) {
+      const advice = `For a node for ${meantWorkload}, delete the folder, and add -w ${meantWorkload} to your command.`;
+      lines.push("The folder's name does not choose what the node does.", advice, "");
+    }
     if (template === "ts") lines.push(LIBRARY_ADVICE, "");
     if (part !== undefined) {
       const { output } = context;
       lines.push(`It is for ${namePart(part)}.`, ...renderGoal(part, output), offerTask(part, output), "");
     }
     const { shortcoming } = exercises[workload];
-    if (empty) lines.push(`Write the handlers marked TODO in ${language.source}.`);
+    if (empty)
+      lines.push(
+        `In ${language.source}, write the handlers marked TODO: the code that answers each request.`,
+      );
     else if (shortcoming !== undefined) lines.push(shortcoming);
     if (part === undefined) {
       lines.push("Test it with", project.testCommand);
     } else {
-      lines.push("README.md shows how to send messages, run periodic tasks and call the key-value stores.");
       lines.push(
-        "This command tests it, and with --watch again after each change:",
+        offerLibraryGuide(language),
+        "This command tests the node, and with --watch again after each change:",
         buildLoopCommand(part, folder, context),
       );
     }
@@ -81,6 +90,14 @@ Exit codes:
     return exitCode.valid;
   },
 });
+
+/** A library that is called `maelstrom` appears among the files, and in the lines of code that a report lists. */
+function offerLibraryGuide({ supportFiles }: Language): string {
+  const isNamedMaelstrom = supportFiles.some((file) => file.startsWith("maelstrom"));
+  return isNamedMaelstrom
+    ? "README.md explains the node's library, named after Maelstrom, the challenges' official tester."
+    : "README.md explains the node's library.";
+}
 
 /** The files of a copied package are listed as their top folder. */
 function abbreviatePath(path: string): string {

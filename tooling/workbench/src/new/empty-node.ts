@@ -19,7 +19,7 @@ const RENDERERS: { readonly [name in TemplateName]: RenderNode } = {
 };
 
 export function renderEmptyNode(language: TemplateName, workload: WorkloadName): string {
-  return RENDERERS[language](`A node for Maelstrom's workload ${workload}.`, REQUESTS[workload], workload);
+  return RENDERERS[language](`A node for ${workload}, made by glomers new.`, REQUESTS[workload], workload);
 }
 
 /** @param prefix - the indentation and the comment marker of each line */

@@ -14,7 +14,7 @@ import { renderServiceComment, SERVICE_OF_WORKLOAD } from "./service-comment.ts"
 import type { LanguageName, TemplateName } from "./template-names.ts";
 
 /** Paths are relative to the new folder, and commands run in it. */
-interface Language {
+export interface Language {
   readonly title: string;
   /** The node's source file. */
   readonly source: string;
@@ -248,7 +248,7 @@ function renderReadme(
       : `Run the command below in this folder. It tests the node on the first part of its challenge, and again after each change. Once the node passes, the output names the next part:\n\n    ${challengeCommand}\n\n`;
   return `# A node for Maelstrom's workload \`${workload}\`, in ${language.title}
 
-\`${language.source}\` is the node.${caveat} A *workload* is a problem that nodes must solve: the requests that clients send, and the rules for the replies. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
+\`${language.source}\` is the node.${caveat} Maelstrom is the challenges' official tester. A *workload* is a problem that nodes must solve: the requests that clients send, and the rules for the replies. ${challenge}To test the node with options of your own, run this command in the folder in which you ran \`glomers new\`:
 
     ${testCommand}
 

@@ -8,8 +8,11 @@ import { TEMPLATE_LIBRARY_OPENING } from "@gossip-glomers/guests/node";
 import { TEMPLATES } from "../../../new/project.ts";
 import { readSource } from "../../files/source-tree.ts";
 
-/** Heads the node and the README, in every release. */
+/** Heads the README in every release, and most nodes. */
 const TITLE = /A node for Maelstrom's workload `?([\w-]+)/;
+
+/** Heads the node of `--empty`, whose reader may not have heard of Maelstrom. */
+const EMPTY_NODE_TITLE = /A node for ([\w-]+), made by glomers new\./;
 
 /** The support files open with one of these, and remain when the user has rewritten the node and the README. */
 const SUPPORT_FILE_OPENINGS = [
@@ -40,7 +43,8 @@ export function identifyTemplate(root: string, entry: string): Template | null {
 
   const readme = read("README.md");
   const readmeTitle = readme.includes(`\`${source}\``) ? TITLE.exec(readme) : null;
-  const title = readmeTitle ?? TITLE.exec(read(source));
+  const node = read(source);
+  const title = readmeTitle ?? TITLE.exec(node) ?? EMPTY_NODE_TITLE.exec(node);
   if (title === null && !supportFiles.map(read).some(isOurs)) return null;
   const paths = [source, ...supportFiles]
     .filter((name) => !name.startsWith("."))
