@@ -46,7 +46,7 @@ export {
   renderOverviewLegend,
   renderOverviewLine,
 } from "./overview-table.ts";
-export { type PartSummary, renderResultsSummary } from "./part-summary.ts";
+export { type PartSummary, renderScreenSummary } from "./part-summary.ts";
 export {
   describeDate,
   hasBriefReport,

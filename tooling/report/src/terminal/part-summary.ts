@@ -39,7 +39,10 @@ const OTHER_OUTCOMES: readonly (readonly [outcome: PartOutcome, label: string])[
  *
  * @param noun - "row" in `--json`, which scripts read
  */
-export function renderResultsSummary(results: readonly PartSummary[], noun: "part" | "row" = "part"): string {
+export function renderResultsSummary(
+  results: readonly PartSummary[],
+  noun: "part" | "variant" | "row" = "part",
+): string {
   const count = (outcome: PartOutcome): number =>
     results.filter((result) => result.outcome === outcome).length;
   const parts = [`${pluralize(count("passed"), noun)} passed`];
@@ -47,4 +50,13 @@ export function renderResultsSummary(results: readonly PartSummary[], noun: "par
     if (count(outcome) > 0) parts.push(`${count(outcome)} ${label}`);
   }
   return `${parts.join(", ")}.`;
+}
+
+/** Counts our `+f` variants apart, so that the number of parts agrees with that of the course. */
+export function renderScreenSummary(results: readonly PartSummary[]): string {
+  const official = results.filter(({ part }) => part.limit !== null);
+  const variants = results.filter(({ part }) => part.limit === null);
+  if (variants.length === 0) return renderResultsSummary(official);
+  const ofVariants = `With faults added (+f), ${renderResultsSummary(variants, "variant")}`;
+  return official.length === 0 ? ofVariants : `${renderResultsSummary(official)} ${ofVariants}`;
 }

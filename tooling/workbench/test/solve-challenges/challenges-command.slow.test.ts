@@ -2,7 +2,7 @@
 
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type PartSummary, renderParts, renderResultsSummary } from "@gossip-glomers/report/terminal";
+import { type PartSummary, renderParts, renderScreenSummary } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { stateVerdict } from "../../src/challenges/print/conclude.ts";
 import { getPart } from "../../src/challenges/results.fixture.ts";
@@ -33,7 +33,7 @@ function addSolution(challenge: string, server: string, rows = {}): void {
 }
 
 function summarize(...outcomes: readonly PartSummary["outcome"][]): string {
-  return renderResultsSummary(outcomes.map((outcome) => ({ part: getPart("1"), outcome, reason: "" })));
+  return renderScreenSummary(outcomes.map((outcome) => ({ part: getPart("1"), outcome, reason: "" })));
 }
 
 describe("glomers challenges", () => {
@@ -50,7 +50,7 @@ describe("glomers challenges", () => {
     expect(err).toBe("");
     expect(out).toMatch(/^✓ 1 +echo +[\d.]+ s +0\.00$/m);
     expect(out).toMatch(/^5c .*packages\/kafka$/m);
-    expect(out).toContain(summarize("passed", "not solved", "not solved", "not solved", "not solved"));
+    expect(out).toContain(summarize("passed", "not solved", "not solved", "not solved"));
     expect(out).toMatch(/\nAgain {3}glomers challenges 1 5 --virtual --seed 1\n$/);
     expect(code).toBe(0);
   });

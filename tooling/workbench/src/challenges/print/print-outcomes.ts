@@ -7,7 +7,7 @@ import {
   type PartSummary,
   renderOverviewLegend,
   renderResults,
-  renderResultsSummary,
+  renderScreenSummary,
   type TestResult,
   wrapText,
 } from "@gossip-glomers/report/terminal";
@@ -190,7 +190,7 @@ function printResults(
   // Later parts usually run the same code, so one listing is enough.
   const [listing] = parts.flatMap((part) => findDecided(part)?.report.listing ?? []);
   if (listing !== undefined) output.print(`\n${listing}\n`);
-  output.print(renderResultsSummary(results));
+  output.print(renderScreenSummary(results));
   const excused = parts.find(isExcusedByLoad);
   if (excused === undefined) return;
   const isSolution = excused.outcome.program.origin === "solutions";

@@ -73,7 +73,7 @@ export async function scheduleParts<Task extends { readonly part: Part }>(
   const results = new Map<string, TimedResult>();
   const { green, red, yellow } = picocolors.createColors(output.colours);
   const board = new StatusBoard(output, () =>
-    tasks.length > 1 ? [`${results.size} of ${tasks.length} parts finished`] : [],
+    tasks.length > 1 ? [`${results.size} of ${tasks.length} finished`] : [],
   );
 
   async function runPart(

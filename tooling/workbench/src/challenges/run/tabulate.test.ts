@@ -1,5 +1,5 @@
 import type { Evidence } from "@gossip-glomers/engine";
-import { type PartSummary, renderResultsSummary } from "@gossip-glomers/report/terminal";
+import { type PartSummary, renderScreenSummary } from "@gossip-glomers/report/terminal";
 import { expect, it } from "vitest";
 import { exitCode } from "../../cli/exit-code.ts";
 import { createErrorResult, type PartResult } from "../part-result.ts";
@@ -49,8 +49,17 @@ it.each([
 });
 
 it("the summary counts each outcome separately", () => {
-  expect(renderResultsSummary([passed])).toBe("1 part passed.");
-  expect(renderResultsSummary([passed, passed, failed, inconclusive, notRun, open])).toBe(
+  expect(renderScreenSummary([passed])).toBe("1 part passed.");
+  expect(renderScreenSummary([passed, passed, failed, inconclusive, notRun, open])).toBe(
     "2 parts passed, 1 failed, 1 not judged, 1 not run, 1 not solved yet.",
   );
+});
+
+it("the summary does not count our variants among the parts", () => {
+  const variant = { ...passed, part: getPart("3d+f") };
+  const failedVariant = { ...failed, part: getPart("3e+f") };
+  expect(renderScreenSummary([passed, variant, failedVariant])).toBe(
+    "1 part passed. With faults added (+f), 1 variant passed, 1 failed.",
+  );
+  expect(renderScreenSummary([variant])).toBe("With faults added (+f), 1 variant passed.");
 });

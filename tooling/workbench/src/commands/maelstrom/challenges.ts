@@ -15,7 +15,7 @@ import {
   renderParts,
   renderResults,
   renderResultsMarkdown,
-  renderResultsSummary,
+  renderScreenSummary,
   resultsToJson,
 } from "@gossip-glomers/report/terminal";
 import { listAssignments } from "../../challenges/assign/assign-programs.ts";
@@ -119,7 +119,7 @@ Exit codes:
       listAssignments(table).flatMap((assignment) => tabulateParts(assignment.parts, attempts)),
       table,
     );
-    output.print(`\n${renderResults(results, output)}\n${renderResultsSummary(results)}`);
+    output.print(`\n${renderResults(results, output)}\n${renderScreenSummary(results)}`);
     const programs = Object.fromEntries(
       solutions.map(({ part, file }) => [part.id, displayPath(file, directory)]),
     );
