@@ -15,6 +15,7 @@ What next?
   Run ours in real time   npx -y pnpm@12 start --real
   Run ours on Maelstrom   ./glomers maelstrom install && ./glomers maelstrom challenges
 
+Maelstrom is the challenges' official tester, and needs Java.
 If npm reports EACCES, add --prefix ~/.local to the install, and put ~/.local/bin on your PATH.
 `;
 

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { type PartSummary, renderStatusSuffix } from "@gossip-glomers/report/terminal";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { COURSE } from "../../src/challenges/course/next-step.ts";
+import { describeProgress } from "../../src/challenges/course/render-course.ts";
 import { getWorkload } from "../../src/challenges/part-options.ts";
 import { recordResults } from "../../src/challenges/passed-parts.ts";
 import { namePart, renderGoal, renderHint, renderTask } from "../../src/challenges/print/render-task.ts";
@@ -122,10 +123,10 @@ describe("a pass in a terminal", () => {
     await recordResult(join(folder, "broadcast"), "3d", "failed");
     const out = await pass(folder);
     expect(out).toContain("is a request handler");
-    expect(out).toContain("2 of 14 parts");
+    expect(out).toContain(describeProgress(COURSE.slice(0, 2)));
     expect(out).not.toContain("Raft");
     expect(out).toMatch(/\nglomers new \.\.\/unique-ids .*\n$/);
-    expect(passOutput).not.toMatch(/request handler|of 14/);
+    expect(passOutput).not.toMatch(/request handler|14 parts/);
   });
 
   it("closes the course if no part is left", async () => {
@@ -135,7 +136,8 @@ describe("a pass in a terminal", () => {
       await recordResult(join(folder, part.challenge), part.id, "passed");
     }
     const out = await pass(folder);
-    expect(out).toMatch(/14 of 14 parts\.\nThe course is complete\..*Raft/s);
+    expect(out).toContain(`${describeProgress(COURSE)}\nThe course is complete.`);
+    expect(out).toMatch(/The course is complete\..*Raft/s);
   });
 });
 

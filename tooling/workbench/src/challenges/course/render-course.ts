@@ -23,7 +23,7 @@ export function renderSummary(part: Part, context: Installation): readonly strin
 }
 
 export function describeProgress(solved: readonly Part[]): string {
-  return `You have solved ${solved.length} of ${COURSE.length} parts.`;
+  return `You have solved ${solved.length} of the ${COURSE.length} parts of the six challenges.`;
 }
 
 /** Follows a pass after which no later part is open. */

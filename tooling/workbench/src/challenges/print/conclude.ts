@@ -180,7 +180,9 @@ export async function concludeFailure(
 export function stateVerdict(id: string, run: DecidedPart["verdict"]["run"]): string {
   if (run === "official") return `Challenge ${id} failed.`;
   if (run === "process") return `Challenge ${id} failed in the process run, in real time.`;
-  const when = run === "healthy cluster" ? "a run of ours after" : "a hard run of ours before";
+  // A learner's first failure is in this run, and its name would tell them nothing.
+  if (run === "smoke") return `Challenge ${id} failed in the first and simplest of its test runs.`;
+  const when = run === "healthy cluster" ? "a run of ours after" : "a brief run of ours before";
   return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official run.`;
 }
 

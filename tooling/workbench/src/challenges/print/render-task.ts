@@ -74,7 +74,7 @@ export function renderTask(
     labelCommand("Hint", buildHintCommand(part), screen),
     labelCommand("Details", `${getCliName()} workloads ${getWorkload(part)}`, screen),
     labelCommand("Source", `https://fly.io/dist-sys/${part.id}/`, screen),
-    labelCommand("", `Its test has these options of Maelstrom: ${part.args}`, screen),
+    labelCommand("", `Options for the official tester, Maelstrom: ${part.args}`, screen),
   ];
   return `${renderTaskText(part, status, screen)}\n\n${commands.join("\n")}`;
 }

@@ -22,7 +22,13 @@ import type { RunControls } from "../../run/run-test.ts";
 import { createBuiltInTest } from "../../run/test.ts";
 import { listNodes } from "../part-options.ts";
 import type { ExecutedRun } from "./execute-plan.ts";
-import { captionRun, observeRun, type PartProgress, type ProgressListener } from "./part-progress.ts";
+import {
+  captionRun,
+  nameStage,
+  observeRun,
+  type PartProgress,
+  type ProgressListener,
+} from "./part-progress.ts";
 import type { BackgroundControls } from "./run-beside.ts";
 import type { PartContext, PartTask } from "./task.ts";
 
@@ -73,7 +79,7 @@ export function createExecutor(
     current = planned;
     known = planned.kind === "official" ? summarizeHardRuns(earlier, watch !== undefined) : null;
     onProgress({
-      stage: `${planned.name} run`,
+      stage: nameStage(planned),
       known,
       caption: captionRun(task.part, planned),
       text: "",
@@ -106,7 +112,7 @@ export function createExecutor(
       if (watch !== undefined) signal.throwIfAborted();
       // Judging blocks this thread, so the line cannot change until the verdict.
       report({
-        stage: `${planned.name} run`,
+        stage: nameStage(planned),
         text: `done; checking ${pluralize(counter.operations, "operation")}…`,
         isOnlyForTerminal: true,
       });
@@ -165,5 +171,5 @@ function summarizeHardRuns(hardRuns: readonly ExecutedRun[], isWatching: boolean
   const next = isWatching
     ? "Saving a file cancels the official run."
     : "Now comes the challenge's official run.";
-  return `✓ The hard runs have passed. ${next}`;
+  return `✓ The brief runs have passed. ${next}`;
 }

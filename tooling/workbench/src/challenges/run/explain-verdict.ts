@@ -52,10 +52,11 @@ export async function explainVerdict(
       describeNarrowPass(verdict.narrowPass),
     );
 
+  // A shortfall names its run, and a learner has not heard of the smoke run.
+  const shortfall =
+    verdict.run === "smoke" ? "The first run has failed." : verdict.screenShortfalls.join("; ");
   const known =
-    verdict.outcome === "failed"
-      ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${verdict.screenShortfalls.join("; ")}`)
-      : null;
+    verdict.outcome === "failed" ? (renderEarlyHeadline(shown.run.outcome) ?? `✗ ${shortfall}`) : null;
   onProgress({ known, text: SEEKING_CAUSE });
   function showStep(step: number, activity: string): void {
     onProgress({

@@ -41,15 +41,21 @@ export function captionRun(part: Part, { name, kind }: PlannedRun): string | nul
   if (kind === "official") return null;
   const hardRuns = planRuns(part).filter((run) => run.kind === "hard");
   const position = hardRuns.findIndex((run) => run.name === name) + 1;
-  return `Hard run ${position} of ${hardRuns.length}. Hard runs are brief, and provoke common bugs.`;
+  return `Brief run ${position} of ${hardRuns.length}, to catch common bugs early.`;
+}
+
+/** Names a run in the line of progress. The smoke run's own name would tell a learner nothing. */
+export function nameStage({ name }: PlannedRun): string {
+  return name === "smoke" ? "first run" : `${name} run`;
 }
 
 /** Reports the progress of one run. The official run also has its messages per operation so far. */
 export function observeRun(
-  { name, kind }: PlannedRun,
+  planned: PlannedRun,
   { timeLimitSeconds }: TestOptions,
   onProgress: ProgressListener,
 ): Required<Pick<RunControls, "observer">> & { readonly trace: MessageCounter } {
+  const { kind } = planned;
   const timeLimit = seconds(timeLimitSeconds);
   const counter = new MessageCounter();
   let previous: Progress | null = null;
@@ -60,7 +66,7 @@ export function observeRun(
     const text = joinFields([cost, formatProgress(latest, previous, timeLimit)]);
     previous = latest;
     onProgress({
-      stage: `${name} run`,
+      stage: nameStage(planned),
       text,
       ...(kind !== "hard" && { fraction: latest.elapsed / timeLimit }),
     });
