@@ -47,6 +47,8 @@ jobs:
         run: pnpm run check
       - name: The next release has every package whose contents have changed
         run: pnpm run check:changesets
+      - name: The site builds, and has no dead link
+        run: pnpm run check:site
       - name: One install from a tarball
         run: bash .ci/pack --quick
       - name: The action for Maelstrom, on a stand-in for its launcher

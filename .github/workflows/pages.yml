@@ -1,5 +1,5 @@
-# Publishes the playground. Requires the source "GitHub Actions" in the repository's Pages settings.
-name: Playground
+# Publishes the playground and the manual. Requires the source "GitHub Actions" in the repository's Pages settings.
+name: Pages
 
 on:
   push:
@@ -27,11 +27,10 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/toolchains
       - run: pnpm install --frozen-lockfile
-      - run: pnpm exec turbo run build --filter=@gossip-glomers/playground
-      - run: install -D tooling/playground/dist/index.html site/index.html
+      - run: pnpm run check:site
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
         with:
-          path: site
+          path: tooling/site/dist
 
   deploy:
     name: Publish

@@ -3,17 +3,11 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { publishedPackages } from "@gossip-glomers/config/published";
 import { expect, test } from "vitest";
-import { documents, root } from "./documents.ts";
+import { documents, root, toAnchor } from "./documents.ts";
 import { matchesExcerpt, parseExcerpts } from "./samples.ts";
 
-/** Derives anchors from headings as GitHub does. */
 const listAnchors = (text: string): readonly string[] =>
-  [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading = ""]) =>
-    heading
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N} _-]/gu, "")
-      .replaceAll(" ", "-"),
-  );
+  [...text.matchAll(/^#+ (.*)$/gm)].map(([, heading = ""]) => toAnchor(heading));
 
 const anchors = new Map(documents.map(({ path, text }) => [path, listAnchors(text)]));
 

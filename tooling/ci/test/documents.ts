@@ -1,4 +1,4 @@
-/** The Markdown pages that the documentation tests check. */
+/** The Markdown pages that the documentation tests check, and that the site shows. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
@@ -26,3 +26,11 @@ export const documents: readonly Document[] = [
   ...listPages("packages/protocol/docs"),
   ...[".github/actions", "packages", "tooling"].flatMap(listReadmes),
 ].map((path) => ({ path, text: readFileSync(join(root, path), "utf8") }));
+
+/** Derives an anchor from a heading as GitHub does. */
+export function toAnchor(heading: string): string {
+  return heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, "")
+    .replaceAll(" ", "-");
+}

@@ -1,0 +1,52 @@
+/** The site's menus. The sidebar is the manual's own index, `docs/README.md`. */
+import { readFileSync } from "node:fs";
+import { posix } from "node:path";
+import { type DefaultTheme, defineConfig } from "vitepress";
+import { findPage } from "../scripts/pages.ts";
+import { markdown } from "./markdown.ts";
+import { search } from "./search.ts";
+
+/** Turns each line with links into an entry. The line's first link is the entry, and the others go below it. */
+function listEntries(
+  text: string,
+  resolve: (target: string) => string | undefined,
+): DefaultTheme.SidebarItem[] {
+  return text.split("\n").flatMap((line) => {
+    const [first, ...items] = [...line.matchAll(/\[(.+?)\]\(([^)#]+)(.*?)\)/g)].map(
+      ([, label = "", target = "", anchor]) => ({ text: label, link: `/${resolve(target)}${anchor}` }),
+    );
+    return first === undefined ? [] : [{ ...first, items }];
+  });
+}
+
+const manualSections = readFileSync("../../docs/README.md", "utf8").split(/^## /m).slice(1);
+const manualSidebar = manualSections.map((section) => ({
+  text: section.slice(0, section.indexOf("\n")),
+  collapsed: false,
+  items: listEntries(section, (target) => findPage(posix.join("docs", target))),
+}));
+const apiEntries = listEntries(readFileSync("pages/api/README.md", "utf8"), (target) => `api/${target}`);
+
+export default defineConfig({
+  title: "Gossip Glomers",
+  description: "Six solutions to the Gossip Glomers in TypeScript, and a tester for your own.",
+  srcDir: "pages",
+  outDir: "dist/manual",
+  // All addresses are relative, so that one build works under any path.
+  base: "./",
+  markdown,
+  // The one large chunk is the search index, which is loaded only for a search.
+  vite: { build: { chunkSizeWarningLimit: 2000 } },
+  themeConfig: {
+    nav: [
+      { text: "Manual", link: "/docs/README" },
+      { text: "Messages", link: "/packages/protocol/docs/messages" },
+      { text: "API", link: "/api/README" },
+      // A target keeps the link from VitePress's router, which does not know the playground.
+      { text: "Playground", link: "/../", target: "_self" },
+    ],
+    sidebar: { "/": manualSidebar, "/api/": [{ text: "API", items: apiEntries }] },
+    outline: [2, 3],
+    search: { provider: "local", options: search },
+  },
+});

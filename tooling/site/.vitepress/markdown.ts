@@ -1,0 +1,72 @@
+/** Makes VitePress read a page as GitHub does. */
+import { posix } from "node:path";
+import { flowchart } from "@mermaid-js/diagram-flowchart";
+import mermaid from "@mermaid-js/mermaid-base";
+import type { MarkdownOptions, MarkdownRenderer } from "vitepress";
+import { toAnchor } from "../../ci/test/documents.ts";
+import { findPage } from "../scripts/pages.ts";
+
+/** The start of anything but the HTML that our pages use. Vue would take `<T>` for a component. */
+const UNKNOWN_TAG = /<(?!\/?(a|br|details|img|summary)\b|!--)/g;
+
+/** Arrows, box-drawing characters and marks such as ✓. */
+const SYMBOL = /[\u2190-\u27bf]/g;
+
+const COLUMN_WIDTH_PX = 700;
+const DIAGRAM_THEMES = ["neutral", "dark"] as const;
+
+await mermaid.registerPlugins([flowchart]);
+await mermaid.preload({ themes: DIAGRAM_THEMES });
+
+export const markdown: MarkdownOptions = {
+  anchor: { slugify: toAnchor },
+  // This would take a `{value}` at the end of a line for attributes.
+  attrs: false,
+  // A phone may take a symbol from a font of another width, which would shift a report's columns.
+  codeTransformers: [{ postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') }],
+  config(md) {
+    resolveLinks(md);
+    escapeVueSyntax(md);
+    drawDiagrams(md);
+  },
+};
+
+function resolveLinks(md: MarkdownRenderer): void {
+  md.core.ruler.push("resolve_links", ({ tokens, env }) => {
+    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      const [target, anchor = "readme"] = token.attrGet("href")?.split("#") ?? [];
+      const page = target && findPage(posix.join(posix.dirname(env.relativePath), target));
+      if (page) token.attrSet("href", anchor === "readme" ? `/${page}` : `/${page}#${anchor}`);
+    }
+  });
+}
+
+function escapeVueSyntax({ renderer }: MarkdownRenderer): void {
+  for (const type of ["text", "code_inline", "html_inline", "html_block"]) {
+    const render = renderer.rules[type];
+    if (render === undefined) continue;
+    renderer.rules[type] = (...args) => {
+      const html = render(...args).replaceAll("{{", "&#123;&#123;");
+      return type.startsWith("html") ? html.replace(UNKNOWN_TAG, "&lt;") : html;
+    };
+  }
+}
+
+/** Draws each diagram during the build, once for each theme, so that no reader loads Mermaid. */
+function drawDiagrams(md: MarkdownRenderer): void {
+  md.core.ruler.push("draw_diagrams", ({ tokens }) => {
+    for (const token of tokens.filter(({ info }) => info === "mermaid")) token.type = "mermaid";
+  });
+  md.renderer.rules.mermaid = (tokens, index) => {
+    const source = tokens[index]?.content ?? "";
+    const pictures = DIAGRAM_THEMES.map((theme) => {
+      const { svg } = mermaid.renderSync(source, {
+        availableWidth: COLUMN_WIDTH_PX,
+        config: { theme, flowchart: { useMaxWidth: false } },
+      });
+      const url = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
+      return `<img data-theme="${theme}" src="${url}" alt="${md.utils.escapeHtml(source)}">`;
+    });
+    return `<p class="diagram">${pictures.join("")}</p>`;
+  };
+}

@@ -1,0 +1,63 @@
+/** Writes the libraries' API as Markdown, from their built declarations. Each entry point gets one page. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { Application, Converter, ReflectionKind, type TypeDocOptions } from "typedoc";
+import type { PluginOptions } from "typedoc-plugin-markdown";
+import { root } from "../../ci/test/documents.ts";
+
+interface Manifest {
+  readonly exports: Readonly<Record<string, { readonly types?: string }>>;
+}
+
+function listEntryPoints(library: string): string[] {
+  const folder = join(root, "packages", library);
+  const { exports }: Manifest = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+  // The other exports are JSON files, and a module that has only a side effect.
+  return Object.values(exports).flatMap(({ types }) =>
+    types?.endsWith("/index.d.ts") ? [join(folder, types)] : [],
+  );
+}
+
+export async function writeApi(folder: string): Promise<void> {
+  const options: TypeDocOptions & PluginOptions = {
+    name: "API",
+    entryPoints: ["protocol", "kv-client"].flatMap(listEntryPoints),
+    tsconfig: join(import.meta.dirname, "../tsconfig.api.json"),
+    plugin: ["typedoc-plugin-markdown"],
+    out: folder,
+    readme: "none",
+    disableSources: true,
+    excludeExternals: true,
+    skipErrorChecking: true,
+    validation: { notExported: false },
+    router: "module",
+    hidePageHeader: true,
+    hideBreadcrumbs: true,
+    useCodeBlocks: true,
+    parametersFormat: "table",
+    interfacePropertiesFormat: "table",
+    classPropertiesFormat: "table",
+    typeDeclarationFormat: "table",
+    tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
+    sortEntryPoints: false,
+    logLevel: "Warn",
+  };
+  const app = await Application.bootstrapWithPlugins(options);
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }) => {
+    for (const reflection of Object.values(project.reflections)) {
+      if (reflection.isDeprecated()) project.removeReflection(reflection);
+    }
+    // TypeDoc names a module by its folder, such as `protocol/dist/gossip`.
+    for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
+      module.name = module.name.replace("/dist", "");
+    }
+  });
+  const project = await app.convert();
+  if (project !== undefined) {
+    app.validate(project);
+    await app.generateOutputs(project);
+  }
+  if (app.logger.hasErrors() || app.logger.hasWarnings()) {
+    throw new Error("The API's pages are incomplete. Mend the doc comments that TypeDoc names above.");
+  }
+}

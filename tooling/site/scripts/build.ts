@@ -1,0 +1,33 @@
+/** Builds what GitHub Pages serves: the playground as `dist/index.html`, and the manual in `dist/manual`. */
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { build } from "vitepress";
+import { root } from "../../ci/test/documents.ts";
+import { writeApi } from "./api.ts";
+import { listDeadLinks } from "./dead-links.ts";
+import { pages } from "./pages.ts";
+
+for (const folder of ["pages", "dist"]) rmSync(folder, { recursive: true, force: true });
+
+const pictureFolders = [
+  "docs",
+  ...readdirSync(join(root, "packages")).map((name) => `packages/${name}/docs`),
+];
+for (const folder of pictureFolders.filter((path) => existsSync(join(root, path)))) {
+  cpSync(join(root, folder), join("pages", folder), {
+    recursive: true,
+    filter: (path) => !path.endsWith(".md"),
+  });
+}
+for (const { path, text } of pages) {
+  mkdirSync(join("pages", dirname(path)), { recursive: true });
+  writeFileSync(join("pages", path), text);
+}
+cpSync("index.md", "pages/index.md");
+await writeApi("pages/api");
+
+await build();
+cpSync("../playground/dist/index.html", "dist/index.html");
+
+const deadLinks = listDeadLinks("dist");
+if (deadLinks.length > 0) throw new Error(`These links lead nowhere:\n${deadLinks.join("\n")}`);

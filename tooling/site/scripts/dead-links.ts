@@ -1,0 +1,23 @@
+/**
+ * Checks the built pages. The tests of the documents cover the Markdown as GitHub shows it, but not the menus, the
+ * front page or the API, and VitePress checks no anchors.
+ */
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+
+export function listDeadLinks(folder: string): readonly string[] {
+  const pages = new Map<string, string>();
+  for (const path of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
+    if (path.endsWith(".html")) pages.set(path, readFileSync(join(folder, path), "utf8"));
+  }
+  const deadLinks: string[] = [];
+  for (const [path, html] of pages) {
+    if (!path.startsWith("manual/")) continue;
+    for (const [, file = "", anchor = ""] of html.matchAll(/<a [^>]*?href="(?!\w+:)([^"#]*)#?([^"]*)"/g)) {
+      const target = file === "" ? html : pages.get(join(dirname(path), file));
+      const exists = target !== undefined && (anchor === "" || target.includes(` id="${anchor}"`));
+      if (!exists) deadLinks.push(`${file}#${anchor} in ${path}`);
+    }
+  }
+  return deadLinks;
+}

@@ -1,0 +1,92 @@
+/** The built site in Chromium, on a phone, and under a path as on GitHub Pages. */
+import { dirname } from "node:path";
+import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import type { Page } from "playwright-core";
+import { preview } from "vite";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+
+const server = await preview({
+  root: dirname(import.meta.dirname),
+  base: "/repository/",
+  appType: "mpa",
+  preview: { host: "127.0.0.1", port: 0 },
+});
+afterAll(() => server.close());
+const address = server.resolvedUrls?.local[0] ?? "";
+
+/** Opens a page of the manual. The test fails if the page throws, lacks a file, or loads one from elsewhere. */
+async function open(path: string): Promise<Page> {
+  const context = await createBrowserContext({ viewport: { width: 390, height: 800 } });
+  const page = await context.newPage();
+  const problems: string[] = [];
+  page.on("pageerror", (error) => problems.push(error.message));
+  page.on("request", (request) => {
+    if (
+      !request
+        .url()
+        .replace(/^blob:/, "")
+        .startsWith(new URL(address).origin)
+    )
+      problems.push(request.url());
+  });
+  page.on("response", (response) => {
+    if (response.status() >= 400) problems.push(response.url());
+  });
+  onTestFinished(async () => {
+    await context.close();
+    expect(problems).toEqual([]);
+  });
+  await page.goto(`${address}manual/${path}`, { waitUntil: "networkidle" });
+  return page;
+}
+
+describe.runIf(hasBrowser)("the site", () => {
+  test.each([
+    { query: "seq-kv cas", section: "messages.html#cas-1", text: "create_if_not_exists" },
+    { query: "node.rpc options", section: "api/protocol.html#rpc", text: "timeoutMs" },
+    { query: "why is a part not judged", section: "reference/challenges.html#", text: "not judged" },
+    { query: "run kafka on Maelstrom", section: "kafka/README.html#run-it-on", text: "test -w kafka" },
+  ])("finds $query among the first three results", async ({ query, section, text }) => {
+    const page = await open("");
+    await page.getByRole("button", { name: "Search" }).click();
+    await page.getByRole("searchbox").fill(query);
+    await page.locator(`.results li:nth-child(-n+3) a[href*="${section}"]`).first().click();
+    await expect.poll(() => page.locator("main").textContent()).toContain(text);
+  });
+
+  test("draws a diagram, in the colours of the theme", async () => {
+    const page = await open("docs/internals/architecture.html");
+    const picture = page.locator(".diagram").first().locator("img:visible");
+    expect(await picture.evaluate((image: HTMLImageElement) => image.naturalWidth)).toBeGreaterThan(200);
+    expect(await picture.getAttribute("data-theme")).toBe("neutral");
+    await page.emulateMedia({ colorScheme: "dark" });
+    await expect.poll(() => picture.getAttribute("data-theme")).toBe("dark");
+  });
+
+  test("keeps the columns of a report, even in a font whose symbols differ in width", async () => {
+    const page = await open("docs/guides/try-your-node.html");
+    await page.addStyleTag({ content: ".cell { font-family: serif }" });
+    const report = page.locator(".language-text", { hasText: "│" }).first();
+    const widths = await report
+      .locator(".cell")
+      .evaluateAll((cells) => cells.map((cell) => cell.clientWidth));
+    expect(new Set(widths).size).toBe(1);
+    expect(widths[0]).toBeGreaterThan(0);
+    expect(await report.locator("pre").evaluate((pre) => pre.scrollWidth > pre.clientWidth)).toBe(true);
+  });
+
+  test("leaves deprecated names out of the API", async () => {
+    const page = await open("api/protocol.html");
+    const text = await page.locator("main").textContent();
+    expect(text).toContain("BatchBudget");
+    expect(text).not.toContain("BatchRoom");
+  });
+
+  test("links from a nested page to the playground, which is at the root", async () => {
+    const page = await open("docs/guides/playground.html");
+    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.getByRole("link", { name: "Playground", exact: true }).click();
+    await page.locator(".cm-editor").waitFor();
+    expect(page.url()).toContain(`${address}index.html`);
+  });
+});
