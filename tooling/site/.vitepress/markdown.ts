@@ -12,7 +12,6 @@ const UNKNOWN_TAG = /<(?!\/?(a|br|details|img|summary)\b|!--)/g;
 /** Arrows, box-drawing characters and marks such as ✓. */
 const SYMBOL = /[\u2190-\u27bf]/g;
 
-const COLUMN_WIDTH_PX = 700;
 const DIAGRAM_THEMES = ["neutral", "dark"] as const;
 
 await mermaid.registerPlugins([flowchart]);
@@ -60,10 +59,7 @@ function drawDiagrams(md: MarkdownRenderer): void {
   md.renderer.rules.mermaid = (tokens, index) => {
     const source = tokens[index]?.content ?? "";
     const pictures = DIAGRAM_THEMES.map((theme) => {
-      const { svg } = mermaid.renderSync(source, {
-        availableWidth: COLUMN_WIDTH_PX,
-        config: { theme, flowchart: { useMaxWidth: false } },
-      });
+      const { svg } = mermaid.renderSync(source, { config: { theme, flowchart: { useMaxWidth: false } } });
       const url = `data:image/svg+xml;base64,${Buffer.from(svg).toString("base64")}`;
       return `<img data-theme="${theme}" src="${url}" alt="${md.utils.escapeHtml(source)}">`;
     });
