@@ -21,13 +21,9 @@ async function open(path: string): Promise<Page> {
   const problems: string[] = [];
   page.on("pageerror", (error) => problems.push(error.message));
   page.on("request", (request) => {
-    if (
-      !request
-        .url()
-        .replace(/^blob:/, "")
-        .startsWith(new URL(address).origin)
-    )
-      problems.push(request.url());
+    const url = request.url();
+    // The playground starts its worker from a blob, which is in memory.
+    if (!url.startsWith(address) && !url.startsWith("blob:")) problems.push(url);
   });
   page.on("response", (response) => {
     if (response.status() >= 400) problems.push(response.url());
