@@ -42,7 +42,7 @@ export default defineConfig({
       { text: "Manual", link: "/docs/README" },
       { text: "Messages", link: "/packages/protocol/docs/messages" },
       { text: "API", link: "/api/README" },
-      // A target keeps the link from VitePress's router, which does not know the playground.
+      // The playground is one folder above the manual. With `target`, the browser opens it, and not VitePress's router.
       { text: "Playground", link: "/../", target: "_self" },
     ],
     sidebar: { "/": manualSidebar, "/api/": [{ text: "API", items: apiEntries }] },

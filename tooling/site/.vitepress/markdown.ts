@@ -19,7 +19,7 @@ await mermaid.preload({ themes: DIAGRAM_THEMES });
 
 export const markdown: MarkdownOptions = {
   anchor: { slugify: toAnchor },
-  // This would take a `{value}` at the end of a line for attributes.
+  // Otherwise a `{value}` at the end of a line would become HTML attributes.
   attrs: false,
   // A phone may take a symbol from a font of another width, which would shift a report's columns.
   codeTransformers: [{ postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') }],
@@ -33,6 +33,7 @@ export const markdown: MarkdownOptions = {
 function resolveLinks(md: MarkdownRenderer): void {
   md.core.ruler.push("resolve_links", ({ tokens, env }) => {
     for (const token of tokens.flatMap(({ children }) => children ?? [])) {
+      // On GitHub, the anchor `#readme` is the top of a folder's README.
       const [target, anchor = "readme"] = token.attrGet("href")?.split("#") ?? [];
       const page = target && findPage(posix.join(posix.dirname(env.relativePath), target));
       if (page) token.attrSet("href", anchor === "readme" ? `/${page}` : `/${page}#${anchor}`);

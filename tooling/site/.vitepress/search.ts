@@ -7,7 +7,7 @@ export const search: DefaultTheme.LocalSearchOptions = {
   _render: (page, env, md) => md.renderAsync(page.replace(/^( *```)\w.*/gm, "$1"), env),
   miniSearch: {
     options: {
-      // These words only make up a question, as in "why is a part not judged".
+      // Stop words are dropped, so that a whole question finds its answer.
       processTerm: (term) =>
         /^(a|an|do|does|how|i|in|is|it|my|of|on|the|to|what|why)$/i.test(term) ? null : term.toLowerCase(),
     },

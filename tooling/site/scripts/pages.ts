@@ -21,9 +21,9 @@ export function findPage(path: string): string | undefined {
 
 const isPicture = (path: string): boolean => /\.(png|svg)$/.test(path);
 
-const hasFile = (path: string): boolean => isPicture(path) || findPage(path) !== undefined;
+const isOnSite = (path: string): boolean => isPicture(path) || findPage(path) !== undefined;
 
 export const pages: readonly Document[] = documents.map(({ path, text }) => ({
   path: toSitePath(path),
-  text: relink(text, { page: path, hasFile, baseUrl }),
+  text: relink(text, { page: path, hasFile: isOnSite, baseUrl }),
 }));

@@ -40,7 +40,7 @@ describe.runIf(hasBrowser)("the site", () => {
   test.each([
     { query: "seq-kv cas", section: "messages.html#cas-1", text: "create_if_not_exists" },
     { query: "node.rpc options", section: "api/protocol.html#rpc", text: "timeoutMs" },
-    { query: "why is a part not judged", section: "reference/challenges.html#", text: "not judged" },
+    { query: "why is a part not judged", section: "challenges.html#why-a-part", text: "stays busy" },
     { query: "run kafka on Maelstrom", section: "kafka/README.html#run-it-on", text: "test -w kafka" },
   ])("finds $query among the first three results", async ({ query, section, text }) => {
     const page = await open("");
@@ -69,6 +69,14 @@ describe.runIf(hasBrowser)("the site", () => {
     expect(new Set(widths).size).toBe(1);
     expect(widths[0]).toBeGreaterThan(0);
     expect(await report.locator("pre").evaluate((pre) => pre.scrollWidth > pre.clientWidth)).toBe(true);
+  });
+
+  test("fits a message's JSON and the table of its keys on a phone", async () => {
+    const page = await open("packages/protocol/docs/messages.html");
+    const overflows = await page
+      .locator("main :is(table, .language-json pre)")
+      .evaluateAll((boxes) => boxes.map((box) => box.scrollWidth > box.clientWidth));
+    expect(new Set(overflows)).toEqual(new Set([false]));
   });
 
   test("leaves deprecated names out of the API", async () => {
