@@ -212,7 +212,8 @@ export class Node {
   }
 
   /**
-   * Sends a request once, and resolves to the payload of its reply.
+   * Sends a request once, and resolves to the payload of its reply. The {@link RpcOptions | options} are
+   * `timeoutMs`, which is 1000 by default, and `signal`, which cancels the call.
    *
    * Rejects with an `RpcError`: the receiver's error reply, code 0 if there is no reply (`noReply` says why),
    * or code 13 if the reply violates its schema. Unless the error is `definite`, the request may have taken
