@@ -1,16 +1,21 @@
-/** `check:changesets`: fails if the next release would leave out a package whose contents have changed. */
+/** `check:changesets`: fails if a package has changed, and no changeset says whether to release it. */
 import { resolve } from "node:path";
-import { findMissingReleases } from "./missing-releases.ts";
+import { findMissingReleases, listPackagesToName } from "./missing-releases.ts";
 
-const missing = await findMissingReleases(resolve(import.meta.dirname, "../../../.."));
+const root = resolve(import.meta.dirname, "../../../..");
+const missing = await findMissingReleases(root);
 if (missing.length === 0) {
   process.stdout.write("The changesets cover every package whose contents have changed.\n");
 } else {
-  const lines = missing.map(({ name, changed }) => `  ${name}, for the changes to ${changed.join(", ")}`);
-  const flags = missing.map(({ name }) => `--patch ${name}`).join(" ");
+  const changed = new Set(missing.flatMap((release) => release.changed));
+  const flags = listPackagesToName(root, missing).map((name) => `--patch ${name}`);
   process.stderr.write(
-    `The next release would leave out:\n${lines.join("\n")}\n` +
-      `Add a changeset:\n  npx -y pnpm@12 changeset ${flags} -m "What changed for users."\n`,
+    `No changeset covers the changes to ${[...changed].join(", ")}.
+If users will notice them, run:
+  npx -y pnpm@12 changeset ${flags.join(" ")} -m "What changed for users."
+If they need no release, run:
+  npx -y pnpm@12 changeset --empty
+`,
   );
   process.exitCode = 1;
 }

@@ -8,7 +8,7 @@ import { publishedPackages, readManifest } from "@gossip-glomers/config/publishe
 import { HANG_TIMEOUT_MS } from "@gossip-glomers/config/timeouts";
 import { getPackages } from "@manypkg/get-packages";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { findMissingReleases } from "./missing-releases.ts";
+import { findMissingReleases, listPackagesToName } from "./missing-releases.ts";
 
 const root = resolve(import.meta.dirname, "../../../..");
 let copy: string;
@@ -26,7 +26,7 @@ beforeEach(async () => {
     writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
     writeFileSync(join(folder, "CHANGELOG.md"), "## 1.0.0\n");
   }
-  runGit("init");
+  runGit("init", "--initial-branch=main");
   commit();
 });
 afterEach(() => rmSync(copy, { recursive: true, force: true }));
@@ -148,4 +148,72 @@ test("the root's script makes versions in a clone of a shallow checkout, which c
   runGit("clone", "--depth", "1", pathToFileURL(copy).href, "checkout");
   runGit("clone", "checkout", "clone");
   expect(makeVersionsIn(join(copy, "clone"))).toContain("Fix a bug.");
+});
+
+test.each([
+  ["packages/protocol", "@gossip-glomers/protocol"],
+  ["packages/kafka", "@gossip-glomers/kafka"],
+  ["tooling/checkers", "@gossip-glomers/workbench"],
+])("the suggested changeset for %s names only %s, and is enough", async (folder, name) => {
+  change(`${folder}/src/index.ts`);
+  expect(listPackagesToName(copy, await findMissingReleases(copy))).toEqual([name]);
+  addChangeset(name);
+  expect(await listMissing()).toEqual([]);
+});
+
+function writeEmptyChangeset(): void {
+  execFileSync(join(root, "node_modules/.bin/changeset"), ["--empty"], { cwd: copy });
+}
+
+test("an empty changeset covers a refactoring before and after the next release, but no later edit", async () => {
+  change("packages/protocol/src/node.ts");
+  writeEmptyChangeset();
+  expect(await listMissing()).toEqual([]);
+  commit();
+  expect(await listMissing()).toEqual([]);
+
+  addChangeset("@gossip-glomers/kafka");
+  expect(makeVersionsIn(copy)).toBe("## 1.0.0\n");
+  commit();
+  expect(await listMissing()).toEqual([]);
+  change("packages/protocol/src/node.ts", "changed again\n");
+  expect(await listMissing()).toContain("protocol");
+});
+
+test("an empty changeset covers its whole pull request, but not the next one", async () => {
+  for (const name of ["echo", "kafka"]) {
+    runGit("switch", "--create", name, "main");
+    change(`.changeset/${name}.md`, "---\n---\n");
+    change(`packages/${name}/src/server.ts`);
+    expect(await listMissing()).toEqual([]);
+  }
+  runGit("switch", "main");
+  for (const name of ["echo", "kafka"]) runGit("merge", "--no-ff", "--no-edit", name);
+  expect(await listMissing()).toEqual([]);
+
+  runGit("switch", "--create", "next");
+  change("packages/txn/src/server.ts");
+  expect(await listMissing()).toEqual(["glomers", "txn", "workbench"]);
+});
+
+test("an empty changeset does not cover a new package", async () => {
+  change("packages/new/package.json", '{ "name": "@gossip-glomers/new", "version": "0.0.0" }');
+  writeEmptyChangeset();
+  expect(await listMissing()).toEqual(["new"]);
+});
+
+test.each([
+  { folder: "packages/protocol", field: "devDependencies", key: "zod", needsChangeset: false },
+  { folder: "tooling/workbench", field: "devDependencies", key: "axe-core", needsChangeset: false },
+  { folder: "tooling/guests", field: "dependencies", key: "acorn", needsChangeset: false },
+  { folder: "tooling/guests", field: "dependencies", key: "added", needsChangeset: true },
+  { folder: "packages/protocol", field: "dependencies", key: "zod", needsChangeset: true },
+  { folder: "packages/protocol", field: "peerDependencies", key: "zod", needsChangeset: true },
+  { folder: "packages/protocol", field: "exports", key: "./added", needsChangeset: true },
+])("setting $key in $field of $folder needs a changeset: $needsChangeset", async (edit) => {
+  const path = join(edit.folder, "package.json");
+  const manifest = JSON.parse(readFileSync(join(copy, path), "utf8"));
+  manifest[edit.field] = { ...manifest[edit.field], [edit.key]: "^99.0.0" };
+  change(path, JSON.stringify(manifest));
+  expect((await listMissing()).includes("glomers")).toBe(edit.needsChangeset);
 });
