@@ -47,6 +47,7 @@ export type {
   ValuesOf,
 } from "./options.ts";
 export { completeOptions } from "./options.ts";
+export { isReceivedMessage } from "./received-message.ts";
 export { RttEstimator, type RttEstimatorOptions } from "./rtt-estimator.ts";
 export type { LogLevel, Runtime, Timer } from "./runtime.ts";
 export { createMessageSerializer } from "./serialize-message.ts";

@@ -1,6 +1,18 @@
+import type { Node } from "../node/node.ts";
+import { isReceivedMessage } from "../received-message.ts";
+
+interface PrintedMessage {
+  readonly src: unknown;
+  readonly dest: unknown;
+  readonly body: unknown;
+}
+
+/** The ID of the node that this process runs. It is undefined before `init`. */
+let nodeId: string | undefined;
+
 /**
  * Sends the console's output to stderr. Stdout is only for messages: after any other line, Maelstrom ignores the
- * node for the rest of the run. A line that is a message stays on stdout, because a program may send it that way.
+ * node for the rest of the run. An outgoing message stays on stdout, because a program may send it that way.
  *
  * This replaces the console's stream, and not its methods, because a program may have replaced those itself, as with
  * `console.debug = console.error`. Only Node's console has such a stream, so those of Deno and Bun stay as they are.
@@ -10,20 +22,33 @@ export function redirectConsole(): void {
   Reflect.set(console, "_stdout", Object.create(process.stdout, { write: { value: writeLines } }));
 }
 
+/** Lets the console recognise the messages that `node` has received. Call it before any other `onInit`. */
+export function trackNodeId(node: Node): void {
+  node.onInit(() => {
+    nodeId = node.id;
+  });
+}
+
 function writeLines(text: string): void {
   for (const line of text.split(/(?<=\n)/)) {
-    const stream = isMessage(line) ? process.stdout : process.stderr;
-    stream.write(line);
+    const message = parseMessage(line);
+    if (message === null || isReceivedMessage(message, nodeId)) {
+      process.stderr.write(line);
+      continue;
+    }
+    // A program that does not use `runNode` reveals its ID when it replies to `init`.
+    if (Object(message.body).type === "init_ok" && typeof message.src === "string") nodeId ??= message.src;
+    process.stdout.write(line);
   }
 }
 
-function isMessage(line: string): boolean {
+function parseMessage(line: string): PrintedMessage | null {
   // Most logs are no JSON, and an exception is slow.
-  if (!line.trimStart().startsWith("{")) return false;
+  if (!line.trimStart().startsWith("{")) return null;
   try {
     const fields: object = JSON.parse(line);
-    return "src" in fields && "dest" in fields && "body" in fields;
+    return "src" in fields && "dest" in fields && "body" in fields ? fields : null;
   } catch {
-    return false;
+    return null;
   }
 }

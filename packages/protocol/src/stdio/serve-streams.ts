@@ -4,6 +4,7 @@
  * When stdin ends, the node finishes its running handlers and the exit code is 0. If stdin or stdout fails,
  * the exit code is 1.
  */
+
 import type { Readable, Writable } from "node:stream";
 import { toText } from "../log/describe-error.ts";
 import { CLIENT_TIMEOUT_MS } from "../node/client-timeout.ts";
@@ -13,6 +14,7 @@ import type { HostHooks } from "./host.ts";
 import { LineReader } from "./line-reader.ts";
 import { LineWriter } from "./line-writer.ts";
 import { LogStream } from "./log-stream.ts";
+import { trackNodeId } from "./redirect-console.ts";
 import { StdioRuntime } from "./stdio-runtime.ts";
 
 /** The log quotes at most this much of an invalid line. */
@@ -48,6 +50,7 @@ export function serveStreams(
     log: (line) => log.write(line),
   });
   const node = new Node(Object.assign(runtime, host), options);
+  if (stdout === process.stdout) trackNodeId(node);
   setUpNode(node, setup);
 
   // All lines of a chunk share its arrival time: their clients are waiting while earlier lines are handled.

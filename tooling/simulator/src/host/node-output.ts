@@ -8,7 +8,7 @@ import {
   type SourceLocation,
   schemaView,
 } from "@gossip-glomers/history";
-import { checkEnvelope, type Violation } from "@gossip-glomers/protocol";
+import { checkEnvelope, isReceivedMessage, type Violation } from "@gossip-glomers/protocol";
 import type { OutgoingMessage } from "../network/message.ts";
 import { type SimulatedNetwork, UnknownAddressError } from "../network/simulated-network.ts";
 import type { FaultReporter } from "./fault-reporter.ts";
@@ -37,11 +37,13 @@ export function parseOutputLine(line: string): OutputLine {
   return { message: { src, dest, body }, trailing };
 }
 
-export function isMessageLine(line: string): boolean {
+/** @param nodeId - the ID of the node that prints the line, or undefined before its `init` */
+export function isOutgoingMessageLine(line: string, nodeId: string | undefined): boolean {
   // Most logs are no JSON, and parsing is slow.
   if (!line.trimStart().startsWith("{")) return false;
   const output = parseOutputLine(line);
-  return "message" in output && output.message.body !== null && output.trailing === null;
+  const isMessage = "message" in output && output.message.body !== null && output.trailing === null;
+  return isMessage && !isReceivedMessage(output.message, nodeId);
 }
 
 /** A fault quotes at most this much of a line, or a 10 MB message would make the report unreadable. */

@@ -1,7 +1,9 @@
 /** The descriptors 0, 1 and 2 of a JavaScript process, as streams and for `fs`. */
+
 import { Readable, Writable } from "node:stream";
 import { StringDecoder } from "node:string_decoder";
 import type { SourceLocation } from "@gossip-glomers/history";
+import { isReceivedMessage } from "@gossip-glomers/protocol";
 import type { ProcessSystem } from "./process-system.ts";
 import { CallHistory, type SourceLocator } from "./source-locator.ts";
 
@@ -85,7 +87,7 @@ export class StandardStreams {
     if (!("dest" in value && "body" in value)) return;
     if (this.#senders.size >= MAX_SERIALIZED_MESSAGES) this.#senders.clear();
     // An incoming message is serialized only to be logged.
-    if (value.dest === this.#system.node && "src" in value && value.src !== value.dest) return;
+    if (isReceivedMessage(value, this.#system.node)) return;
     const type: unknown = Object(value.body).type;
     const known = this.#sendersByBody.get(Object(value.body));
     this.#senders.set(

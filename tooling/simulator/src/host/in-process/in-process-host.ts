@@ -21,7 +21,7 @@ import { milliseconds } from "../../vocabulary.ts";
 import { type LocateError, toExceptionLog, writeExceptionLog } from "../exception-log.ts";
 import { FaultReporter } from "../fault-reporter.ts";
 import type { Host, HostEvents, HostedNode } from "../host.ts";
-import { isMessageLine, sendIfFaultless, sendOutputLine } from "../node-output.ts";
+import { isOutgoingMessageLine, sendIfFaultless, sendOutputLine } from "../node-output.ts";
 import { toUnixMs, WallClocks } from "../wall-time.ts";
 import { copyPlainJson } from "./copy-plain-json.ts";
 import { PauseGate } from "./pause-gate.ts";
@@ -186,6 +186,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   #globals: SimulatedGlobals | undefined;
   /** The timers that have neither fired nor been cancelled. */
   #timerCount = 0;
+  /** Undefined before `init`. */
+  #nodeId: string | undefined;
   #isHalted = false;
   #isKilled = false;
 
@@ -194,6 +196,9 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     this.#context = context;
     this.#gate = new PauseGate(context.clock);
     this.#node = new Node(this);
+    this.#node.onInit(() => {
+      this.#nodeId = this.#node.id;
+    });
     this.#locator = createLocator?.(this.#node);
     this.#onUncaughtError = onUncaughtError;
     this.#locateError = locateError;
@@ -318,12 +323,12 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     if (!this.#isHalted) this.#context.events.log(this.name, `${level.toUpperCase().padEnd(5)} ${line}`);
   }
 
-  /** As under `runNode`, the console prints to the log, except that a message on stdout is sent. */
+  /** As under `runNode`, the console prints to the log, except that an outgoing message on stdout is sent. */
   print(stream: "stdout" | "stderr", text: string): void {
     const { network, faults, events } = this.#context;
     if (this.#isHalted) return;
     for (const line of text.split("\n")) {
-      if (stream === "stderr" || !isMessageLine(line)) events.log(this.name, line);
+      if (stream === "stderr" || !isOutgoingMessageLine(line, this.#nodeId)) events.log(this.name, line);
       else if (!faults.isMuted) sendOutputLine(line, network, faults);
     }
   }

@@ -1,0 +1,15 @@
+/**
+ * Whether someone else addressed a message to this node. A program may send messages with `console.log`, but when it
+ * prints one of these, it is logging. Sending the line would deliver the message again, and again after that.
+ *
+ * @param nodeId Undefined before `init`. Only `init` itself is recognised then, because it names its receiver.
+ */
+export function isReceivedMessage(
+  { src, dest, body }: { readonly src?: unknown; readonly dest: unknown; readonly body: unknown },
+  nodeId: string | undefined,
+): boolean {
+  if (src === dest) return false;
+  if (nodeId !== undefined) return dest === nodeId;
+  const { type, node_id: assignedId } = Object(body);
+  return type === "init" && dest === assignedId;
+}
