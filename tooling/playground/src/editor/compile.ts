@@ -9,13 +9,16 @@
  *     while (a) { … }  becomes  while (a) {$loop(16); … }
  *     catch { … }      becomes  catch($error) {$caught($error); … }
  *     a.catch(b)       becomes  a.catch($at(16,$catching(b)))
+ *     typeof Buffer    becomes  typeof $optional(Buffer)
  *     node.rpc(a);     becomes  node.rpc(a).catch(() => $unawaited(16));   but only inside `try`
  *
  * `$at` wraps a call's last argument, so it runs after any nested call and immediately before the call itself.
  */
+
 import type { SyntaxNode, Tree } from "@lezer/common";
 import { parser } from "@lezer/javascript";
 import { transform } from "sucrase";
+import { isSubjectOfFeatureTest } from "./feature-tests.ts";
 import { findMisplacedAwait, MISPLACED_AWAIT_ERROR } from "./misplaced-await.ts";
 import { findMissingSyntax } from "./missing-syntax.ts";
 
@@ -62,6 +65,7 @@ function instrument(source: string, tree: Tree): string {
 
 /** Returns the text to insert before a node, if any. */
 function getPrefix(node: SyntaxNode, source: string): string | null {
+  if (isSubjectOfFeatureTest(node, source)) return "$optional(";
   if (isCatchCallback(node, source)) return `$at(${getLine(node, source)},$catching(`;
   if (isLastArgument(node) || isReturnValue(node)) return `$at(${getLine(node, source)},`;
   if (isLoopBodyWithoutBraces(node)) return `{$loop(${getLine(node, source)});`;
@@ -70,6 +74,7 @@ function getPrefix(node: SyntaxNode, source: string): string | null {
 
 /** Returns the text to insert after a node, if any. */
 function getSuffix(node: SyntaxNode, source: string): string | null {
+  if (isSubjectOfFeatureTest(node, source)) return ")";
   if (isCatchCallback(node, source)) return "))";
   if (isLastArgument(node) || isReturnValue(node)) return ")";
   if (isLoopBodyWithoutBraces(node)) return "}";

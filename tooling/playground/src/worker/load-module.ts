@@ -4,7 +4,9 @@
  * The module is evaluated once per node, with a `globalThis` of its own, so that nodes share no state, just
  * like processes.
  */
+
 import type { Node } from "@gossip-glomers/protocol";
+import { isPlaceholder, withoutRefusals } from "./missing-features.ts";
 import { createNodeScope } from "./node-scope.ts";
 import { type CodeObserver, observeNode } from "./observe-node.ts";
 import { SOURCE_FILE } from "./stack.ts";
@@ -43,6 +45,8 @@ export function loadServer(code: string, observer: CodeObserver): (node: Node) =
 function createGlobalObject(globals: object): object {
   const globalObject: object = new Proxy(Object.assign(Object.create(null), globals), {
     get: (own, name) => (name in own ? own[name] : Reflect.get(globalThis, name)),
+    // `"Buffer" in globalThis` is a feature test.
+    has: (own, name) => name in own && !isPlaceholder(own[name]),
   });
   return Object.assign(globalObject, { globalThis: globalObject, global: globalObject });
 }
@@ -54,6 +58,7 @@ function createProbes(node: Node, observer: CodeObserver): Readonly<Record<strin
       observer.onLine(node, line);
       return value;
     },
+    $optional: withoutRefusals,
     $loop: observer.onLoopIteration,
     $caught: observer.onCaughtError,
     $catching(callback: unknown): unknown {

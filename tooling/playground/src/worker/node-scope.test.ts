@@ -73,3 +73,23 @@ test("a printed error has only the learner's lines", async () => {
   const log = await listLoggedLines('console.log(new Error("oops"))');
   expect(new Set(log.match(/at \S+/g))).toEqual(new Set(["at server.ts:4:1"]));
 });
+
+test("a printed request goes to the log, and is not delivered again", async () => {
+  const message = '{ src: "c1", dest: node.id, body: { type: "generate", msg_id: 1 } }';
+  expect(await listLoggedLines(`console.log(JSON.stringify(${message}))`)).toContain(
+    '{"src":"c1","dest":"n0"',
+  );
+});
+
+test.each([
+  'typeof Buffer === "undefined" ? "fallback" : Buffer.from("a")',
+  'globalThis.Buffer ? Buffer.from("a") : "fallback"',
+  'globalThis.Buffer?.from("a") ?? "fallback"',
+  '"Buffer" in globalThis ? Buffer.from("a") : "fallback"',
+  'process.versions?.node ?? "fallback"',
+  'process.platform || "fallback"',
+  'typeof console.table === "function" ? console.table([]) : "fallback"',
+  'crypto.subtle !== undefined ? crypto.subtle.digest() : "fallback"',
+])("a feature test takes its fallback: %s", async (expression) => {
+  expect(await listLoggedLines(`console.log(${expression})`)).toContain("fallback");
+});

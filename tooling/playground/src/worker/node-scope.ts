@@ -6,7 +6,7 @@ import { simulatedGlobals, simulatedModules } from "@gossip-glomers/engine";
 import type { Runtime } from "@gossip-glomers/protocol";
 import { format, inspect } from "node-inspect-extracted";
 import { createBytes } from "./bytes.ts";
-import { type Refuse, refuseOthers } from "./missing-features.ts";
+import { type Refuse, refuseAll, refuseOthers } from "./missing-features.ts";
 import { type CodeObserver, observeErrorLog, observeTimers } from "./observe-node.ts";
 import { findPackage } from "./packages.ts";
 import { replaceUselessStack } from "./stack.ts";
@@ -55,7 +55,7 @@ export function createNodeScope(runtime: Runtime, pid: number, observer: CodeObs
       ...globals,
       console: refuseOthers("console", console, refuse),
       process: refuseOthers("process", process, refuse),
-      Buffer: refuseOthers("Buffer", {}, refuse),
+      Buffer: refuseAll("Buffer", refuse),
       AbortSignal: createAbortSignalClass(simulated),
     },
     require: requireModule,
