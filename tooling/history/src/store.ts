@@ -27,3 +27,4 @@ export const readStoredRun: OnDisk<reader.StoredRun> = (path) => reader.readStor
 export const traceFile: OnDisk<string | null> = (path) => findTraceFile(path, disk);
 export const readTrace: OnDisk<Trace> = (path) => reader.readTrace(path, disk);
 export { SpooledLogs } from "./run-store/spooled-logs.ts";
+export { trySymlink } from "./run-store/try-symlink.ts";

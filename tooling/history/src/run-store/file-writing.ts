@@ -2,19 +2,20 @@
 import {
   closeSync,
   fstatSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readSync,
   renameSync,
   rmSync,
   statSync,
-  symlinkSync,
   writeSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { gzipSync } from "node:zlib";
 import { COMPRESSED_TRACE_FILE, TRACE_FILE } from "./files.ts";
 import { withStoreError } from "./store-error.ts";
+import { trySymlink } from "./try-symlink.ts";
 
 /**
  * Creates a folder and its missing ancestors.
@@ -42,7 +43,7 @@ function isDirectory(path: string): boolean {
 
 /**
  * Points a symbolic link at `target`. The link is relative, so that the store can be moved, and is replaced
- * atomically, so that `store/latest` is never missing.
+ * atomically, so that `store/latest` is never missing. Where links are not allowed, the run is stored without them.
  */
 export function replaceLink(link: string, target: string): void {
   // The pid keeps concurrent processes apart. Within one process, this function is synchronous.
@@ -50,8 +51,12 @@ export function replaceLink(link: string, target: string): void {
   withStoreError(`the link ${link} cannot be set`, "remove what stands in its place", () => {
     try {
       rmSync(temporary, { force: true });
-      symlinkSync(relative(dirname(link), target), temporary);
-      renameSync(temporary, link);
+      if (trySymlink(relative(dirname(link), target), temporary)) {
+        renameSync(temporary, link);
+      } else if (lstatSync(link, { throwIfNoEntry: false })?.isSymbolicLink()) {
+        // A link that another account created would keep pointing at an older run.
+        rmSync(link);
+      }
     } finally {
       rmSync(temporary, { force: true });
     }

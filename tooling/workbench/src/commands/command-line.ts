@@ -18,6 +18,7 @@ import {
   rejectProgramArgs,
   suggestCommand,
 } from "../cli/operands.ts";
+import { getWindowsWarning } from "../cli/windows.ts";
 import { type CommandEntry, commands, LAST_HEADING, programDescription, programHelp } from "./index.ts";
 
 /** Every command accepts this option, before or after its name. It affects the output, never a run. */
@@ -56,6 +57,8 @@ export async function runProgram(
   let code: ExitCode = exitCode.valid;
   const program = createRootCommand(context);
   await addCommands(program, commands, { argv, programArgs }, async (command, name, parsed) => {
+    const warning = getWindowsWarning(name);
+    if (warning !== null) output.printError(warning);
     const invocation = await command.read({ ...parsed, argv, programArgs, directory, env, readFile, select });
     code = await invoke(invocation, name);
   });

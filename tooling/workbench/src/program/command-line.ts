@@ -3,6 +3,7 @@ import { existsSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
 import { InvalidValue, type Subject, splitShellWords } from "@gossip-glomers/engine";
 import { isFile } from "@gossip-glomers/history/store";
+import { rejectFailedSearchOnWindows } from "../cli/windows.ts";
 import { hasExecuteBit } from "./files/source-tree.ts";
 
 /**
@@ -30,6 +31,7 @@ export function parseCommandLine(line: string, directory: string): { file: strin
   }
   const file = name.includes("/") ? resolve(directory, name) : findOnPath(name, directory);
   if (file !== null) return { file, args };
+  rejectFailedSearchOnWindows(name);
   throw new InvalidValue(
     `Must be a file or a command, but there is no such file, and ${name} is not on the PATH`,
   );

@@ -3,6 +3,7 @@
  * that folder is touched: the nodes run in a temporary one, which has links to all other files.
  */
 import {
+  cpSync,
   fstatSync,
   lstatSync,
   mkdirSync,
@@ -10,10 +11,10 @@ import {
   readdirSync,
   rmSync,
   type Stats,
-  symlinkSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve, sep } from "node:path";
+import { trySymlink } from "@gossip-glomers/history/store";
 import type { TestSubject } from "../program/resolved-subject.ts";
 
 /** Tools write to these, and nodes do not. */
@@ -85,7 +86,8 @@ function linkEntries(folder: string, view: string, hiddenFiles: readonly string[
       mkdirSync(join(view, name));
       linkEntries(path, join(view, name), hiddenFiles);
     } else if (!hiddenFiles.includes(path)) {
-      symlinkSync(path, join(view, name));
+      const entry = join(view, name);
+      if (!trySymlink(path, entry)) cpSync(path, entry, { recursive: true, dereference: true });
     }
   }
 }

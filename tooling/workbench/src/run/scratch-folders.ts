@@ -4,10 +4,11 @@
  *
  * Invariant: no link in it leads to a file of the user's, because a write would follow that link.
  */
-import { constants, copyFileSync, existsSync, mkdirSync, symlinkSync } from "node:fs";
+import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join } from "node:path";
 import { findCacheFolder } from "@gossip-glomers/guests/node";
+import { trySymlink } from "@gossip-glomers/history/store";
 import type { RunFolders } from "@gossip-glomers/simulator/node";
 import type { Executable, FileCopy } from "../program/executable.ts";
 
@@ -55,7 +56,7 @@ function linkCompilerCache(root: string): void {
   const cache = findCacheFolder("typescript");
   if (!existsSync(cache)) return;
   mkdirSync(dirname(join(root, cache)), { recursive: true });
-  symlinkSync(cache, join(root, cache));
+  trySymlink(cache, join(root, cache));
 }
 
 function copyFiles({ files, folders }: FileCopy, root: string): void {

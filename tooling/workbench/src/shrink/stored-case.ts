@@ -7,6 +7,7 @@ import { OptionError, parseTestArguments, type ReadFile, type TestOptions } from
 import { checkRun, NO_OVERRIDES, readRecordedOptions } from "@gossip-glomers/engine/stored";
 import { disk, findRuns, readTrace, traceFile } from "@gossip-glomers/history/store";
 import type { TestCase } from "../run/test.ts";
+import { replaceMissingLink } from "../store/find-runs.ts";
 import type { NamedWorkload } from "../workload/stored-run-option.ts";
 import { withLatency } from "./changes.ts";
 
@@ -26,7 +27,7 @@ export function loadStoredCase(
   readFile: ReadFile,
   named: NamedWorkload | null,
 ): StoredCase {
-  const path = resolve(directory, name);
+  const path = replaceMissingLink(resolve(directory, name));
   const folder = existsSync(path) ? path : findRunBySeed(name, resolve(directory, store));
   const recorded = readRecordedOptions(folder, disk);
   if (recorded === null) {

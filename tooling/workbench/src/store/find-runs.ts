@@ -4,7 +4,7 @@ import { existsSync, readdirSync, realpathSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { OptionError } from "@gossip-glomers/engine/data";
 import { SNIFF_BYTES, startsLikeHistory } from "@gossip-glomers/history";
-import { findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/history/store";
+import { disk, findRuns, isAbortedRun, isFile, isRun } from "@gossip-glomers/history/store";
 import { readHead } from "../files.ts";
 
 /**
@@ -18,7 +18,7 @@ export function findLatestRun(link: string, displayName: string): string {
     if (isRun(path) && !isAbortedRun(path)) return realpathSync(path);
     const latest = join(path, "latest");
     if (existsSync(latest)) return realpathSync(latest);
-    const run = findRuns(path).at(-1);
+    const run = findNewestRun(path);
     if (run !== undefined) return realpathSync(run);
   }
   throw new OptionError(
@@ -36,8 +36,21 @@ export function findNewerAbortedRun(path: string): string | null {
   return existsSync(path) && realpathSync(path) === realpathSync(current) ? null : current;
 }
 
-function replaceMissingLink(path: string): string {
-  return existsSync(path) ? path : (findNewerAbortedRun(path) ?? path);
+/** Resolves a `latest` that does not exist, as on a file system without symbolic links. Other paths are unchanged. */
+export function replaceMissingLink(path: string): string {
+  if (existsSync(path) || basename(path) !== "latest") return path;
+  const store = dirname(path);
+  const names = disk.list(store);
+  if (names === null) return path;
+  const hasLinks = names.includes("latest") || names.includes("current");
+  return (hasLinks ? findNewerAbortedRun(path) : findNewestRun(store)) ?? path;
+}
+
+/** A run's folder is named after its start time, whatever its workload. */
+function findNewestRun(store: string): string | undefined {
+  return findRuns(store)
+    .toSorted((a, b) => basename(a).localeCompare(basename(b), "en"))
+    .at(-1);
 }
 
 /** Returns the real path of the run that was started last, which may still be in progress. */

@@ -1,6 +1,7 @@
 /** Makes the table from part to program for `glomers challenges`, or decides that it runs the solutions. */
 import { OptionError, PARTS, type Part } from "@gossip-glomers/engine";
 import type { Context } from "../../cli/context.ts";
+import { rejectFailedSearchOnWindows } from "../../cli/windows.ts";
 import { formatSubject } from "../../program/describe-program.ts";
 import {
   type Command,
@@ -196,6 +197,7 @@ function meansSolutions(
 }
 
 function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, context: Context): OptionError {
+  rejectFailedSearchOnWindows("your program");
   const problem = `Which program solves challenge ${part.id}? Nothing was tested.`;
   const { message } = createNoChoiceError(problem, choice, narrowCommand(part, context));
   return new OptionError(

@@ -9,6 +9,7 @@ import {
 } from "@gossip-glomers/engine";
 import type { CommandLine } from "../../cli/command.ts";
 import type { Context } from "../../cli/context.ts";
+import { rejectFailedSearchOnWindows } from "../../cli/windows.ts";
 import { createNoChoiceError, introduceEntries, pickProgram, suggestEntry } from "./ask-for-program.ts";
 import { type ChosenProgram, chooseProgram, type ProgramFlags } from "./choose-program.ts";
 import { listGoalParts } from "./config/config.ts";
@@ -45,6 +46,7 @@ export async function requireProgram(
   if ("subject" in choice) return choice;
   const picked = await pickProgram(`Which program is tested with ${workload}?`, choice, flags, line);
   if (picked !== null) return picked;
+  rejectFailedSearchOnWindows("your program");
   const error = createNoChoiceError(
     [
       "Expected a --bin PATH_TO_BINARY to test (or a --module to test in virtual time).",
