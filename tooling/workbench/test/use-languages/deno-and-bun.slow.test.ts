@@ -139,13 +139,17 @@ describe("a node is not judged if it needs", () => {
   });
 });
 
-it("a method that this Node lacks is never the node's fault", async () => {
-  const { code } = await runEcho(denoNode("", "new Set().union(new Set());"), "--json");
-  expect(code).toBe("union" in Set.prototype ? exitCode.valid : exitCode.crashed);
+it("a method that this Node lacks is never the node's fault", async ({ skip }) => {
+  skip("getOrInsert" in Map.prototype, "this Node has the method");
+  const { code } = await runEcho(denoNode("", "new Map().getOrInsert(1, 2);"), "--json");
+  expect(code).toBe(exitCode.crashed);
 });
 
-it("a node that tests for such a method takes its fallback", async () => {
-  const node = denoNode('const set = new Set(); if (typeof set.union === "function") set.union(set);');
+it("a node that tests for such a method takes its fallback", async ({ skip }) => {
+  skip("getOrInsert" in Map.prototype, "this Node has the method");
+  const node = denoNode(
+    'const map = new Map(); if (typeof map.getOrInsert === "function") map.getOrInsert(1, 2);',
+  );
   expect(await runEcho(node)).toMatchObject({ code: exitCode.valid });
 });
 

@@ -48,7 +48,7 @@ const NEWER_METHODS: Readonly<Record<string, readonly string[]>> = {
 export function guardNewerMethods(
   global: typeof globalThis,
   calledMethods: ReadonlySet<string>,
-  unsupported: Unsupported,
+  unsupported: Pick<Unsupported, "abort">,
 ): void {
   for (const [ownerName, methods] of Object.entries(NEWER_METHODS)) {
     const owner = findOwner(global, ownerName);
