@@ -13,7 +13,7 @@ import { listShellBlocks } from "./samples.ts";
 
 const PROGRAMS =
   `./glomers ./maelstrom bash cat cd chmod cp cut find gh git glomers go grep gzip head jq mkdir node npm npx
-  mv my-node/node.py pnpm rm sed seq tail`.split(/\s+/);
+  maelstrom mv my-node/node.py pnpm rm sed seq tail`.split(/\s+/);
 
 /** The reader's files that a shell looks for itself: for a redirection, or to match a pattern. */
 const EXISTING_FILES = [

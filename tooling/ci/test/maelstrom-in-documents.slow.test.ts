@@ -1,0 +1,43 @@
+/** Runs the Maelstrom commands of the README and the write-ups as written, with a fake launcher. */
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { documents, root } from "./documents.ts";
+import { runProgram } from "./run-program.ts";
+import { listShellBlocks } from "./samples.ts";
+
+/** Like Maelstrom, it resolves `--bin` against the working directory, and executes that file in another one. */
+const FAKE_LAUNCHER = `#!/bin/sh
+set -eu
+while [ "$1" != --bin ]; do shift; done
+case $2 in /*) bin=$2 ;; *) bin=$PWD/$2 ;; esac
+cd /
+echo '{"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0","n1"]}}' | "$bin"
+`;
+
+// The PATH has none of our bins, as after `start`.
+const PATH = mkdtempSync(join(tmpdir(), "glomers-fake-maelstrom-"));
+afterAll(() => rmSync(PATH, { recursive: true }));
+writeFileSync(join(PATH, "maelstrom"), FAKE_LAUNCHER, { mode: 0o755 });
+symlinkSync(process.execPath, join(PATH, "node"));
+
+const SOLUTIONS = ["echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn"];
+
+test.each(["README.md", ...SOLUTIONS.map((name) => `packages/${name}/README.md`)])(
+  "the Maelstrom section of %s opens with commands that start a node in a built clone",
+  async (path) => {
+    const page = documents.find((document) => document.path === path)?.text ?? "";
+    const [, section = ""] = page.split(/^#+ Run .* on Maelstrom$/m);
+    const [commands = ""] = listShellBlocks(section);
+    const runCount = commands.split("maelstrom test").length - 1;
+    expect(runCount).toBeGreaterThan(0);
+
+    const { code, stdout, output } = await runProgram("/bin/sh", ["-ec", commands], {
+      cwd: root,
+      env: { PATH },
+    });
+    expect(code, output).toBe(0);
+    expect(stdout.match(/"init_ok"/g)).toHaveLength(runCount);
+  },
+);
