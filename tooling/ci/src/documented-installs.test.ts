@@ -20,3 +20,12 @@ test("the install from the registry is the whole line, and not that of a package
   expect(findRegistryInstall(page, "log")).toBe("npm install --global log other");
   expect(() => findRegistryInstall(page, "other")).toThrow("does not say `npm install other`");
 });
+
+test.each(["URL", "https://example.com/glomers.git#main"])(
+  "the install from git never uses the address %s",
+  (url) => {
+    expect(findGitInstall(`Run \`npm install --global git+${url}\`.`)).toBe(
+      'npm install --global "$GIT_URL"',
+    );
+  },
+);

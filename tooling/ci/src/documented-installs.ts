@@ -1,8 +1,9 @@
 /** The commands with which our pages install something. The checks type these words, and add no option of their own. */
 
-/** Returns the command for a git URL, with `git+URL` in place of the address. */
+/** Returns the command for a git URL, with `"$GIT_URL"` in place of the page's address, which no test may fetch. */
 export function findGitInstall(page: string): string {
-  return findCommand(page, /`(npm install [^`]*git\+URL)`/, "npm install … git+URL");
+  const command = findCommand(page, /`(npm install [^`]*git\+[^`\s]+)`/, "npm install … git+URL");
+  return command.replace(/git\+\S+/, '"$GIT_URL"');
 }
 
 /** Returns the commands that pack the clone in `$GLOMERS`, and install the tarballs. */

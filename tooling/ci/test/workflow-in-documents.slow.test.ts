@@ -40,8 +40,17 @@ test.each([
     JSON.stringify({ parts: { 1: { module: "first.cjs", env: { PREFIX } } } }),
   );
 
-  const env = { PATH: process.env.PATH, HOME: home, GITHUB_ACTIONS: "true", GITHUB_WORKSPACE: cwd };
-  const commands = steps.flatMap(({ run }) => run?.replace("URL", "../origin") ?? []);
+  const env = {
+    PATH: process.env.PATH,
+    HOME: home,
+    GITHUB_ACTIONS: "true",
+    GITHUB_WORKSPACE: cwd,
+    // If the address is not replaced below, the test fails instead of cloning over the network.
+    GIT_ALLOW_PROTOCOL: "file",
+  };
+  const commands = steps.flatMap(
+    ({ run }) => run?.replace(/^(git clone.*) \S+ (\S+)$/, "$1 ../origin $2") ?? [],
+  );
   const results = commands.map((command) =>
     spawnSync("bash", ["-ec", command], { cwd, env, encoding: "utf8" }),
   );

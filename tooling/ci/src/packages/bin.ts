@@ -140,7 +140,7 @@ function checkInstall(
 /** @param npmEnv - has the npm of that name on its PATH */
 function listGuideChecks(npm: string, npmEnv: NodeJS.ProcessEnv, gitUrl: string): Check[] {
   async function installFromGit(project: string): Promise<void> {
-    const command = findGitInstall(readGuide("try-your-node.md")).replace("git+URL", '"$GIT_URL"');
+    const command = findGitInstall(readGuide("try-your-node.md"));
     const variables = { GIT_URL: gitUrl, TURBO_CACHE_DIR, npm_config_prefix: project };
     await run("sh", ["-c", command], project, { ...npmEnv, ...variables });
     for (const bin of Object.keys(rootBins)) await checkVersion(bin, join(project, "bin", bin));
