@@ -7,6 +7,7 @@ import { root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
 
 const TOOLS = {
+  "node_modules/.bin/node": "echo v24.0.0",
   "node_modules/.bin/turbo": `echo "turbo $# $*"; echo "cache \${NODE_COMPILE_CACHE:-none}"; exit 3`,
   "node_modules/.bin/pnpm": 'echo "pnpm $1"; shift; exec "$@"',
 };

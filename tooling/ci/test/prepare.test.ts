@@ -1,7 +1,7 @@
 /** `.ci/prepare` after `pnpm install`, in a repository whose Node is a stand-in that prints its arguments. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { root } from "./documents.ts";
 import { runProgram } from "./run-program.ts";
@@ -20,8 +20,11 @@ test.each([
 ])("$name the types of protocol, and succeeds", async ({ installed, output }) => {
   const folder = mkdtempSync(join(tmpdir(), "glomers-prepare-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const path of ["packages/protocol", ...installed]) mkdirSync(join(folder, path), { recursive: true });
-  writeFileSync(join(folder, "node"), '#!/bin/sh\necho "$@"', { mode: 0o755 });
+  mkdirSync(join(folder, "packages/protocol"), { recursive: true });
+  for (const path of ["node", ...installed]) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), '#!/bin/sh\necho "$@"', { mode: 0o755 });
+  }
   const env = { PATH: `${folder}:${process.env.PATH}`, npm_config_user_agent: "pnpm/12.0.0" };
   const result = await runProgram("sh", [join(root, ".ci/prepare")], { cwd: folder, env });
   expect(result).toMatchObject({ code: 0, output });
