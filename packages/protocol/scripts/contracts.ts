@@ -40,12 +40,18 @@ function renderContract(protocol: Protocol, catalogue: readonly Protocol[]): str
   return `/**
  * ${describeUse(protocol)}
  *
- * ${protocol.description}
+ * ${protocol.description}${renderUsage(protocol)}
  */
 export const ${protocol.exportName}: {
 ${members.join("\n")}
 } = ${value};
 `;
+}
+
+function renderUsage({ usage }: Protocol): string {
+  if (usage === undefined) return "";
+  const lines = ["", "@example", "```ts", ...usage.split("\n"), "```"];
+  return lines.map((line) => `\n * ${line}`.trimEnd()).join("");
 }
 
 function describeUse({ kind, name }: Protocol): string {

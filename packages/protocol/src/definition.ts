@@ -4,6 +4,8 @@
  *
  * The definitions of Maelstrom's messages are generated from `schema/`. Use `message` to define your own.
  */
+import { checkOptions, type OptionRules } from "./check-options.ts";
+import { type WarningLog, warnOnce } from "./log/warn-once.ts";
 import { assertStandardSchema, parseWithSchema, type StandardSchema } from "./standard-schema.ts";
 import type { Check, Parsed, Violation } from "./violation.ts";
 
@@ -79,6 +81,24 @@ export interface MessageOptions {
   readonly checkReply?: Check;
 }
 
+type AllMessageOptions = MessageOptions & {
+  readonly request?: PayloadSchema;
+  readonly reply?: PayloadSchema;
+};
+
+const MESSAGE_OPTION_RULES: OptionRules<AllMessageOptions> = {
+  request: "unchecked",
+  reply: "unchecked",
+  replyType: "string",
+  checkRequest: "function",
+  checkReply: "function",
+};
+
+/** `message` has no node to log to, so a definition carries its warnings to the nodes that use it. */
+interface DefinitionWithWarnings extends Definition<object, object> {
+  readonly "~warnings"?: readonly string[];
+}
+
 /**
  * Defines a custom message, with Standard Schemas that give its payloads their types and validate them.
  *
@@ -127,21 +147,28 @@ export function message<Request extends object, Reply extends object = Record<st
   type: string,
   options?: MessageOptions,
 ): Definition<Request, Reply>;
-export function message(
-  type: string,
-  options: MessageOptions & { readonly request?: PayloadSchema; readonly reply?: PayloadSchema } = {},
-): Definition<object, object> {
+export function message(type: string, options: AllMessageOptions = {}): DefinitionWithWarnings {
+  const warnings: string[] = [];
+  checkOptions(`message("${type}")`, options, MESSAGE_OPTION_RULES, { warn: (text) => warnings.push(text) });
   const definition = {
     type,
     replyType: options.replyType ?? `${type}_ok`,
     checkRequest: options.checkRequest ?? null,
     checkReply: options.checkReply ?? null,
+    ...(warnings.length > 0 && { "~warnings": warnings }),
   };
   const { request, reply } = options;
   if (request === undefined && reply === undefined) return definition;
   assertStandardSchema(`message ${type}: request`, request);
   assertStandardSchema(`message ${type}: reply`, reply);
   return { ...definition, schemas: { request, reply } };
+}
+
+/** Logs the mistakes in the options that `message` got for this definition. */
+export function logOptionWarnings(definition: DefinitionWithWarnings | undefined, log: WarningLog): void {
+  const warnings = definition?.["~warnings"];
+  if (warnings === undefined) return;
+  for (const text of warnings) warnOnce(log, text);
 }
 
 /** Validates a request, and returns the payload for its handler. */

@@ -1,4 +1,5 @@
 export { BatchBudget } from "./batch-budget.ts";
+export { checkOptions, type OptionRule, type OptionRules } from "./check-options.ts";
 export { checkEnvelope, checkError } from "./contract/check.ts";
 export { type KeyedContract, narrowKeys, type WithKeys } from "./contract/narrow-keys.ts";
 export { narrowValues, type ValuedContract, type WithValues } from "./contract/narrow-values.ts";

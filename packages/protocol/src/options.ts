@@ -2,6 +2,8 @@
  * Declarations of a server's options. One declaration serves the command line, the environment (see `stdio/`)
  * and callers that use the server as a library.
  */
+import { checkOptions, type OptionRules } from "./check-options.ts";
+import type { WarningLog } from "./log/warn-once.ts";
 
 interface BaseOption {
   /** One sentence for `--help`. */
@@ -85,6 +87,25 @@ export function completeOptions<O extends Options>(
   });
   // Every value has been validated against its declaration.
   return Object.fromEntries(entries) as ValuesOf<O>;
+}
+
+/** Warns of mistakes in the declarations themselves, such as `minimum` for `min`. */
+export function checkDeclarations(options: Options, log: WarningLog): void {
+  const types: readonly unknown[] = ["string", "number", "boolean", "choice"];
+  const rules: OptionRules<Record<keyof NumberOption | keyof ChoiceOption, unknown>> = {
+    type: { expected: `one of ${types.join(", ")}`, accepts: (value) => types.includes(value) },
+    default: "unchecked",
+    description: "string",
+    deprecated: "boolean",
+    unit: "string",
+    min: "unchecked",
+    max: "unchecked",
+    integer: "boolean",
+    choices: { expected: "an array", accepts: Array.isArray },
+  };
+  for (const [name, option] of Object.entries(options)) {
+    checkOptions(`the declaration of ${name}`, option, rules, log);
+  }
 }
 
 /** Returns the options that are not deprecated, with their names. */

@@ -12,6 +12,7 @@
  * The timeout has a ceiling, and a sample above it is ignored. A process that is paused for a minute measures
  * a minute for a reply that arrived at once, and would wait for minutes after the next lost message.
  */
+import { checkOptions, type OptionRules } from "./check-options.ts";
 
 const RTT_GAIN = 1 / 8;
 const DEVIATION_GAIN = 1 / 4;
@@ -34,6 +35,13 @@ export interface RttEstimatorOptions {
   readonly maxBackoffMs?: number;
 }
 
+const OPTION_RULES: OptionRules<RttEstimatorOptions> = {
+  initialMs: "duration",
+  minMs: "duration",
+  maxMs: "duration",
+  maxBackoffMs: "duration",
+};
+
 interface Estimate {
   readonly rttMs: number;
   readonly deviationMs: number;
@@ -48,6 +56,7 @@ export class RttEstimator {
   #backedOffMs = 0;
 
   constructor(options: RttEstimatorOptions) {
+    checkOptions("RttEstimator", options, OPTION_RULES);
     this.#options = options;
     this.#maxMs = options.maxMs ?? DEFAULT_MAX_MS;
   }

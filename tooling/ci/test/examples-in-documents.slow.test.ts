@@ -52,7 +52,8 @@ test("every example in TypeScript compiles", async () => {
 const PRELUDE = `
 import { Deadline, linKv, linTso, lwwKv, seqKv } from "@gossip-glomers/kv-client";
 import { attachServices } from "@gossip-glomers/kv-client/testing";
-import { broadcast, echo, gCounter, linKvWorkload, uniqueIds } from "@gossip-glomers/protocol";
+import { broadcast, echo, gCounter, linKvWorkload, txnListAppend, txnRwRegister, uniqueIds } from "@gossip-glomers/protocol";
+import type { TxnAppend, TxnReadList, TxnReadRegister, TxnWrite } from "@gossip-glomers/protocol";
 import { isRpcError, type Json, message, narrowKeys, narrowValues, Node, RpcError } from "@gossip-glomers/protocol";
 import { runNode, runServer } from "@gossip-glomers/protocol/stdio";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
@@ -63,7 +64,7 @@ declare function server(node: Node): void;
 `;
 
 /** Matches a doc comment from its `@example` on, and the name that is declared below it. */
-const DOC_EXAMPLE = /\* @example\n(.*?)\*\/\s*(?:export declare (?:class|function) )?(\w+)/gs;
+const DOC_EXAMPLE = /\* @example\n(.*?)\*\/\s*(?:export declare (?:class|const|function) )?(\w+)/gs;
 
 /** Lists the examples in a library's built declarations, which are what an editor shows. */
 function listDocExamples(library: string): { readonly name: string; readonly source: string }[] {
@@ -83,7 +84,7 @@ test.each([
     library: "protocol",
     names:
       "Node onInit serve on send rpc quorum after every sleep message RpcError isRpcError runNode " +
-      "runServer probe cluster request restart",
+      "runServer probe cluster request restart txnListAppend txnRwRegister",
   },
   { library: "kv-client", names: "linKv cas update seqKv lwwKv linTso Deadline attachServices" },
 ])("the main names of $library have an @example, and each compiles", async ({ library, names }) => {

@@ -1,9 +1,10 @@
 /** The former names of the replicated log, kept for existing programs. Only `index.ts` imports this file. */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
 import type { Delta, StateMachine } from "./anti-entropy.ts";
 import { GossipLog } from "./gossip-log.ts";
-import { OffsetLog, type OffsetLogOptions } from "./offsets/offset-log.ts";
+import { OFFSET_LOG_OPTION_RULES, OffsetLog, type OffsetLogOptions } from "./offsets/offset-log.ts";
 
 /** @deprecated Use `GossipLogOptions` or `OffsetLogOptions`. */
 export interface ReplicatedLogOptions extends OffsetLogOptions {
@@ -19,9 +20,13 @@ export class ReplicatedLog<T extends Json> {
   readonly #log: GossipLog<T>;
 
   constructor(node: Node, options: ReplicatedLogOptions, stateMachine: StateMachine<T>) {
-    if (!options.useOffsets) this.#log = new GossipLog(node, options, stateMachine);
-    else if (options.isFirstStart === undefined) this.#log = new ImpatientLog(node, options, stateMachine);
-    else this.#log = new OffsetLog(node, options, stateMachine);
+    const rules: OptionRules<ReplicatedLogOptions> = { ...OFFSET_LOG_OPTION_RULES, useOffsets: "boolean" };
+    if (new.target === ReplicatedLog) checkOptions("ReplicatedLog", options, rules, node.log);
+    const { intervalMs, batchDelayMs, fullMesh, eager, isFirstStart } = options;
+    const common = { intervalMs, batchDelayMs, fullMesh, eager };
+    if (!options.useOffsets) this.#log = new GossipLog(node, common, stateMachine);
+    else if (isFirstStart === undefined) this.#log = new ImpatientLog(node, common, stateMachine);
+    else this.#log = new OffsetLog(node, { ...common, isFirstStart }, stateMachine);
   }
 
   /** @deprecated Use `GossipLog.start` or `OffsetLog.recover`. */
@@ -125,6 +130,13 @@ export class SharedLog<T extends Json> {
   readonly #log: ReplicatedLog<T>;
 
   constructor(node: Node, options: SharedLogOptions, state: State<T>) {
+    const rules: OptionRules<SharedLogOptions> = {
+      beat: "duration",
+      gather: "duration",
+      hasOffsets: "boolean",
+      tellsAll: "boolean",
+    };
+    if (new.target === SharedLog) checkOptions("SharedLog", options, rules, node.log);
     this.#log = new ReplicatedLog<T>(
       node,
       {

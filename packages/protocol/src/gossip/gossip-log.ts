@@ -21,6 +21,7 @@
  * - `peer.ts`            acknowledgements, timeouts and round-trip times
  * - `hub-failover.ts`    replacing a hub that is unreachable
  */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import { message } from "../definition.ts";
 import type { Json } from "../message.ts";
 import type { Node } from "../node/node.ts";
@@ -55,6 +56,13 @@ export interface GossipLogOptions {
    */
   readonly eager?: boolean | undefined;
 }
+
+export const GOSSIP_LOG_OPTION_RULES: OptionRules<GossipLogOptions> = {
+  intervalMs: "duration",
+  batchDelayMs: "duration",
+  fullMesh: "boolean",
+  eager: "boolean",
+};
 
 type Gossip<T> = Omit<Header, "known"> & Packet<T>;
 
@@ -97,6 +105,8 @@ export class GossipLog<T extends Json> {
    * @throws {RangeError} if `intervalMs` is not a positive number
    */
   constructor(node: Node, options: GossipLogOptions, stateMachine: StateMachine<T>) {
+    // A subclass may have more options, so the check is up to it.
+    if (new.target === GossipLog) checkOptions("GossipLog", options, GOSSIP_LOG_OPTION_RULES, node.log);
     if (!(options.intervalMs > 0)) {
       throw new RangeError(`The log's intervalMs must be a positive number, not ${options.intervalMs}`);
     }

@@ -4,10 +4,12 @@
  * Invariant: a request with a `msg_id` gets exactly one reply when its handler finishes, unless the client
  * has timed out by then (see `client-timeout.ts`).
  */
-import { type Definition, formatViolation, parseRequest } from "../definition.ts";
+
+import { type Definition, formatViolation, logOptionWarnings, parseRequest } from "../definition.ts";
 import { isRpcError, RpcError } from "../error/rpc-error.ts";
 import { describeError, toText } from "../log/describe-error.ts";
 import type { Logger } from "../log/logger.ts";
+import { warnOnce } from "../log/warn-once.ts";
 import type { Body } from "../message.ts";
 import type { Runtime } from "../runtime.ts";
 import { hasClientTimedOut } from "./client-timeout.ts";
@@ -59,7 +61,6 @@ export class Dispatcher {
   readonly #idleWaiters: (() => void)[] = [];
   /** The checks of large numbers, by request type. */
   readonly #numberChecks = new Map<string, NumberCheck>();
-  readonly #loggedWarnings = new Set<string>();
 
   constructor(runtime: Runtime, log: Logger, callbacks: DispatcherCallbacks) {
     this.#runtime = runtime;
@@ -70,6 +71,7 @@ export class Dispatcher {
   /** @throws {Error} if an argument is invalid, or the type already has a handler. */
   register(definition: AnyDefinition, handler: AnyHandler): void {
     assertDefinition(definition);
+    logOptionWarnings(definition, this.#log);
     const { type } = definition;
     if (typeof handler !== "function") {
       throw new TypeError(
@@ -150,7 +152,8 @@ export class Dispatcher {
   /** Warns if a message that was ignored as a stray reply has a type that this node serves. */
   warnIfHandlerBypassed({ body: { type } }: Incoming): void {
     if (typeof type !== "string" || !this.#routes.has(type)) return;
-    this.#warnOnce(
+    warnOnce(
+      this.#log,
       `${type} did not reach its handler: the reserved field in_reply_to makes it a reply. ` +
         "Rename the field, or wait for the reply with rpc.",
     );
@@ -159,6 +162,10 @@ export class Dispatcher {
   /** Returns the requests whose handlers are still running, oldest first. */
   listInFlight(): readonly Incoming[] {
     return [...this.#inFlight].map(({ message }) => message);
+  }
+
+  get isHandlerRunning(): boolean {
+    return this.#inFlight.size > 0;
   }
 
   /** Resolves when no handler is running. */
@@ -185,12 +192,6 @@ export class Dispatcher {
     reportException(this.#runtime, this.#log, exception);
   }
 
-  #warnOnce(text: string): void {
-    if (this.#loggedWarnings.has(text)) return;
-    this.#loggedWarnings.add(text);
-    this.#log.warn(text);
-  }
-
   #markFinished(request: ReceivedRequest): void {
     this.#inFlight.delete(request);
     if (this.#inFlight.size > 0) return;
@@ -198,13 +199,20 @@ export class Dispatcher {
   }
 
   #replyWithResult(request: ReceivedRequest, definition: AnyDefinition, payload: unknown): void {
+    if (payload instanceof Error) {
+      warnOnce(
+        this.#log,
+        `The handler for ${definition.type} returned an error. To reply with an error, throw it.`,
+      );
+    }
     const msgId = getMsgId(request.message.body);
     if (msgId !== undefined) {
       const body = buildReplyBody(definition, payload, msgId);
       // Maelstrom would treat an invalid reply as an indeterminate operation, without saying why.
       assertValidReply(definition, body);
       for (const field of listDroppedFields(payload, msgId)) {
-        this.#warnOnce(
+        warnOnce(
+          this.#log,
           `${definition.replyType}: the reserved field ${field} is dropped from the payload. Rename it.`,
         );
       }

@@ -50,6 +50,10 @@ interface TypeField {
  *
  * The node replies only if the request has a `msg_id`, so the same handler serves `rpc` and `send`.
  * A thrown `RpcError` becomes the reply. Any other exception is logged, and the reply is error 13.
+ *
+ * That includes an uncaught `RpcError` from `rpc` or a key-value client. A definite one tells the client that
+ * its request had no effect, even if an earlier write of the handler succeeded. So after a write, catch it and
+ * throw `RpcError.crash`.
  */
 export type Handler<D> =
   D extends SchemaDefinition<infer _RequestInput, infer Request, infer Reply, infer _ReplyOutput>

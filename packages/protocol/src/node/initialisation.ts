@@ -49,6 +49,9 @@ export class Initialisation {
     if (this.hasIdentity) {
       throw new Error("node.onInit: init has already arrived; register hooks before the node runs");
     }
+    if (typeof hook !== "function") {
+      this.#log.warn("node.onInit: the hook must be a function; pass the function itself, not its result.");
+    }
     this.#hooks.push(hook);
   }
 

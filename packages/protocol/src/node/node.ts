@@ -5,12 +5,14 @@
  * Read `../runtime.ts` and `handler.ts` first. This class is the public API and routes incoming messages:
  * requests to `dispatcher.ts`, and replies to `pending-rpcs.ts`.
  */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import type { Contract, Definition, Uninferred } from "../definition.ts";
 import { RpcError } from "../error/rpc-error.ts";
 import { init } from "../generated/contracts.ts";
-import { createLogger, type Logger } from "../log/logger.ts";
+import { createLogger, LOG_LEVELS, type Logger } from "../log/logger.ts";
 import type { Body } from "../message.ts";
 import type { LogLevel, Runtime, Timer } from "../runtime.ts";
+import { checkHandlerNames, checkRequestArguments } from "./argument-warnings.ts";
 import type {
   AnyPayload,
   CheckedHandler,
@@ -22,11 +24,19 @@ import { type AnyHandler, Dispatcher, type ReceivedRequest } from "./dispatcher.
 import { findEnvelopeViolation, getInReplyTo, isIncoming } from "./incoming.ts";
 import { type InitHook, Initialisation } from "./initialisation.ts";
 import { assertDestination, buildRequestBody, type ReservedInRpc, type ReservedInSend } from "./outgoing.ts";
-import { PendingRpcs, type RpcOptions } from "./pending-rpcs.ts";
+import { PendingRpcs, RPC_OPTION_RULES, type RpcOptions } from "./pending-rpcs.ts";
 import { QueueingBound } from "./queueing.ts";
-import { collectQuorum, type QuorumOptions } from "./quorum.ts";
+import { collectQuorum, QUORUM_OPTION_RULES, type QuorumOptions } from "./quorum.ts";
 import { findRoundedNumber, findUnsafeInteger } from "./safe-integers.ts";
-import { type EveryOptions, type SleepOptions, type Task, Timers } from "./timers.ts";
+import {
+  EVERY_OPTION_RULES,
+  type EveryOptions,
+  SLEEP_OPTION_RULES,
+  type SleepOptions,
+  type Task,
+  Timers,
+} from "./timers.ts";
+import { UnawaitedCalls } from "./unawaited-calls.ts";
 
 /**
  * Bounds the memory of a node that is never initialised. The limit allows for 1,000 requests per second
@@ -38,6 +48,16 @@ export interface NodeOptions {
   /** The minimum level to log. Default: `info`. */
   readonly logLevel?: LogLevel;
 }
+
+const NODE_OPTION_RULES: OptionRules<NodeOptions> = {
+  logLevel: {
+    expected: "debug, info, warn or error",
+    accepts: (value) => LOG_LEVELS.some((level) => level === value),
+  },
+};
+
+/** The rules of a method without options. `send`, for example, is easily given those of `rpc`. */
+const NO_OPTIONS = {};
 
 /**
  * One member of the cluster. A program gets it from `runServer` or `runNode`, and registers its handlers.
@@ -56,6 +76,7 @@ export class Node {
   readonly #dispatcher: Dispatcher;
   readonly #pendingRpcs: PendingRpcs;
   readonly #timers: Timers;
+  readonly #unawaited: UnawaitedCalls;
   readonly #queueing = new QueueingBound();
   /**
    * Requests that arrived before `init_ok`, oldest first; undefined once they have been dispatched. Nodes are
@@ -70,8 +91,15 @@ export class Node {
   constructor(runtime: Runtime, options: NodeOptions = {}) {
     this.runtime = runtime;
     this.log = createLogger(options.logLevel ?? "info", (level, line) => runtime.log(level, line));
+    checkOptions("Node", options, NODE_OPTION_RULES, this.log);
     this.#pendingRpcs = new PendingRpcs(runtime, (rttMs) => this.#queueing.recordRoundTrip(rttMs));
     this.#timers = new Timers(runtime, this.log);
+    this.#unawaited = new UnawaitedCalls(
+      runtime,
+      this.log,
+      this.#timers,
+      () => this.#dispatcher.isHandlerRunning || this.#timers.isWaiting || this.#pendingRpcs.isWaiting,
+    );
     this.#initialisation = new Initialisation(this.log);
     this.#dispatcher = new Dispatcher(runtime, this.log, {
       sendReply: (request, body) => {
@@ -122,7 +150,11 @@ export class Node {
    * Registers a hook that runs once the node knows its ID, before it sends `init_ok`.
    *
    * Hooks run one at a time, in order of registration, and may be asynchronous. If one throws, the node
-   * replies with the error and waits for another `init`.
+   * replies with the error and waits for another `init`. A hook's result is awaited, and then ignored.
+   *
+   * A hook can use the node's identity, register handlers, start timers and receive replies. Incoming requests wait
+   * until `init_ok`, so hooks that await each other's nodes time out. Maelstrom may not have started a peer or a
+   * service yet, and stops reading from a node that sends to one too early. It is safer to wait for a request.
    * @throws {Error} if `init` has already arrived.
    *
    * @example
@@ -133,7 +165,7 @@ export class Node {
    * });
    * ```
    */
-  onInit(hook: InitHook): void {
+  onInit(hook: InitHook | (() => void)): void {
     this.#initialisation.addHook(hook);
   }
 
@@ -154,11 +186,14 @@ export class Node {
    */
   serve<C extends Contract, Actual = unknown>(contract: C, handlers: CheckedHandlers<C, Actual>): void;
   serve(contract: Contract, handlers: { readonly [type: string]: AnyHandler | undefined }): void {
+    if (typeof contract.type === "string")
+      throw new Error("node.serve takes a contract; for a single message, use node.on");
     for (const [type, definition] of Object.entries(contract)) {
       const handler = Object.hasOwn(handlers, type) ? handlers[type] : undefined;
       if (handler === undefined) throw new Error(`node.serve: missing a handler for ${JSON.stringify(type)}`);
       this.#dispatcher.register(definition, handler);
     }
+    checkHandlerNames(contract, handlers, this.log);
   }
 
   /**
@@ -178,7 +213,8 @@ export class Node {
     definition: D,
     handler: CheckedHandler<NoInfer<D>, Actual>,
   ): void;
-  on(definition: Definition<object, object>, handler: AnyHandler): void {
+  on(definition: Definition<object, object>, handler: AnyHandler, options?: unknown): void {
+    checkOptions("node.on", options, NO_OPTIONS, this.log);
     this.#dispatcher.register(definition, handler);
   }
 
@@ -207,7 +243,9 @@ export class Node {
     definition: Definition<Request, Reply>,
     payload: CheckedPayload<Uninferred<Request>, Actual, ReservedFields<ReservedInSend>>,
   ): void;
-  send(dest: string, definition: Definition<object, object>, payload: object): void {
+  send(dest: string, definition: Definition<object, object>, payload: object, options?: unknown): void {
+    checkOptions("node.send", options, NO_OPTIONS, this.log);
+    checkRequestArguments(definition, payload, this.log);
     this.#transmit(this.id, dest, buildRequestBody(definition, payload));
   }
 
@@ -218,6 +256,8 @@ export class Node {
    * Rejects with an `RpcError`: the receiver's error reply, code 0 if there is no reply (`noReply` says why),
    * or code 13 if the reply violates its schema. Unless the error is `definite`, the request may have taken
    * effect. If the signal is aborted, rejects with its reason.
+   *
+   * If nobody awaits the result, the node logs any failure other than a timeout or an abort.
    *
    * @example
    * ```ts
@@ -237,9 +277,14 @@ export class Node {
     payload: object,
     options: RpcOptions = {},
   ): Promise<object> {
-    return this.#pendingRpcs.start(dest, definition, options, (msgId) =>
+    checkOptions("node.rpc", options, RPC_OPTION_RULES, this.log);
+    checkRequestArguments(definition, payload, this.log);
+    const reply = this.#pendingRpcs.start(dest, definition, options, (msgId) =>
       this.#transmit(this.id, dest, buildRequestBody(definition, payload, msgId)),
     );
+    // A missing definition has rejected the promise, and must not throw here.
+    this.#unawaited.watch(definition?.type, reply, options.signal);
+    return reply;
   }
 
   /**
@@ -269,7 +314,8 @@ export class Node {
     payload: object,
     options: QuorumOptions<object>,
   ): Promise<Map<string, object>> {
-    return collectQuorum(definition.type, dests, options, (dest, rpcOptions) =>
+    checkOptions("node.quorum", options, QUORUM_OPTION_RULES, this.log);
+    return collectQuorum(definition.type, dests, options, this.#unawaited, (dest, rpcOptions) =>
       this.rpc(dest, definition, payload, rpcOptions),
     );
   }
@@ -283,7 +329,9 @@ export class Node {
    * node.on(message("heartbeat"), () => timer.cancel());
    * ```
    */
-  after(ms: number, task: Task): Timer {
+  after(ms: number, task: Task | (() => void)): Timer;
+  after(ms: number, task: Task, options?: unknown): Timer {
+    checkOptions("node.after", options, NO_OPTIONS, this.log);
     return this.#timers.after(ms, task);
   }
 
@@ -300,7 +348,8 @@ export class Node {
    * });
    * ```
    */
-  every(ms: number, task: Task, options?: EveryOptions): Timer {
+  every(ms: number, task: Task | (() => void), options?: EveryOptions): Timer {
+    checkOptions("node.every", options, EVERY_OPTION_RULES, this.log);
     return this.#timers.every(ms, task, options);
   }
 
@@ -314,6 +363,7 @@ export class Node {
    * ```
    */
   sleep(ms: number, options?: SleepOptions): Promise<void> {
+    checkOptions("node.sleep", options, SLEEP_OPTION_RULES, this.log);
     return this.#timers.sleep(ms, options);
   }
 
@@ -370,6 +420,7 @@ export class Node {
     if (this.#stopped) return;
     this.#stopped = true;
     this.#timers.stop();
+    this.#unawaited.flush();
     this.#pendingRpcs.close("node-stopped");
     // Without this warning, a node that is tried by hand without `init` would exit in silence.
     const queued = this.#preInitQueue?.length ?? 0;

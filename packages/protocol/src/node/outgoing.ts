@@ -81,7 +81,7 @@ export function assertDefinition(definition: Definition<object, object>): void {
  */
 export function assertDestination(dest: string, type: string): void {
   if (typeof dest === "string") return;
-  const message = `${type}: the destination must be the ID of a node or service, not ${String(dest)}`;
+  const message = `${type}: the destination must be the ID of a node or service, not ${describeValue(dest)}`;
   throw createInvalidArgumentError("dest", dest, message);
 }
 

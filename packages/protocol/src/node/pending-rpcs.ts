@@ -5,9 +5,11 @@
  * timeout, an abort or `close`) first removes it and releases its timer and abort listener. So nothing leaks,
  * and a late or duplicate reply finds no entry.
  */
+import type { OptionRules } from "../check-options.ts";
 import { type Definition, formatViolation, parseReply } from "../definition.ts";
 import { type NoReply, RpcError } from "../error/rpc-error.ts";
 import type { Runtime, Timer } from "../runtime.ts";
+import { CallPromise } from "./call-promise.ts";
 import type { IncomingBody } from "./incoming.ts";
 import { assertDelay } from "./timers.ts";
 import { whenAborted } from "./when-aborted.ts";
@@ -21,6 +23,12 @@ export interface RpcOptions {
   /** Cancels the RPC, which then rejects with the signal's reason. */
   readonly signal?: AbortSignal;
 }
+
+export const RPC_OPTION_RULES: OptionRules<RpcOptions> = {
+  // Many libraries take 0 to mean "no timeout". Here that is `Infinity`.
+  timeoutMs: { expected: "a number above 0", accepts: (value) => typeof value === "number" && value > 0 },
+  signal: "signal",
+};
 
 const DEFAULT_TIMEOUT_MS = 1000;
 
@@ -62,8 +70,6 @@ interface PendingRpc {
   reject(reason: unknown): void;
 }
 
-function ignore(): void {}
-
 export class PendingRpcs {
   readonly #runtime: Runtime;
   readonly #onRoundTrip: (rttMs: number) => void;
@@ -76,6 +82,10 @@ export class PendingRpcs {
     this.#onRoundTrip = onRoundTrip;
   }
 
+  get isWaiting(): boolean {
+    return this.#byMsgId.size > 0;
+  }
+
   get size(): number {
     return this.#byMsgId.size;
   }
@@ -86,9 +96,9 @@ export class PendingRpcs {
     definition: Definition<object, Reply>,
     options: RpcOptions,
     transmit: (msgId: number) => void,
-  ): Promise<Reply> {
+  ): CallPromise<Reply> {
     const { timeoutMs = DEFAULT_TIMEOUT_MS, signal } = options;
-    const promise = new Promise<Reply>((resolve, reject) => {
+    return new CallPromise<Reply>((resolve, reject) => {
       assertDelay("timeoutMs", timeoutMs);
       if (signal?.aborted) return reject(signal.reason);
       if (this.#closeReason !== undefined) {
@@ -113,9 +123,6 @@ export class PendingRpcs {
         this.#remove(msgId)?.reject(error);
       }
     });
-    // Callers may ignore the result. That must not become an unhandled rejection, which ends the process.
-    promise.catch(ignore);
-    return promise;
   }
 
   /** Settles the RPC with this `msg_id`. Returns false if no such RPC is pending. */

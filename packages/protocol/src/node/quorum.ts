@@ -1,6 +1,9 @@
 /** Sends one request to several nodes, and collects replies until there are enough or cannot be. */
+import type { OptionRules } from "../check-options.ts";
 import { isRpcError, RpcError } from "../error/rpc-error.ts";
+import { CallPromise } from "./call-promise.ts";
 import type { RpcOptions } from "./pending-rpcs.ts";
+import type { UnawaitedCalls } from "./unawaited-calls.ts";
 import { whenAborted } from "./when-aborted.ts";
 
 export interface QuorumOptions<Reply, Accepted extends Reply = Reply> extends RpcOptions {
@@ -12,15 +15,28 @@ export interface QuorumOptions<Reply, Accepted extends Reply = Reply> extends Rp
     | ((reply: Reply, src: string) => boolean);
 }
 
+export const QUORUM_OPTION_RULES: OptionRules<QuorumOptions<object>> = {
+  count: "unchecked",
+  // A promise is truthy, so it would accept every reply.
+  accept: {
+    expected: "a synchronous function",
+    accepts: (value) => typeof value === "function" && value.constructor.name !== "AsyncFunction",
+  },
+  // Each RPC checks its timeout.
+  timeoutMs: "unchecked",
+  signal: "signal",
+};
+
 export function collectQuorum<Reply>(
   type: string,
   dests: readonly string[],
   options: QuorumOptions<Reply>,
+  unawaited: UnawaitedCalls,
   call: (dest: string, options: RpcOptions) => Promise<Reply>,
 ): Promise<Map<string, Reply>> {
-  const promise = new Promise<Map<string, Reply>>((resolve, reject) => {
+  const promise: CallPromise<Map<string, Reply>> = new CallPromise<Map<string, Reply>>((resolve, reject) => {
     assertReachable(type, dests, options?.count);
-    const { count, accept = () => true, signal } = options;
+    const { count, accept = () => true, signal, timeoutMs } = options;
     if (signal?.aborted) return reject(signal.reason);
 
     const accepted = new Map<string, Reply>();
@@ -57,14 +73,18 @@ export function collectQuorum<Reply>(
     }
 
     function recordError(src: string, error: unknown): void {
+      // A quorum of 0 has resolved before an invalid argument can reject it.
+      if (count === 0 && error !== outstanding.signal.reason) unawaited.add({ type, error });
       if (outstanding.signal.aborted) return;
       if (!isRpcError(error)) throw error;
+      unawaited.add({ type, error, promise });
       failures.push(`${src}: ${error.message}`);
       settleIfDecided();
     }
 
+    const rpcOptions = { ...(timeoutMs !== undefined && { timeoutMs }), signal: outstanding.signal };
     for (const dest of dests) {
-      call(dest, { ...options, signal: outstanding.signal })
+      call(dest, rpcOptions)
         .then(
           (reply) => recordReply(dest, reply),
           (error) => recordError(dest, error),
@@ -73,8 +93,7 @@ export function collectQuorum<Reply>(
     }
     settleIfDecided();
   });
-  // As with an RPC, callers may ignore the result.
-  promise.catch(() => {});
+  unawaited.watch(type, promise, options?.signal);
   return promise;
 }
 

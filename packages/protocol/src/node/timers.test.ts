@@ -26,6 +26,17 @@ test("every runs repeatedly, starting after one interval", async () => {
   expect(times).toEqual([10, 20, 30]);
 });
 
+test("every stops if it is cancelled during an asynchronous task", async () => {
+  const { node, world, times, mark } = await createFixture();
+  const timer = node.every(100, async () => {
+    mark();
+    await node.sleep(10);
+    timer.cancel();
+  });
+  await world.advance(2000);
+  expect(times).toEqual([100]);
+});
+
 test("every waits for its task, so that it never overlaps itself", async () => {
   const { node, world, times, mark } = await createFixture();
   node.every(10, () => {
@@ -38,7 +49,7 @@ test("every waits for its task, so that it never overlaps itself", async () => {
 
 test("every waits for a task that returns a bare thenable", async () => {
   const { node, world, times, mark } = await createFixture();
-  // @ts-expect-error A bare thenable, like some libraries' query builders.
+  // Some libraries' query builders are bare thenables.
   node.every(10, () => {
     mark();
     // biome-ignore lint/suspicious/noThenProperty: the test is about thenables.

@@ -38,6 +38,8 @@ export interface Protocol {
   readonly exportName: string;
   readonly kind: "setup" | "workload" | "service";
   readonly description: string;
+  /** TypeScript for the `@example` in the doc comment of the generated contract. */
+  readonly usage?: string;
   /** The consistency of each workload or service that has these RPCs, by Maelstrom's name for it. */
   readonly guarantees: { readonly [name: string]: string };
   readonly rpcs: readonly Rpc[];

@@ -54,6 +54,16 @@ export const txnListAppend: Protocol = {
   exportName: "txnListAppend",
   kind: "workload",
   description: "Transactions that read lists and append to them.",
+  usage: `const lists = new Map<Json, readonly Json[]>();
+node.on(txnListAppend.txn, ({ txn }) => {
+  // Without the callback's return type, TypeScript infers arrays instead of tuples.
+  const results = txn.map(([op, key, value]): TxnReadList | TxnAppend => {
+    if (op === "r") return [op, key, lists.get(key) ?? null];
+    lists.set(key, [...(lists.get(key) ?? []), value]);
+    return [op, key, value];
+  });
+  return { txn: results };
+});`,
   guarantees: {
     "txn-list-append": CHOSEN_MODEL,
   },
@@ -99,6 +109,16 @@ export const txnRwRegister: Protocol = {
   exportName: "txnRwRegister",
   kind: "workload",
   description: "Transactions that read and write registers.",
+  usage: `const registers = new Map<Json, Json>();
+node.on(txnRwRegister.txn, ({ txn }) => {
+  // Without the callback's return type, TypeScript infers arrays instead of tuples.
+  const results = txn.map(([op, key, value]): TxnReadRegister | TxnWrite => {
+    if (op === "r") return [op, key, registers.get(key) ?? null];
+    registers.set(key, value);
+    return [op, key, value];
+  });
+  return { txn: results };
+});`,
   guarantees: {
     "txn-rw-register": CHOSEN_MODEL,
   },

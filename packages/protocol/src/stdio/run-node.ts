@@ -1,10 +1,11 @@
 /** The entry points of a node's executable. */
 
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import { describeError } from "../log/describe-error.ts";
 import { LOG_LEVELS } from "../log/logger.ts";
 import type { Node } from "../node/node.ts";
 import { reportException } from "../node/report-exception.ts";
-import type { ChoiceOption, Options, ValuesOf } from "../options.ts";
+import { type ChoiceOption, checkDeclarations, type Options, type ValuesOf } from "../options.ts";
 import type { LogLevel } from "../runtime.ts";
 import { normalizeLogLevel, readInheritedOptions } from "./environment.ts";
 import { type ProgramInfo, renderHelp } from "./help.ts";
@@ -28,6 +29,14 @@ const BUILT_IN_OPTIONS: { readonly logLevel: ChoiceOption<LogLevel> } = {
   },
 };
 
+const PROGRAM_RULES: OptionRules<Program<Options>> = {
+  name: "string",
+  version: "string",
+  description: "string",
+  usage: "string",
+  options: "unchecked",
+};
+
 /** The width of `--help` when stdout is not a terminal. */
 const DEFAULT_HELP_COLUMNS = 100;
 
@@ -44,7 +53,7 @@ const DEFAULT_HELP_COLUMNS = 100;
  * - 2 if the command line is invalid.
  *
  * Uncaught exceptions are logged and the node keeps running, because an exit would fail the Maelstrom run.
- * `console.log` prints to stderr from `setup` on, unless the line is a message. For modules that print as they
+ * `console.log` prints to stderr from `setup` on, unless the line is an outgoing message. For modules that print as they
  * load, first import `@gossip-glomers/protocol/console-to-stderr`.
  *
  * @param setup Registers the handlers. It receives the values of the program's options.
@@ -93,8 +102,12 @@ export function runNode<const O extends Options = Record<never, never>>(
  * runServer((node) => node.serve(echo, { echo: (request) => ({ echo: request.echo }) }));
  * ```
  */
-export function runServer(server: (node: Node) => void): void {
-  runNode((node) => server(node), describeUnnamedProgram());
+export function runServer(server: (node: Node) => void): void;
+export function runServer(server: (node: Node) => void, options?: unknown): void {
+  runNode((node) => {
+    checkOptions("runServer", options, {}, node.log);
+    return server(node);
+  }, describeUnnamedProgram());
 }
 
 function describeUnnamedProgram(): ProgramInfo {
@@ -121,6 +134,8 @@ async function main<O extends Options>(
   }
   const warnings: string[] = [];
   const warn = (text: string): void => void warnings.push(text);
+  checkOptions("runNode", program, PROGRAM_RULES, { warn });
+  checkDeclarations(program.options ?? {}, { warn });
   const builtInEnv = { LOG_LEVEL: normalizeLogLevel(env.LOG_LEVEL ?? "") };
   const { logLevel } = readInheritedOptions(BUILT_IN_OPTIONS, parsed.flags, builtInEnv, warn);
   const values = readInheritedOptions<O>(program.options, parsed.flags, env, warn);

@@ -1,8 +1,9 @@
 /** Runs several nodes under test on one in-memory network. */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import type { NodeOptions } from "../node/node.ts";
 import type { NodeSetup } from "../node/setup.ts";
-import { initialise, TestNode } from "./test-node.ts";
-import { World, type WorldOptions } from "./world.ts";
+import { initialise, NODE_OPTIONS_RULE, TestNode } from "./test-node.ts";
+import { createWorld, WORLD_OPTION_KEYS, type World, type WorldOptions } from "./world.ts";
 
 export interface ClusterOptions extends WorldOptions {
   /** The number of nodes (`n0`, `n1`, …), or their IDs. Default: 3. */
@@ -11,6 +12,16 @@ export interface ClusterOptions extends WorldOptions {
   readonly seed?: number;
   readonly node?: NodeOptions;
 }
+
+const OPTION_RULES: OptionRules<ClusterOptions> = {
+  nodes: {
+    expected: "a positive integer, or an array of IDs",
+    accepts: (value) => Array.isArray(value) || (Number.isInteger(value) && Number(value) > 0),
+  },
+  seed: "number",
+  node: NODE_OPTIONS_RULE,
+  ...WORLD_OPTION_KEYS,
+};
 
 export interface Cluster {
   readonly nodes: readonly TestNode[];
@@ -38,12 +49,13 @@ export interface Cluster {
  * ```
  */
 export async function cluster(setup: NodeSetup, options: ClusterOptions = {}): Promise<Cluster> {
+  checkOptions("cluster", options, OPTION_RULES);
   const { nodes: countOrIds = 3, seed = 0 } = options;
   const ids =
     typeof countOrIds === "number"
       ? Array.from({ length: countOrIds }, (_, index) => `n${index}`)
       : countOrIds;
-  const world = new World(options);
+  const world = createWorld(options);
   const nodes = ids.map(
     (id, index) => new TestNode(world, id, setup, seed * 1_000_003 + index, options.node),
   );

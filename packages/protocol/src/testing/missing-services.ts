@@ -13,10 +13,13 @@ export function listMissingServices(world: World, senders: ReadonlySet<string>):
   );
 }
 
-export function describeMissingServices(missing: readonly string[]): string {
+/** Adds how to attach the missing services, if there are any. */
+export function appendHint(problem: string, missing: readonly string[]): string {
+  if (missing.length === 0) return problem;
   return (
-    `This test has not attached ${missing.join(" or ")}, so nothing there replies. ` +
-    'Call attachServices(world) from "@gossip-glomers/kv-client/testing".'
+    `${problem}\nThis test has not attached ${missing.join(" or ")}, so nothing there replies. ` +
+    'Call attachServices(world) from "@gossip-glomers/kv-client/testing". ' +
+    "If onInit needs them, pass { services: attachServices } to cluster or probe instead."
   );
 }
 
@@ -28,7 +31,7 @@ export function explainError(error: RpcError, missing: readonly string[]): RpcEr
   const isTimeout = error.codeName === "timeout";
   const suspects = missing.filter((name) => isTimeout || error.text?.includes(name));
   if (suspects.length === 0) return error;
-  const text = `${error.text ?? "no text"}\n${describeMissingServices(suspects)}`;
+  const text = appendHint(error.text ?? "no text", suspects);
   // The stack repeats the message, so changing only the message would hide the hint from an uncaught error.
   const explained = new RpcError(error.code, text, error.fields);
   return Object.assign(explained, { text: error.text });

@@ -1,8 +1,9 @@
 /** Runs one node in isolation. Its outgoing messages are recorded, and the test plays its peers. */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import type { NodeOptions } from "../node/node.ts";
 import type { NodeSetup } from "../node/setup.ts";
-import { initialise, TestNode } from "./test-node.ts";
-import { World, type WorldOptions } from "./world.ts";
+import { initialise, NODE_OPTIONS_RULE, TestNode } from "./test-node.ts";
+import { createWorld, WORLD_OPTION_KEYS, type WorldOptions } from "./world.ts";
 
 export interface ProbeOptions extends WorldOptions {
   /** The node's ID. Default: `n0`. */
@@ -13,6 +14,14 @@ export interface ProbeOptions extends WorldOptions {
   readonly seed?: number;
   readonly node?: NodeOptions;
 }
+
+const OPTION_RULES: OptionRules<ProbeOptions> = {
+  id: "string",
+  nodeIds: { expected: "an array of IDs", accepts: Array.isArray },
+  seed: "number",
+  node: NODE_OPTIONS_RULE,
+  ...WORLD_OPTION_KEYS,
+};
 
 /**
  * Creates a node and initialises it. Its `sent` does not include the `init_ok`.
@@ -33,5 +42,6 @@ export async function probe(setup: NodeSetup, options: ProbeOptions = {}): Promi
 
 /** Like `probe`, but the test sends `init` itself. */
 export function freshProbe(setup: NodeSetup, options: ProbeOptions = {}): TestNode {
-  return new TestNode(new World(options), options.id ?? "n0", setup, options.seed ?? 0, options.node);
+  checkOptions("probe", options, OPTION_RULES);
+  return new TestNode(createWorld(options), options.id ?? "n0", setup, options.seed ?? 0, options.node);
 }

@@ -1,5 +1,6 @@
 /** A node on a `TestRuntime`, with methods to send it messages and inspect its output. */
 
+import { checkOptions, type OptionRule } from "../check-options.ts";
 import type { Definition, Uninferred } from "../definition.ts";
 import { CLIENT_TIMEOUT_MS } from "../node/client-timeout.ts";
 import type { AnyPayload, CheckedPayload, ReservedFields } from "../node/compile-errors.ts";
@@ -7,11 +8,17 @@ import { Node, type NodeOptions } from "../node/node.ts";
 import { buildRequestBody, type ReservedInSend } from "../node/outgoing.ts";
 import { readReply } from "../node/pending-rpcs.ts";
 import { type NodeSetup, setUpNode } from "../node/setup.ts";
-import { describeMissingServices, explainError, listMissingServices } from "./missing-services.ts";
+import { appendHint, explainError, listMissingServices } from "./missing-services.ts";
 import { type AnyBody, copyViaJson, type LoggedLine, type SentMessage, TestRuntime } from "./test-runtime.ts";
 import type { World } from "./world.ts";
 
 type AnyDefinition = Definition<object, object>;
+
+/** The rule for the option `node`, which is one letter away from `nodes`. The node checks its contents. */
+export const NODE_OPTIONS_RULE: OptionRule = {
+  expected: "an object, such as { logLevel }",
+  accepts: (value) => typeof value === "object",
+};
 
 export class TestNode {
   readonly id: string;
@@ -143,7 +150,13 @@ export class TestNode {
     src: string,
     body: AnyBody,
   ): Promise<AnyBody>;
-  request(src: string, subject: AnyDefinition | AnyBody, payload?: object): Promise<object> {
+  request(
+    src: string,
+    subject: AnyDefinition | AnyBody,
+    payload?: object,
+    options?: unknown,
+  ): Promise<object> {
+    checkOptions("request", options, {});
     return isDefinition(subject)
       ? this.#requestPayload(src, subject, payload)
       : this.#requestBody(src, subject);
@@ -177,8 +190,7 @@ export class TestNode {
     const problem =
       `request: ${this.id} did not reply to ${body.type} (msg_id ${msgId}) from ${src} ` +
       `within ${CLIENT_TIMEOUT_MS} ms; its log:${log || " empty"}`;
-    const missing = listMissingServices(this.world, this.#senders);
-    throw new Error(missing.length === 0 ? problem : `${problem}\n${describeMissingServices(missing)}`);
+    throw new Error(appendHint(problem, listMissingServices(this.world, this.#senders)));
   }
 }
 
@@ -186,7 +198,9 @@ export class TestNode {
 export async function initialise(node: TestNode, nodeIds: readonly string[]): Promise<void> {
   const reply = await node.request("c0", { type: "init", node_id: node.id, node_ids: nodeIds });
   if (reply.type !== "init_ok") {
-    throw new Error(`init: ${node.id} must reply with init_ok, but replied with ${JSON.stringify(reply)}`);
+    const problem = `init: ${node.id} must reply with init_ok, but replied with ${JSON.stringify(reply)}`;
+    const senders = new Set(node.world.sent.map(({ src }) => src));
+    throw new Error(appendHint(problem, listMissingServices(node.world, senders)));
   }
   for (const sent of [node.runtime.sent, node.world.sent]) {
     const initOkIndex = sent.findLastIndex((message) => message.body.type === "init_ok");

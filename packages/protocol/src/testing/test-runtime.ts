@@ -1,4 +1,5 @@
 /** A `Runtime` for tests: a manual clock, seeded randomness, and a record of messages and log lines. */
+import { checkOptions, type OptionRules } from "../check-options.ts";
 import type { Body, Message } from "../message.ts";
 import type { LogLevel, Runtime, Timer } from "../runtime.ts";
 import { createMessageSerializer } from "../serialize-message.ts";
@@ -28,6 +29,13 @@ export interface TestRuntimeOptions {
   readonly onSend?: (message: SentMessage) => void;
 }
 
+const OPTION_RULES: OptionRules<TestRuntimeOptions> = {
+  clock: "unchecked",
+  seed: "number",
+  isFirstStart: "boolean",
+  onSend: "function",
+};
+
 /** The wall clock starts at 2026-01-01T00:00:00Z, so that tests are deterministic. */
 const WALL_CLOCK_START_MS = 1_767_225_600_000;
 
@@ -45,12 +53,9 @@ export class TestRuntime implements Runtime {
   readonly #serialize = createMessageSerializer((text) => this.log("warn", text));
   #hasCrashed = false;
 
-  constructor({
-    clock = new ManualClock(),
-    seed = 0,
-    isFirstStart,
-    onSend = () => {},
-  }: TestRuntimeOptions = {}) {
+  constructor(options: TestRuntimeOptions = {}) {
+    if (new.target === TestRuntime) checkOptions("TestRuntime", options, OPTION_RULES);
+    const { clock = new ManualClock(), seed = 0, isFirstStart, onSend = () => {} } = options;
     this.clock = clock;
     this.isFirstStart = isFirstStart;
     this.#random = seededRandom(seed);

@@ -4,7 +4,9 @@
  * It is deterministic, and time passes only in `advance`, `advanceUntil` and `TestNode.request`. Tests
  * usually create it through `probe` (one node) or `cluster` (several).
  */
+
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { checkOptions, isDuration, type OptionRules } from "../check-options.ts";
 import type { Message } from "../message.ts";
 import { isClient } from "../node/client-timeout.ts";
 import { ManualClock } from "./manual-clock.ts";
@@ -15,6 +17,39 @@ export interface WorldOptions {
   readonly latencyMs?: number | ((message: SentMessage) => number);
   /** Returns true for the messages that the network drops. By default, it drops none. */
   readonly loses?: (message: SentMessage) => boolean;
+  /**
+   * Attaches services before any node starts, so that `onInit` can use them. Pass `attachServices` from
+   * `@gossip-glomers/kv-client/testing`, or a function that calls it with options.
+   */
+  readonly services?: (world: World) => void;
+}
+
+const OPTION_RULES: OptionRules<WorldOptions> = {
+  latencyMs: {
+    expected: "a number of at least 0, or a function",
+    accepts: (value) => isDuration(value) || typeof value === "function",
+  },
+  loses: "function",
+  services: {
+    expected: "a function, such as attachServices",
+    accepts: (value) => typeof value === "function",
+  },
+};
+
+/** The keys that `createWorld` passes on. The world checks their values. */
+export const WORLD_OPTION_KEYS: OptionRules<WorldOptions> = {
+  latencyMs: "unchecked",
+  loses: "unchecked",
+  services: "unchecked",
+};
+
+/** Creates the world of `cluster` or `probe`, whose options have further keys. */
+export function createWorld({
+  latencyMs = 0,
+  loses = () => false,
+  services = () => {},
+}: WorldOptions): World {
+  return new World({ latencyMs, loses, services });
 }
 
 export class World {
@@ -26,9 +61,12 @@ export class World {
   readonly #receivers = new Map<string, (message: SentMessage) => void>();
   #lastAdvance: Promise<unknown> = Promise.resolve();
 
-  constructor({ latencyMs = 0, loses = () => false }: WorldOptions = {}) {
+  constructor(options: WorldOptions = {}) {
+    if (new.target === World) checkOptions("the test network", options, OPTION_RULES);
+    const { latencyMs = 0, loses = () => false, services } = options;
     this.#latency = typeof latencyMs === "number" ? () => latencyMs : latencyMs;
     this.#loses = loses;
+    if (typeof services === "function") services(this);
   }
 
   /** Milliseconds since the world was created. */

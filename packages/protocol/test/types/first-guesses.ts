@@ -60,6 +60,12 @@ export function collect<Value extends Json>(node: Node, isValue: (value: Json) =
   return values;
 }
 
+export function ignoreResults(node: Node, createKey: () => Promise<boolean>): void {
+  node.onInit(() => createKey());
+  node.onInit(() => node.every(100, () => node.rpc("n0", broadcast.read, {})));
+  node.after(100, () => createKey());
+}
+
 runServer(server);
 runNode((node, { shape }) => node.log.info(shape satisfies "tree" | "grid"), {
   name: "my-broadcast",

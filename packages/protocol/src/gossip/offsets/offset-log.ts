@@ -7,11 +7,12 @@
  *
  * Neither has messages of its own: both read the version vectors that the gossip carries anyway.
  */
+import { checkOptions, type OptionRules } from "../../check-options.ts";
 import { RpcError } from "../../error/rpc-error.ts";
 import type { Json } from "../../message.ts";
 import type { Node } from "../../node/node.ts";
 import type { Delta, StateMachine } from "../anti-entropy.ts";
-import { GossipLog, type GossipLogOptions } from "../gossip-log.ts";
+import { GOSSIP_LOG_OPTION_RULES, GossipLog, type GossipLogOptions } from "../gossip-log.ts";
 import type { Peer } from "../peer.ts";
 import type { VersionVector } from "../version-vector.ts";
 import { Recovery } from "./recovery.ts";
@@ -27,6 +28,11 @@ export interface OffsetLogOptions extends GossipLogOptions {
   readonly isFirstStart?: (() => Promise<boolean>) | undefined;
 }
 
+export const OFFSET_LOG_OPTION_RULES: OptionRules<OffsetLogOptions> = {
+  ...GOSSIP_LOG_OPTION_RULES,
+  isFirstStart: "function",
+};
+
 export class OffsetLog<T extends Json> extends GossipLog<T> {
   protected readonly recovery: Recovery<T>;
   readonly #isFirstStart: OffsetLogOptions["isFirstStart"];
@@ -37,6 +43,7 @@ export class OffsetLog<T extends Json> extends GossipLog<T> {
    */
   constructor(node: Node, options: OffsetLogOptions, stateMachine: StateMachine<T>) {
     super(node, options, stateMachine);
+    if (new.target === OffsetLog) checkOptions("OffsetLog", options, OFFSET_LOG_OPTION_RULES, node.log);
     this.recovery = new Recovery(this.replica, this.peers);
     this.#isFirstStart = options.isFirstStart;
   }

@@ -1,0 +1,82 @@
+/**
+ * Reports the failure of an `rpc` or a `quorum` that nobody awaits, as `send` would: an invalid argument as an
+ * exception, and an error reply as a warning. Timeouts and aborts are routine, and go unreported.
+ */
+import { isRpcError } from "../error/rpc-error.ts";
+import type { Logger } from "../log/logger.ts";
+import { warnOnce } from "../log/warn-once.ts";
+import type { Runtime } from "../runtime.ts";
+import type { CallPromise } from "./call-promise.ts";
+import { CLIENT_TIMEOUT_MS } from "./client-timeout.ts";
+import { reportException } from "./report-exception.ts";
+import type { Timers } from "./timers.ts";
+
+const CHECK_INTERVAL_MS = 100;
+
+interface CallFailure {
+  /** The `type` of the request. */
+  readonly type: string;
+  readonly error: unknown;
+  /** Absent if the promise has resolved in spite of the error, so that no caller can catch it. */
+  readonly promise?: CallPromise<unknown>;
+}
+
+export class UnawaitedCalls {
+  readonly #runtime: Runtime;
+  readonly #log: Logger;
+  readonly #timers: Timers;
+  readonly #isNodeWaiting: () => boolean;
+  /** Failures that their callers may still catch, oldest first. A check is scheduled while there are any. */
+  readonly #deadlines = new Map<CallFailure, number>();
+
+  constructor(runtime: Runtime, log: Logger, timers: Timers, isNodeWaiting: () => boolean) {
+    this.#runtime = runtime;
+    this.#log = log;
+    this.#timers = timers;
+    this.#isNodeWaiting = isNodeWaiting;
+  }
+
+  /** Reports the call if it fails and nobody has subscribed to it. */
+  watch(type: string, promise: CallPromise<unknown>, signal: AbortSignal | undefined): void {
+    promise.watchRejection((error) => {
+      const isAbort = signal?.aborted && error === signal.reason;
+      if (!isAbort) this.add({ type, error, promise });
+    });
+  }
+
+  add(failure: CallFailure): void {
+    const { error, promise } = failure;
+    if (promise?.isObserved || (isRpcError(error) && error.codeName === "timeout")) return;
+    if (this.#deadlines.size === 0) this.#timers.after(0, () => this.#reportDue());
+    this.#deadlines.set(failure, this.#runtime.now() + CLIENT_TIMEOUT_MS);
+  }
+
+  /** Reports all pending failures now, because the node is stopping. */
+  flush(): void {
+    for (const failure of this.#deadlines.keys()) this.#report(failure);
+  }
+
+  /**
+   * Code may start several calls and await them one by one. So a report is deferred while any of the node's code
+   * is waiting, but no longer than a client would wait.
+   */
+  #reportDue(): void {
+    for (const [failure, deadline] of this.#deadlines) {
+      if (this.#isNodeWaiting() && this.#runtime.now() < deadline) break;
+      this.#report(failure);
+    }
+    if (this.#deadlines.size > 0) this.#timers.after(CHECK_INTERVAL_MS, () => this.#reportDue());
+  }
+
+  #report(failure: CallFailure): void {
+    const { type, error, promise } = failure;
+    this.#deadlines.delete(failure);
+    if (promise?.isObserved) return;
+    if (isRpcError(error)) {
+      const text = `An unawaited ${type} request failed with ${error.message}`;
+      warnOnce(this.#log, text, `unawaited ${type} ${error.code}`);
+    } else {
+      reportException(this.#runtime, this.#log, { origin: "callback", error });
+    }
+  }
+}
