@@ -9,6 +9,7 @@ import {
   UNAVAILABLE,
 } from "../test/scripted-service.ts";
 import { linKv } from "./lin-kv.ts";
+import { lwwKv } from "./lww-kv.ts";
 import { seqKv } from "./seq-kv.ts";
 
 const DISTINCT = { distinct: true };
@@ -182,5 +183,51 @@ describe("both rules of distinct are necessary", () => {
     const { node, resultAfter } = await setUp(createFilledStore());
     const increment = (): Promise<Json> => linKv(node).update("k", (n) => Number(n) + 1, { distinct });
     expect(await resultAfter(10_000, Promise.all([increment(), increment()]))).toEqual(expected);
+  });
+});
+
+describe("createIfNotExists", () => {
+  const CREATE = { createIfNotExists: true };
+
+  test.each([linKv, seqKv, lwwKv])(
+    "sets a missing key, and compares an existing one: %o",
+    async (createClient) => {
+      const { node, resultAfter } = await setUp(createStore());
+      const kv = createClient(node);
+      expect(await resultAfter(10, kv.cas("k", 1, 2))).toMatchObject({ code: 20 });
+      expect(await resultAfter(10, kv.cas("k", 1, 2, CREATE))).toBeUndefined();
+      expect(await resultAfter(10, kv.cas("k", 1, 3, CREATE))).toMatchObject({ code: 22 });
+      expect(await resultAfter(10, kv.cas("k", 2, 4, CREATE))).toBeUndefined();
+      expect(await resultAfter(10, kv.read("k"))).toBe(4);
+    },
+  );
+
+  describe.each([linKv, seqKv])("on %o", (createClient) => {
+    test.each([
+      { lost: "reply", distinct: true, casCount: 1, result: undefined },
+      { lost: "request", distinct: true, casCount: 2, result: undefined },
+      { lost: "reply", distinct: false, casCount: 1, result: expect.objectContaining(UNKNOWN_OUTCOME) },
+    ])(
+      "sends $casCount cas after a lost $lost, if distinct is $distinct",
+      async ({ lost, distinct, casCount, result }) => {
+        const store = createStore();
+        const { node, requests, resultAfter } = await setUp((request, count) => {
+          if (count > 1) return store(request);
+          if (lost === "reply") store(request);
+          return undefined;
+        });
+        expect(await resultAfter(10_000, createClient(node).cas("k", 1, 2, { ...CREATE, distinct }))).toEqual(
+          result,
+        );
+        expect(requests.filter(({ type }) => type === "cas")).toHaveLength(casCount);
+        expect(store({ type: "read", key: "k" })).toMatchObject({ value: 2 });
+      },
+    );
+  });
+
+  test("the outcome stays unknown if the reply is lost and the value overwritten", async () => {
+    const { node, resultAfter } = await setUp(dropFirstCasReply(7));
+    const cas = linKv(node).cas("k", 1, 2, { ...CREATE, ...DISTINCT });
+    expect(await resultAfter(10_000, cas)).toMatchObject(UNKNOWN_OUTCOME);
   });
 });

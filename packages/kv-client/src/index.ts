@@ -7,7 +7,9 @@ export type {
   CallOptions,
   CasOptions,
   ClientOptions,
+  CompareAndSetOptions,
   KvOptions,
+  LwwCasOptions,
   SchemaOptions,
   WriteOptions,
 } from "./options.ts";

@@ -6,14 +6,21 @@ import type { Json, Node } from "@gossip-glomers/protocol";
 import { assertJson } from "./assert-json.ts";
 import { compareAndSet, type ReadBarrier } from "./compare-and-set.ts";
 import { createReadWriteMethods, type LwwKv } from "./lww-kv.ts";
-import type { CasOptions, KvOptions } from "./options.ts";
+import {
+  CAS_RULES,
+  type CasOptions,
+  COMPARE_AND_SET_RULES,
+  type CompareAndSetOptions,
+  type KvOptions,
+} from "./options.ts";
 import { Store } from "./store.ts";
 import { type Change, update } from "./update.ts";
 
 /** A key-value store with an atomic compare-and-set. */
 export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
   /**
-   * Sets `key` to `to` if it holds `from`.
+   * Sets `key` to `to` if it holds `from`. With `createIfNotExists`, it also sets a missing key, and success does not
+   * tell which of the two happened.
    *
    * @throws {RpcError} `key-does-not-exist` (20), `precondition-failed` (22), or an indefinite error if the
    * outcome is unknown. The option `distinct` makes the latter rare.
@@ -28,7 +35,7 @@ export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
    * }
    * ```
    */
-  cas(key: Json, from: Value, to: Value, options?: CasOptions): Promise<void>;
+  cas(key: Json, from: Value, to: Value, options?: CompareAndSetOptions): Promise<void>;
   /**
    * Creates `key` with `value` unless it exists, and returns whether this call created it.
    * @throws {RpcError} an indefinite error if the outcome is unknown
@@ -72,21 +79,32 @@ export function createAtomicClient<Value extends Json>(
   return {
     ...createReadWriteMethods(store),
     cas: (key, from, to, call = {}) =>
-      store.run("cas", key, call, async (operation) => {
+      store.run({ name: "cas", rules: COMPARE_AND_SET_RULES }, key, call, async (operation) => {
         // `compareAndSet` would take an undefined `from` as a request to create the key.
         assertJson(`${operation.label}: from`, from);
-        const request = { key, from, to, distinct: call.distinct ?? false };
+        const request = {
+          key,
+          from,
+          to,
+          distinct: call.distinct ?? false,
+          create: Boolean(call.createIfNotExists),
+        };
         const result = await compareAndSet(store, operation, request, readBarrier);
         if (result.kind === "conflict") throw result.error;
       }),
     createIfAbsent: (key, value, call = {}) =>
-      store.run("create", key, call, async (operation) => {
-        const request = { key, from: undefined, to: value, distinct: call.distinct ?? false };
-        const result = await compareAndSet(store, operation, request, readBarrier);
-        return result.kind === "success";
-      }),
+      store.run(
+        { name: "createIfAbsent", verb: "create", rules: CAS_RULES },
+        key,
+        call,
+        async (operation) => {
+          const request = { key, from: undefined, to: value, distinct: call.distinct ?? false };
+          const result = await compareAndSet(store, operation, request, readBarrier);
+          return result.kind === "success";
+        },
+      ),
     update: (key, change, call = {}) =>
-      store.run("update", key, call, (operation) => {
+      store.run({ name: "update", rules: CAS_RULES }, key, call, (operation) => {
         const request = { key, change, distinct: call.distinct ?? false };
         return update(store, operation, request, readBarrier);
       }),

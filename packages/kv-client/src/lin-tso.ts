@@ -1,9 +1,16 @@
 /**
  * The client of `lin-tso`, a linearizable timestamp oracle that counts 0, 1, 2, … (MAELSTROM.md 11.2).
  */
-import { type Node, tso } from "@gossip-glomers/protocol";
+import { checkOptions, type Node, tso } from "@gossip-glomers/protocol";
 import { createRttEstimator, Operation, type Send } from "./operation.ts";
-import { type CallOptions, type ClientOptions, validateOptions } from "./options.ts";
+import {
+  assertNode,
+  CALL_RULES,
+  type CallOptions,
+  CLIENT_RULES,
+  type ClientOptions,
+  validateOptions,
+} from "./options.ts";
 
 export interface LinTso {
   /**
@@ -26,10 +33,13 @@ export interface LinTso {
  */
 export function linTso(node: Node, options: ClientOptions = {}): LinTso {
   validateOptions("lin-tso", options);
+  checkOptions("the lin-tso client", options, CLIENT_RULES, node?.log);
   const rtt = createRttEstimator(options);
   const send: Send<{ readonly ts: number }> = (rpcOptions) => node.rpc("lin-tso", tso.ts, {}, rpcOptions);
   return {
     async timestamp(call = {}) {
+      assertNode("lin-tso", node);
+      checkOptions("lin-tso timestamp", call, CALL_RULES, node.log);
       const operation = new Operation(node, "lin-tso: timestamp", options, call, rtt);
       const { ts } = await operation.run(() => operation.retryAcceptingLateReplies(send));
       return ts;

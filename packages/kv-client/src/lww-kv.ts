@@ -7,7 +7,15 @@
  * implemented correctly, and this client does not offer them.
  */
 import type { Json, Node } from "@gossip-glomers/protocol";
-import type { CallOptions, KvOptions, WriteOptions } from "./options.ts";
+import {
+  CALL_RULES,
+  type CallOptions,
+  type KvOptions,
+  LWW_CAS_RULES,
+  type LwwCasOptions,
+  WRITE_RULES,
+  type WriteOptions,
+} from "./options.ts";
 import { Store } from "./store.ts";
 
 /**
@@ -35,7 +43,7 @@ export interface LwwKv<Value extends Json = Json> {
    * Sets `key` to `to` if it holds `from`. The request is not retried.
    * @throws {RpcError} `key-does-not-exist` (20) or `precondition-failed` (22)
    */
-  cas(key: Json, from: Value, to: Value, options?: CallOptions): Promise<void>;
+  cas(key: Json, from: Value, to: Value, options?: LwwCasOptions): Promise<void>;
 }
 
 /**
@@ -84,7 +92,9 @@ export function lwwKv<Value extends Json = Json>(node: Node, options: KvOptions<
   return {
     ...createReadWriteMethods(store),
     cas: (key, from, to, call = {}) =>
-      store.run("cas", key, call, (operation) => store.cas(operation, key, from, to)),
+      store.run({ name: "cas", rules: LWW_CAS_RULES }, key, call, (operation) =>
+        store.cas(operation, key, from, to, { create: Boolean(call.createIfNotExists) }),
+      ),
   };
 }
 
@@ -93,13 +103,17 @@ export function createReadWriteMethods<Value extends Json>(
   store: Store<Value>,
 ): Pick<LwwKv<Value>, "read" | "readOr" | "write"> {
   return {
-    read: (key, call = {}) => store.run("read", key, call, (operation) => store.read(operation, key)),
+    read: (key, call = {}) =>
+      store.run({ name: "read", rules: CALL_RULES }, key, call, (operation) => store.read(operation, key)),
     readOr: async (key, fallback, call = {}) => {
-      const value = await store.run("read", key, call, (operation) => store.readIfPresent(operation, key));
+      const method = { name: "readOr", verb: "read", rules: CALL_RULES };
+      const value = await store.run(method, key, call, (operation) => store.readIfPresent(operation, key));
       // `??` would be wrong here, because null is a valid stored value.
       return value === undefined ? fallback : value;
     },
     write: (key, value, call = {}) =>
-      store.run("write", key, call, (operation) => store.write(operation, key, value, call)),
+      store.run({ name: "write", rules: WRITE_RULES }, key, call, (operation) =>
+        store.write(operation, key, value, call),
+      ),
   };
 }

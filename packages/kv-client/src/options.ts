@@ -1,4 +1,4 @@
-import type { Json, StandardSchema } from "@gossip-glomers/protocol";
+import type { Json, Node, OptionRules, StandardSchema } from "@gossip-glomers/protocol";
 
 /** Timeouts and retry settings for all calls of a client. */
 export interface ClientOptions {
@@ -73,6 +73,36 @@ export interface CasOptions extends CallOptions {
   readonly distinct?: boolean;
 }
 
+/** The options of `cas` on lin-kv and seq-kv. */
+export interface CompareAndSetOptions extends CasOptions, LwwCasOptions {}
+
+/** The options of `cas` on every store. */
+export interface LwwCasOptions extends CallOptions {
+  /**
+   * Sets a missing key to `to`, instead of failing with error 20. Default: false.
+   *
+   * Success then does not tell whether the key held `from` or was created. Use `createIfAbsent` to find out
+   * who created a key. For the guarantees of `distinct`, a missing key counts as holding `from`.
+   */
+  readonly createIfNotExists?: boolean;
+}
+
+export const CLIENT_RULES: OptionRules<ClientOptions> = {
+  deadlineMs: "duration",
+  attemptMs: "duration",
+  pauseMs: "duration",
+  longestPauseMs: "duration",
+};
+export const KV_CLIENT_RULES: OptionRules<SchemaOptions<Json>> = { ...CLIENT_RULES, schema: "unchecked" };
+export const CALL_RULES: OptionRules<CallOptions> = { deadlineMs: "duration", signal: "signal" };
+export const WRITE_RULES: OptionRules<WriteOptions> = { retry: "boolean", ...CALL_RULES };
+export const CAS_RULES: OptionRules<CasOptions> = { distinct: "boolean", ...CALL_RULES };
+export const LWW_CAS_RULES: OptionRules<LwwCasOptions> = { createIfNotExists: "boolean", ...CALL_RULES };
+export const COMPARE_AND_SET_RULES: OptionRules<CompareAndSetOptions> = {
+  createIfNotExists: "boolean",
+  ...CAS_RULES,
+};
+
 const MINIMUMS_MS: readonly (readonly [keyof ClientOptions, number])[] = [
   ["deadlineMs", 0],
   // With a timeout of 0, the client would retry in a busy loop.
@@ -89,4 +119,10 @@ export function validateOptions(label: string, options: ClientOptions): void {
       throw new RangeError(`${label}: ${name} is ${value}; it must be ${minimum} or more`);
     }
   }
+}
+
+/** Catches `linKv()` and `linKv(options)` in JavaScript. A client that is never called needs no node. */
+export function assertNode(service: string, node: Node | undefined): void {
+  if (typeof node?.rpc === "function") return;
+  throw new TypeError(`${service}: the client has no node; pass it as the first argument, as in linKv(node)`);
 }

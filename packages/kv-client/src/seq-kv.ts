@@ -17,7 +17,7 @@
 import { type Json, kv, type Node } from "@gossip-glomers/protocol";
 import type { ReadBarrier } from "./compare-and-set.ts";
 import { createAtomicClient, type LinKv } from "./lin-kv.ts";
-import type { CallOptions, KvOptions } from "./options.ts";
+import { CALL_RULES, type CallOptions, type KvOptions } from "./options.ts";
 import { Store } from "./store.ts";
 
 /**
@@ -59,6 +59,6 @@ export function seqKv<Value extends Json = Json>(node: Node, options: KvOptions<
   };
   return {
     ...createAtomicClient(store, readBarrier),
-    sync: async (call = {}) => store.run("sync", syncKey(), call, readBarrier),
+    sync: async (call = {}) => store.run({ name: "sync", rules: CALL_RULES }, syncKey(), call, readBarrier),
   };
 }

@@ -1,25 +1,37 @@
 /** The requests that lin-kv, seq-kv and lww-kv have in common, each with its retry policy. */
 import {
   type Check,
+  checkOptions,
   createSchemaCheck,
   isRpcError,
   type Json,
   kv,
   type Node,
+  type OptionRules,
   type RpcError,
   type RttEstimator,
 } from "@gossip-glomers/protocol";
 import { assertJson } from "./assert-json.ts";
 import { createRttEstimator, Operation, type Send } from "./operation.ts";
 import {
+  assertNode,
   type CallOptions,
   type ClientOptions,
+  KV_CLIENT_RULES,
   type KvOptions,
   validateOptions,
   type WriteOptions,
 } from "./options.ts";
 
 export type StoreName = "lin-kv" | "seq-kv" | "lww-kv";
+
+/** A method of a client. */
+interface Method {
+  readonly name: string;
+  /** Names the operation in errors. Default: `name`. */
+  readonly verb?: string;
+  readonly rules: OptionRules<CallOptions>;
+}
 
 interface CasMode {
   /** Whether a missing key is created. */
@@ -38,6 +50,7 @@ export class Store<Value extends Json> {
 
   constructor(node: Node, name: StoreName, options: KvOptions<Value>) {
     validateOptions(name, options);
+    checkOptions(`the ${name} client`, options, KV_CLIENT_RULES, node?.log);
     this.node = node;
     this.name = name;
     this.#options = options;
@@ -51,11 +64,13 @@ export class Store<Value extends Json> {
    * @throws {RangeError} if the deadline is negative or NaN
    */
   async run<Result>(
-    verb: string,
+    { name, verb = name, rules }: Method,
     key: Json,
     call: CallOptions,
     steps: (operation: Operation) => Promise<Result>,
   ): Promise<Result> {
+    assertNode(this.name, this.node);
+    checkOptions(`${this.name} ${name}`, call, rules, this.node.log);
     assertJson(`${this.name}: ${verb}: the key`, key);
     const label = `${this.name}: ${verb} ${JSON.stringify(key)}`;
     return new Operation(this.node, label, this.#options, call, this.#rtt).run(steps);

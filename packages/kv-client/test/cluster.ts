@@ -13,8 +13,8 @@ export interface TestClusterOptions extends ClusterOptions {
 }
 
 export async function setUp(options: TestClusterOptions = {}): Promise<TestCluster> {
-  const nodes = await cluster(() => {}, options);
-  const { seed = 0, lostStates = "wrapping" } = options;
+  const { seed = 0, lostStates = "wrapping", ...others } = options;
+  const nodes = await cluster(() => {}, { ...others, seed });
   attachServices(nodes.world, { seed, lostStates });
   return { ...nodes, settle: (promise) => advanceUntilSettled(nodes.world, promise) };
 }

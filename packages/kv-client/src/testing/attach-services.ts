@@ -1,5 +1,6 @@
 /** Connects in-memory services to the network of a test. */
 
+import { checkOptions, type OptionRules } from "@gossip-glomers/protocol";
 import type { Draw } from "@gossip-glomers/protocol/services";
 import { TestRuntime, type World } from "@gossip-glomers/protocol/testing";
 import {
@@ -19,17 +20,34 @@ export interface ServicesOptions {
   readonly lostStates?: LostStates;
 }
 
+const OPTION_RULES: OptionRules<ServicesOptions> = {
+  seed: "number",
+  lostStates: {
+    expected: "wrapping or clamped",
+    accepts: (value) => value === "wrapping" || value === "clamped",
+  },
+};
+
+const worldsWithServices = new WeakSet<World>();
+
 /**
  * Attaches lin-kv, seq-kv, lww-kv and lin-tso to a world. Its latency and message loss apply to them too.
  *
  * @example
  * ```ts
- * const { world, node } = await cluster(server);
- * attachServices(world, { seed: 7 });
+ * const { node } = await cluster(server, { services: attachServices });
  * await node("n0").request("c1", gCounter.add, { delta: 2 });
  * ```
  */
 export function attachServices(world: World, options: ServicesOptions = {}): void {
+  checkOptions("attachServices", options, OPTION_RULES);
+  if (worldsWithServices.has(world)) {
+    // biome-ignore lint/style/noRestrictedGlobals lint/suspicious/noConsole: the test has no node to log to.
+    console.warn(
+      "attachServices: this world already has services. They are replaced, and their data is lost.",
+    );
+  }
+  worldsWithServices.add(world);
   const { seed = 0, lostStates = "wrapping" } = options;
   attachService(world, "lin-kv", linKvInMemory());
   attachService(world, "seq-kv", seqKvInMemory(createSeededDraw(4 * seed + 1), lostStates));
