@@ -28,6 +28,7 @@ export { findSubject, type Subject } from "./finding/subject.ts";
 export { getTraits, isReasonForVerdict, isStormFinding } from "./finding/traits.ts";
 export { listThrowingLines, toLoggedError } from "./logs/entries.ts";
 export { describeLoggedErrors } from "./logs/logged-errors.ts";
+export { describeOptionWarnings, readOptionWarning } from "./logs/option-warnings.ts";
 export { findLoggedError, type LoggedError, omitBacktraces } from "./logs/stack-trace.ts";
 export { explainMessageCost } from "./performance/message-cost.ts";
 export { diagnoseOverload, diagnoseSlowStart } from "./performance/overload.ts";
@@ -58,7 +59,7 @@ export {
   explainMaelstromCrash,
   findSetupMistakes,
 } from "./stored/maelstrom-crash.ts";
-export { describeErrorsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
+export { describeErrorsInLogs, describeOptionWarningsInLogs, quoteErrorInLogs } from "./stored/node-logs.ts";
 export { findSilentNodes } from "./stored/silent-nodes.ts";
 export { explainDuplicateReplies } from "./triage/duplicate-reply.ts";
 export { explainStorm } from "./triage/explain-storm.ts";

@@ -1,7 +1,14 @@
 /** Turns the logs of Maelstrom's nodes into events. They have no times, so no explanation may show one. */
-import { type LogEvent, type Nanoseconds, runOfEvents, type StoredRun } from "@gossip-glomers/history";
+import {
+  type LogEvent,
+  type Nanoseconds,
+  type Run,
+  runOfEvents,
+  type StoredRun,
+} from "@gossip-glomers/history";
 import type { Finding } from "../finding/finding.ts";
 import { describeLoggedErrors, type ErrorNote } from "../logs/logged-errors.ts";
+import { describeOptionWarnings } from "../logs/option-warnings.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 
@@ -23,9 +30,16 @@ export function quoteErrorInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phra
   return lines.map((line) => phrase("detail-output", { stream: "stderr", line: truncateLine(line) }));
 }
 
+export function describeOptionWarningsInLogs(nodeLogs: StoredRun["nodeLogs"]): readonly Phrase[] {
+  return describeOptionWarnings(toRun(nodeLogs));
+}
+
+function toRun(nodeLogs: StoredRun["nodeLogs"]): Run {
+  return runOfEvents([...nodeLogs].flatMap(([node, lines]) => toLogEvents(node, lines, 0)));
+}
+
 function listErrors(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly ErrorNote[] {
-  const run = runOfEvents([...nodeLogs].flatMap(([node, lines]) => toLogEvents(node, lines, 0)));
-  return describeLoggedErrors(run, finding).filter(
+  return describeLoggedErrors(toRun(nodeLogs), finding).filter(
     ({ error }) => error.frame !== null && !INTERRUPT.test(error.message),
   );
 }

@@ -2,6 +2,7 @@
 import { checkNodeFaults } from "@gossip-glomers/checkers";
 import {
   describeLoggedErrors,
+  describeOptionWarnings,
   describeRestart,
   describeSetupException,
   explainDuplicateReplies,
@@ -98,6 +99,7 @@ export function addLoggedErrors(reason: string, run: Run): string {
   return [
     firstLine,
     ...describeLoggedErrors(run).map(({ sentence }) => render(sentence)),
+    ...describeOptionWarnings(run).map((warning) => render(warning)),
     ...otherLines,
   ].join("\n");
 }

@@ -4,6 +4,7 @@
  * The wrappers must not change the run: its trace has to equal that of `glomers test --module`. So they return
  * a callback's own promise, since a derived promise would settle a microtask later.
  */
+import { readOptionWarning } from "@gossip-glomers/diagnostics";
 import type { simulatedGlobals } from "@gossip-glomers/engine";
 import {
   type Contract,
@@ -68,6 +69,16 @@ export function observeNode(node: Node, code: string, observer: CodeObserver): v
   observeErrorLog(node.log, observer);
   observeUndefinedFields(node, observer);
   observeSends(node, observer);
+  observeOptionWarnings(node, observer);
+}
+
+function observeOptionWarnings({ log }: Node, observer: CodeObserver): void {
+  const { warn } = log;
+  log.warn = (text, ...surplus) => {
+    const warning = typeof text === "string" ? readOptionWarning(text) : null;
+    if (warning !== null) observer.onLikelySlip(warning);
+    warn(text, ...surplus);
+  };
 }
 
 /** Reports the errors that the code logs, as in `promise.catch(console.error)`. */
@@ -141,7 +152,8 @@ function observeHandlers(node: Node, code: string, observer: CodeObserver): void
 function observeTasks(node: Node, observer: CodeObserver): void {
   const { after, every, onInit } = node;
   const { onUncaughtError, onFatalError } = observer;
-  node.after = (ms, task) => after.call(node, ms, reportErrors(task, onUncaughtError));
+  node.after = (ms, task, ...surplus) =>
+    after.call(node, ms, reportErrors(task, onUncaughtError), ...surplus);
   node.every = (ms, task, options) => every.call(node, ms, reportErrors(task, onUncaughtError), options);
   node.onInit = (hook) => onInit.call(node, reportErrors(hook, onFatalError));
 }
@@ -212,8 +224,8 @@ function observeSends(node: Node, observer: CodeObserver): void {
     if (slip !== null) observer.onLikelySlip(slip);
   };
   Object.assign(node, {
-    send(dest: string, definition: AnyDefinition, payload: object): void {
-      send.call(node, dest, definition, payload);
+    send(dest: string, definition: AnyDefinition, payload: object, ...surplus: []): void {
+      send.call(node, dest, definition, payload, ...surplus);
       check("send", definition, payload);
     },
     rpc(dest: string, definition: AnyDefinition, payload: object, options?: RpcOptions): Promise<object> {

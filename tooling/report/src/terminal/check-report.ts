@@ -3,6 +3,8 @@
 import type { Validity } from "@gossip-glomers/checkers";
 import {
   describeErrorsInLogs,
+  describeOptionWarnings,
+  describeOptionWarningsInLogs,
   type Finding,
   type Phrase,
   preferWholeRun,
@@ -117,8 +119,9 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
       ...wrapText(escapeControls(render(checked.failedAnalysis)), columns - FIELD_LABEL_WIDTH),
     );
 
+  const logged = [...listLoggedErrors(checked), ...listOptionWarnings(checked)];
   return joinParagraphs([
-    [...overload, verdict, ...listLoggedErrors(checked).map((error) => renderBeneathLead(error, style))],
+    [...overload, verdict, ...logged.map((sentence) => renderBeneathLead(sentence, style))],
     ...renderEvidence(withExecutedLines(findings, code, checked.run), style, checked.isTimed, listing).map(
       (paragraph) => [paragraph],
     ),
@@ -134,6 +137,11 @@ export function renderCheck({ name, run: checked }: NamedRun, options: CheckRepo
 function listLoggedErrors({ valid, config, unfinished, nodeLogs, findings }: CheckedRun): readonly Phrase[] {
   if (valid === true || !config.isForeignRun || unfinished !== null) return [];
   return describeErrorsInLogs(nodeLogs, findings[0]);
+}
+
+function listOptionWarnings({ valid, config, nodeLogs, run }: CheckedRun): readonly Phrase[] {
+  if (valid === true) return [];
+  return config.isForeignRun ? describeOptionWarningsInLogs(nodeLogs) : describeOptionWarnings(run);
 }
 
 function describePart(part: StoredPart): string {

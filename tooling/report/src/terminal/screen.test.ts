@@ -46,6 +46,15 @@ test("an error stands under the headline, but the echo of a service's reply is n
   expect(rows.join("\n")).not.toContain("key does not exist");
 });
 
+test.each(["WARN  ", "2026-01-01T00:00:00.000Z WARN  ", ""])(
+  "shows an invalid option that was logged after %j",
+  (prefix) => {
+    const text = 'node.sleep ignores "ms". Valid options: signal.';
+    const rows = render([step], [`${prefix}Invalid option: ${text}`]);
+    expect(rows[1]?.trim()).toBe(`n0 logged an invalid option: ${text}`);
+  },
+);
+
 test("ends with one line for each kind of warning about the nodes", () => {
   const kinds = [
     "duplicate-reply",

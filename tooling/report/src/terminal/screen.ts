@@ -5,6 +5,7 @@
 import {
   abridgeFindings,
   describeLoggedErrors,
+  describeOptionWarnings,
   expandToWholeRun,
   type Finding,
   listIndependentErrors,
@@ -71,6 +72,7 @@ function renderFailure(judged: Judged, screen: Screen, style: Style): string {
     // Correct nodes log refusals and missing keys too, and the line does not say which call it is about.
     if (!isEcho) opening.push(renderBeneathLead(sentence, style));
   }
+  for (const warning of describeOptionWarnings(judged.run)) opening.push(renderBeneathLead(warning, style));
   for (const error of listIndependentErrors(screen.finding, judged.findings)) {
     // The lead has a race already, with its lines.
     if (error.kind !== "data-race") opening.push(renderAlsoFound(error, style));

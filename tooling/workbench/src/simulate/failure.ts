@@ -3,6 +3,7 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { describeOptionWarnings, render } from "@gossip-glomers/diagnostics";
 import { shellQuote } from "@gossip-glomers/engine";
 import {
   createStyle,
@@ -39,7 +40,7 @@ export function appendSeed(error: unknown, result: CompletedRun): unknown {
 
 function explainFailure({ outcome }: CompletedRun): readonly string[] {
   if (outcome.kind === "crashed") return [`The run crashed: ${outcome.reason}`];
-  const { findings } = outcome.judged;
+  const { findings, run } = outcome.judged;
   const [first] = findings;
   if (first === undefined) return ["The verdict is unknown, for an unknown reason."];
   const { headline, because } = first.story;
@@ -48,6 +49,7 @@ function explainFailure({ outcome }: CompletedRun): readonly string[] {
     [headline, because, first.severity === "error" ? disagreement : ""]
       .filter((line) => line !== "")
       .join("\n"),
+    ...describeOptionWarnings(run).map((warning) => render(warning)),
     ...renderEvidence(findings, createStyle(false)),
   ];
 }

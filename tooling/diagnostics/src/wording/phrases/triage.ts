@@ -133,6 +133,8 @@ export const TRIAGE_WORDING = {
   "error-uncaught": (p: ErrorCount): string => `${listNodes(p.nodes)} threw ${describeErrors(p)}.`,
   "service-error-logged": ({ nodes, text, count }: Omit<ErrorCount, "frame">): string =>
     `${listNodes(nodes)} logged ${count === 1 ? "an error reply of a service:" : `${count} error replies of services, like`} ${quote(text)}.`,
+  "option-warning-logged": (p: { nodes: readonly string[]; text: string }): string =>
+    `${listNodes(p.nodes)} logged an invalid option: ${p.text}`,
   "killed-by-signal": (p: { node: string; signal: string }): string => `${p.node} was ended by ${p.signal}.`,
   "exited-with-message": (p: { node: string; status: number; text: string }): string =>
     `${p.node} exited with status ${p.status}: ${p.text}.`,

@@ -1,0 +1,31 @@
+/**
+ * Finds the warnings of our library's `checkOptions` in the nodes' logs. They are read as text, because the log is
+ * all that a real process leaves. Nothing here claims that an option caused the failure.
+ */
+import { getOrAdd, type Run } from "@gossip-glomers/history";
+import { type PhraseOf, phrase } from "../wording/phrase.ts";
+import { listEntriesByNode } from "./entries.ts";
+
+/** In a log, the warning follows its level, and in a process also a timestamp. A longer line is not the library's. */
+const OPTION_WARNING = /^(?:(?:\S+ )?WARN +)?Invalid option: (.{1,300}\.)$/;
+
+/** The story needs the rest of the screen. */
+const MAX_SHOWN_WARNINGS = 3;
+
+/** Returns the warning without its prefix, or null if the line is something else. */
+export function readOptionWarning(line: string): string | null {
+  return OPTION_WARNING.exec(line)?.[1] ?? null;
+}
+
+export function describeOptionWarnings(run: Run): readonly PhraseOf<"option-warning-logged">[] {
+  const nodesByText = new Map<string, Set<string>>();
+  for (const [node, entries] of listEntriesByNode(run)) {
+    for (const { line } of entries) {
+      const text = readOptionWarning(line);
+      if (text !== null) getOrAdd(nodesByText, text, () => new Set<string>()).add(node);
+    }
+  }
+  return [...nodesByText]
+    .slice(0, MAX_SHOWN_WARNINGS)
+    .map(([text, nodes]) => phrase("option-warning-logged", { nodes: [...nodes].sort(), text }));
+}
