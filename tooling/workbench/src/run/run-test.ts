@@ -16,6 +16,7 @@ import { createSendEvent, type TraceEvent, traceLine } from "@gossip-glomers/his
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import type { Node } from "@gossip-glomers/protocol";
 import {
+  leaveNodeContext,
   muteNodeConsole,
   nodeGuard,
   ProcessHost,
@@ -227,7 +228,7 @@ async function runFunction(
     locateError,
     onUncaughtError,
   });
-  return runInThisThread(environment, config).finally(watchRun(config.seed));
+  return runInThisThread(environment, config).finally(leaveNodeContext).finally(watchRun(config.seed));
 }
 
 /** The observer is dropped, because it reads the real clock. */

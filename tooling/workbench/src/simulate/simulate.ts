@@ -17,6 +17,7 @@ import {
 import { isRpcError } from "@gossip-glomers/protocol";
 import { escapeControls, escapeWorkflowCommands } from "@gossip-glomers/report/terminal";
 import { LATENCY_DISTRIBUTIONS } from "@gossip-glomers/simulator";
+import { redirectBuiltins } from "@gossip-glomers/simulator/node";
 import { failureCause } from "../run/cause.ts";
 import { createEventLogger } from "../run/event-logger.ts";
 import { type CompletedRun, runForVerdict, withSourceLines } from "../run/run-test.ts";
@@ -43,6 +44,9 @@ const OPTION_NAMES: readonly (keyof Options)[] = [
   "invariants",
   "options",
 ];
+
+// This must happen on import, before the test loads the server and its packages.
+redirectBuiltins();
 
 export const simulate: typeof api.simulate = async (server, options, also) => {
   validateOptions(options);

@@ -9,6 +9,7 @@
  * tenth of the run time before Node 24. The drawback here is that code which awaits a node's promise, as a
  * test might, counts as that node until the next macrotask.
  */
+import { macroTask } from "../../clock/macro-task.ts";
 import type { RunningNode } from "./in-process-host.ts";
 
 // Captured at load time. A tick requested from a microtask runs only when the microtask queue is empty.
@@ -47,6 +48,11 @@ export function runAsNode<T>(node: RunningNode, work: () => T, claimError?: Clai
 /** Returns the node whose code is running, if any. */
 export function currentNode(): RunningNode | undefined {
   return activeNode;
+}
+
+/** Resolves once the caller no longer counts as a node, as it does right after a node's setup has thrown. */
+export function leaveNodeContext(): Promise<void> {
+  return new Promise((resolve) => macroTask(resolve));
 }
 
 /** Offers an error that nothing has caught to the node that ran last, and returns whether it has taken it. */

@@ -5,17 +5,24 @@
  * that node's `simulatedGlobals`, and any other call to the original. Otherwise `Date.now()` would show a clock that
  * hardly moves, and `Math.random()` would keep a seed from repeating its run.
  */
+import { createRequire, syncBuiltinESMExports } from "node:module";
 import { isAbsolute, relative } from "node:path";
 import { parseStack } from "@gossip-glomers/history";
 import type { NodeGuard } from "./in-process-host.ts";
 import { currentNode, forgetLastNode, offerErrorToNode, runAsNode } from "./node-context.ts";
 import { type SimulatedGlobals, SimulatedTimer } from "./simulated-globals.ts";
+import { type SimulatedModules, simulatedModules } from "./simulated-modules.ts";
 
 /** The other methods of `console` print through these. */
 const CONSOLE_METHODS = ["log", "info", "debug", "warn", "error"] as const;
 
 const TIMER_STARTS = ["setTimeout", "setInterval", "setImmediate"] as const;
 const TIMER_CLEARS = ["clearTimeout", "clearInterval", "clearImmediate"] as const;
+
+/** The module's `getRandomValues` and `webcrypto` lead to the global `crypto`. */
+const RANDOM_FUNCTIONS = ["randomBytes", "randomFill", "randomFillSync", "randomInt", "randomUUID"] as const;
+
+const modulesByGlobals = new WeakMap<SimulatedGlobals, SimulatedModules>();
 
 type Undo = () => void;
 
@@ -45,21 +52,69 @@ function shareOverrides(install: () => readonly Undo[]): () => Undo {
 
 function replaceGlobals(): readonly Undo[] {
   return [
-    redirect(Date, "now", (globals) => globals.Date.now),
-    redirect(Math, "random", (globals) => globals.Math.random),
-    redirect(performance, "now", (globals) => globals.performance.now),
-    redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
-    redirect(crypto, "getRandomValues", (globals) => globals.crypto.getRandomValues),
-    ...TIMER_STARTS.map((name) => redirect(globalThis, name, (globals) => globals[name])),
-    ...TIMER_CLEARS.map((name) =>
-      redirect(globalThis, name, (globals, [timer]) => (isRealTimer(timer) ? undefined : globals[name])),
-    ),
+    ...redirectClockAndRandomness(),
+    ...redirectTimers(globalThis),
     overrideProperty(globalThis, "Date", redirectDate(Date)),
     forbidExit("exit"),
     forbidExit("abort"),
     interceptUncaughtErrors(),
     forgetLastNode,
   ];
+}
+
+function redirectClockAndRandomness(): readonly Undo[] {
+  return [
+    redirect(Date, "now", (globals) => globals.Date.now),
+    redirect(Math, "random", (globals) => globals.Math.random),
+    redirect(performance, "now", (globals) => globals.performance.now),
+    redirect(crypto, "randomUUID", (globals) => globals.crypto.randomUUID),
+    redirect(crypto, "getRandomValues", (globals) => globals.crypto.getRandomValues),
+  ];
+}
+
+function redirectTimers(owner: object): readonly Undo[] {
+  return [
+    ...TIMER_STARTS.map((name) => redirect(owner, name, (globals) => globals[name])),
+    ...TIMER_CLEARS.map((name) =>
+      redirect(owner, name, (globals, [timer]) => (isRealTimer(timer) ? undefined : globals[name])),
+    ),
+  ];
+}
+
+/**
+ * Redirects Node's modules, the clock and randomness for the rest of the process. A server that a test imports needs
+ * this, because its packages may keep a function as they load, long before any run: Yjs binds `getRandomValues`, and
+ * lodash stores `Math.random`. Code other than a node's still reaches the originals.
+ */
+export function redirectBuiltins(): void {
+  const load = createRequire(import.meta.url);
+  const timerPromises: { readonly scheduler: object } = load("node:timers/promises");
+  redirectClockAndRandomness();
+  redirectTimers(load("node:timers"));
+  redirectExports(timerPromises, TIMER_STARTS, (modules) => modules["timers/promises"]);
+  redirectExports(
+    timerPromises.scheduler,
+    ["wait", "yield"],
+    (modules) => modules["timers/promises"].scheduler,
+  );
+  redirectExports(load("node:crypto"), RANDOM_FUNCTIONS, (modules) => modules.crypto);
+  syncBuiltinESMExports();
+}
+
+function redirectExports(
+  owner: object,
+  keys: readonly string[],
+  select: (modules: SimulatedModules) => object,
+): void {
+  for (const key of keys) {
+    redirect(owner, key, (globals) => Reflect.get(select(getModules(globals)), key));
+  }
+}
+
+function getModules(globals: SimulatedGlobals): SimulatedModules {
+  const modules = modulesByGlobals.get(globals) ?? simulatedModules(globals, Buffer.alloc);
+  modulesByGlobals.set(globals, modules);
+  return modules;
 }
 
 /** A listener would not do: those of the workbench, or of a test runner, would take the error for their own. */
