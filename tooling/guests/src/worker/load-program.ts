@@ -68,7 +68,7 @@ export async function loadProgram(program: GuestProgram): Promise<LoadedProgram>
           new ThreadedGuest(system, program, PROCESS_THREAD_URL);
         return { prepareRun: () => asProcesses(createThreadedGuest), describeStack: () => [] };
       }
-      const { createGuest, prepareRecording, describeStack } = loadJavaScript(program);
+      const { createGuest, prepareRecording, describeStack } = await loadJavaScript(program);
       return {
         prepareRun: (_options, omitsSourceLines, isDryRun) =>
           asProcesses((system) => createGuest(system, omitsSourceLines, isDryRun)),

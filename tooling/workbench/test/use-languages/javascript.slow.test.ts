@@ -47,6 +47,23 @@ describe("modules", () => {
     expect([code, logs]).toEqual([0, ["slow false true named named 7 late-slow import require"]]);
   });
 
+  it("a module that no string literal names is loaded on demand, once for each node", async () => {
+    const directory = writeFiles({
+      "main.cjs": echoNode(`const load = (name) => require(require("node:path").join(__dirname, name));
+        import(["./la", "te.mjs"].join("")).then(({ late }) =>
+          console.error(load("typed.ts").count, load("data.json").x, require("generated"), late));`),
+      "typed.ts": 'import state from "./state.cjs"; export const count: number = ++state.count;',
+      "late.mjs": 'import state from "./state.cjs"; export const late = await ++state.count;',
+      "state.cjs": "exports.count = 0;",
+      "data.json": '{ "x": 7 }',
+      "node_modules/generated/index.js": "module.exports = require(String.raw`./snippet.js`);",
+      "node_modules/generated/snippet.js": 'module.exports = "snippet";',
+    });
+    const { code, events } = await runEcho(directory, "main.cjs");
+    const logs = events.flatMap((event) => (event.kind === "log" ? [event.line] : []));
+    expect([code, logs]).toEqual([0, ["2 7 snippet 1", "2 7 snippet 1"]]);
+  });
+
   it("each node has its own modules, globals and prototypes", async () => {
     const directory = writeFiles({
       "main.js": echoNode(`const state = require("./state"), next = (n) => (n ?? 0) + 1;

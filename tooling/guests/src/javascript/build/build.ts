@@ -2,19 +2,18 @@
  * Builds a JavaScript or TypeScript program for virtual time: collects every module that it names, and compiles
  * each to CommonJS. Nothing is run, and nothing is written.
  */
-import { readFileSync, realpathSync } from "node:fs";
+import { realpathSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { posix, relative, sep } from "node:path";
 import { InvalidValue } from "@gossip-glomers/engine/data";
-import { getOrAdd, type SourceFile as SourceText } from "@gossip-glomers/history";
+import type { SourceFile as SourceText } from "@gossip-glomers/history";
 import { ImportType } from "es-module-lexer";
 import { readSource, toUserPath } from "../../files.ts";
-import { isTypeScript } from "../compile/file-kinds.ts";
 import { compileModule } from "../run/module-loader.ts";
 import {
+  type BuildRoot,
   type CompiledModule,
   type JavaScriptProgram,
-  type Origin,
   type OtherRuntime,
   PROGRAM_DIRECTORY,
 } from "../run/program.ts";
@@ -22,13 +21,16 @@ import { checkReadFiles } from "./check-read-files.ts";
 import { checkRequires } from "./check-requires.ts";
 import { createSyntaxError, MissingImportError } from "./compile-errors.ts";
 import { deferToRuntime } from "./defer-to-runtime.ts";
-import { findProgramFolder, isDeclaredEsModule } from "./program-folder.ts";
+import { findProgramFolder } from "./program-folder.ts";
 import { resolveSpecifier, resolveUrl } from "./resolve.ts";
 import { isJavaScriptExtension, readSourceFile, type SourceFile } from "./source-file.ts";
-import { toCommonJs } from "./to-commonjs.ts";
+import { buildJsonModule, buildScriptModule, listStaticImports, locateModule } from "./unlinked-module.ts";
 
 /** Also matches in comments and strings. That only adds a module which is never loaded. */
 const REQUIRE_CALL = /\brequire(?:\.resolve)?\s*\(\s*(["'`])([^"'`\n]+)\1\s*\)/g;
+
+/** Outside such a call, the function may get a computed name, or be given another name itself. */
+const OTHER_REQUIRE = /\b(require(?!\.main)|createRequire)\b/;
 
 /** A program that mentions none of these cannot receive a message. */
 const READS_STDIN = /stdin|\bread(File)?Sync\b|\bread\s*(\(|\.call\(void 0,)\s*0\b|\bfd:\s*0\b/i;
@@ -37,8 +39,6 @@ const READS_STDIN = /stdin|\bread(File)?Sync\b|\bread\s*(\(|\.call\(void 0,)\s*0
 const SYNCHRONOUS_READ = /\bread(File)?Sync\b/;
 const STDIN_AS_FILE =
   /\bread(File)?Sync\s*(\(|\.call\(void 0,)\s*(0\b|[^,)]*stdin)|stdin\.(fd|readSync)\b|\/dev\/stdin/i;
-
-const COMMONJS_NAMES = /\b(require|module|exports|__dirname|__filename)\b/;
 
 /** Besides stdin, Deno and Bun have `prompt`, and Bun has an iterable `console`. */
 const READS_CONSOLE = /\bprompt\(|\bof console\b|\bconsole\[Symbol/;
@@ -56,16 +56,25 @@ export async function buildJavaScriptProgram(
     const program = await buildWholeProgram(graph, args, directory);
     if (graph.lacksRequired && !("NODE_PATH" in env || "NODE_OPTIONS" in env))
       await checkRequires(program.modules, graph.files);
-    return program;
+    return allowLateModules(program, graph, directory);
   }
   graph.otherRuntime = otherRuntime;
   try {
     const program = await buildWholeProgram(graph, args, directory);
     if (otherRuntime.usesApi) checkReadFiles(program, otherRuntime, directory);
-    return { ...program, otherRuntime };
+    return { ...allowLateModules(program, graph, directory), otherRuntime };
   } catch (error) {
     throw deferToRuntime(error, otherRuntime, directory);
   }
+}
+
+function allowLateModules(
+  program: JavaScriptProgram,
+  graph: ModuleGraph,
+  directory: string,
+): JavaScriptProgram {
+  const mayLackModules = graph.lacksRequired || [...graph.sources.values()].some(mayComputeSpecifier);
+  return mayLackModules ? { ...program, lateRoot: graph.getRoot(directory) } : program;
 }
 
 /** The graph's first file is the entry point. */
@@ -112,6 +121,10 @@ export class ModuleGraph {
     this.files = [entry];
     this.folder = findProgramFolder(entry);
     this.#isExternal = isExternal;
+  }
+
+  getRoot(directory: string): BuildRoot {
+    return { entry: this.entry, folder: this.folder, directory, isForeign: this.otherRuntime !== null };
   }
 
   /** Whether Node can load a specifier that `link` has omitted. */
@@ -178,54 +191,29 @@ export async function buildModules(graph: ModuleGraph, directory: string): Promi
 }
 
 async function buildModule(file: string, graph: ModuleGraph, directory: string): Promise<CompiledModule> {
-  const path = relative(graph.folder, file).replaceAll(sep, "/");
-  const userPath = toUserPath(file, directory);
-  const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
-  if (file.endsWith(".json")) {
-    const code = readFileSync(file, "utf8").replace(/^\uFEFF/, "");
-    return {
-      path,
-      userPath,
-      isDependency,
-      format: "json",
-      code,
-      staticImports: [],
-      imports: new Map(),
-      requires: new Map(),
-    };
-  }
+  const root = graph.getRoot(directory);
+  if (file.endsWith(".json")) return buildJsonModule(file, root);
 
+  const { isDependency } = locateModule(file, root);
   const source = await readSourceFile(file, {
     entry: graph.entry,
     followsMap: !isDependency,
-    isForeign: graph.otherRuntime !== null,
+    isForeign: root.isForeign,
   });
   graph.sources.set(file, source);
-  const staticImports = source.imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
   const imported = source.imports.map(({ n }) => n).filter((specifier) => specifier !== undefined);
   const required = [...source.code.matchAll(REQUIRE_CALL)].map(([, , specifier = ""]) => specifier);
   const imports = await graph.link(file, imported, "import");
   const requires = await graph.link(file, required, "require");
   graph.lacksRequired ||= required.some((specifier) => !isBuiltin(specifier) && !requires.has(specifier));
   // Any other missing module is an error only if the program asks for it, as in Node.
-  for (const specifier of isDependency ? [] : staticImports) {
+  for (const specifier of isDependency ? [] : listStaticImports(source)) {
     const exists = imports.has(specifier) || (await graph.canLoadExternally(file, specifier));
     if (!exists) throw new MissingImportError(file, specifier);
   }
 
-  const module = {
-    path,
-    userPath,
-    isDependency,
-    script: isDependency ? undefined : source.code,
-    origins: source.origins && toUserOrigins(source.origins, directory),
-    format: chooseFormat(file, source, graph),
-    staticImports,
-    imports,
-    requires,
-  };
   try {
-    const compiled = { ...module, code: toCommonJs(source) };
+    const compiled = { ...buildScriptModule(file, source, root), imports, requires };
     compileModule(compiled);
     return compiled;
   } catch (error) {
@@ -233,24 +221,8 @@ async function buildModule(file: string, graph: ModuleGraph, directory: string):
   }
 }
 
-/** A bundle has many lines, and few files. */
-function toUserOrigins(
-  origins: readonly (Origin | undefined)[],
-  directory: string,
-): readonly (Origin | undefined)[] {
-  const userPaths = new Map<string, string>();
-  const convert = (file: string): string => getOrAdd(userPaths, file, () => toUserPath(file, directory));
-  return origins.map((origin) => origin && { ...origin, file: convert(origin.file) });
-}
-
-function chooseFormat(
-  file: string,
-  { hasEsSyntax, code }: SourceFile,
-  graph: ModuleGraph,
-): CompiledModule["format"] {
-  if (isDeclaredEsModule(file)) return "module";
-  // Deno and Bun allow a top-level `await` also in a file without imports.
-  if (!hasEsSyntax && graph.otherRuntime !== null && !COMMONJS_NAMES.test(code)) return "module";
-  if (!hasEsSyntax) return "commonjs";
-  return isTypeScript(file) ? "transpiled" : "module";
+/** A false match only costs the time to load the compilers. */
+function mayComputeSpecifier({ code, imports }: SourceFile): boolean {
+  const hasComputedImport = imports.some(({ t, n }) => t === ImportType.Dynamic && n === undefined);
+  return hasComputedImport || OTHER_REQUIRE.test(code.replace(REQUIRE_CALL, ""));
 }

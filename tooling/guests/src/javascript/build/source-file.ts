@@ -29,13 +29,17 @@ export interface ReadOptions {
 
 /** @throws {CompileError} if the file has a syntax error that hides its imports */
 export async function readSourceFile(path: string, options: ReadOptions = {}): Promise<SourceFile> {
-  const text = readFileSync(path, "utf8").replace(/^\uFEFF?(#!.*)?/, "");
+  const text = stripShebang(readFileSync(path, "utf8"));
   try {
     const script = await toJavaScript(text, path, options);
     return { ...script, ...(await lexModule(script.code, path)) };
   } catch (error) {
     throw await createSyntaxError(path, error, options.entry);
   }
+}
+
+export function stripShebang(text: string): string {
+  return text.replace(/^\uFEFF?(#!.*)?/, "");
 }
 
 /** Each step is loaded only by a file that needs it. */
@@ -55,6 +59,11 @@ async function toJavaScript(text: string, path: string, options: ReadOptions): P
 
 export async function lexModule(code: string, path: string): Promise<SourceFile> {
   await init;
+  return lexModuleSync(code, path);
+}
+
+/** The lexer's `init` must have resolved. */
+export function lexModuleSync(code: string, path: string): SourceFile {
   const [imports, exports, , hasEsSyntax] = parse(code, path);
   return { code, hasEsSyntax, imports, exportedNames: exports.map(({ n }) => n) };
 }

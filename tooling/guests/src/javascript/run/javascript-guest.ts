@@ -8,6 +8,7 @@
  */
 import { AsyncResource } from "node:async_hooks";
 import { posix } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
 import type { Chunk, Guest } from "../../host/guest.ts";
 import { DiskError } from "../../host/memory-disk.ts";
 import type { Recorder } from "../../record/recorder.ts";
@@ -21,7 +22,7 @@ import { compileModule, ModuleLoader, type ModuleScript, toFilename } from "./mo
 import { type InstallRuntime, prepareOtherRuntime } from "./other-runtimes/other-runtime.ts";
 import type { ProcessParts } from "./process.ts";
 import type { ProcessSystem } from "./process-system.ts";
-import type { JavaScriptProgram } from "./program.ts";
+import type { CompiledModule, FindLateModule, JavaScriptProgram } from "./program.ts";
 import { Realm } from "./realm.ts";
 import { acceptRealmValues, isThreadError } from "./shared-types.ts";
 import { SourceLocator } from "./source-locator.ts";
@@ -40,9 +41,30 @@ export interface LoadedJavaScript {
   describeStack(): readonly string[];
 }
 
-export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
-  const scripts = program.modules.map((module) => compileModule(module));
+export async function loadJavaScript(program: JavaScriptProgram): Promise<LoadedJavaScript> {
   const locator = new SourceLocator(program.modules);
+  const findLateModule = await loadLateCompiler(program);
+
+  function compileScripts(
+    modules: readonly CompiledModule[],
+    transformLate: (module: CompiledModule) => CompiledModule,
+  ): Scripts {
+    const built = modules.map((module) => compileModule(module));
+    const scriptsByPath = new Map(built.map((script) => [script.module.path, script]));
+    return {
+      built,
+      findLate(from, specifier, condition) {
+        const module = findLateModule?.(from, specifier, condition);
+        if (module === undefined) return undefined;
+        return getOrAdd(scriptsByPath, module.path, () => {
+          locator.addLateModule(module);
+          return compileModule(transformLate(module));
+        });
+      },
+    };
+  }
+
+  const scripts = compileScripts(program.modules, (module) => module);
   const absentApis = new AbsentApis(program.modules.map(({ code }) => code));
   const installRuntime =
     program.otherRuntime && prepareOtherRuntime(program.otherRuntime, program.modules, absentApis);
@@ -62,8 +84,8 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
     createGuest: (system, omitsSourceLines = false, isDryRun = false) =>
       new JavaScriptGuest(system, shared, scripts, omitsSourceLines, isDryRun),
     async prepareRecording(recorder) {
-      const { instrumentProgram } = await import("../record/instrument-program.ts");
-      const instrumented = (await instrumentProgram(program.modules)).map((module) => compileModule(module));
+      const { instrumentModule, instrumentProgram } = await import("../record/instrument-program.ts");
+      const instrumented = compileScripts(await instrumentProgram(program.modules), instrumentModule);
       return (system) => {
         const guest = new JavaScriptGuest(system, shared, instrumented, false);
         guest.reportTo(recorder.addProcess(system, (log) => new ScriptRecorder(log, locator)));
@@ -72,6 +94,17 @@ export function loadJavaScript(program: JavaScriptProgram): LoadedJavaScript {
     },
     describeStack: () => locator.formatFrames().slice(0, MAX_PRINTED_FRAMES),
   };
+}
+
+async function loadLateCompiler({ modules, lateRoot }: JavaScriptProgram): Promise<FindLateModule | null> {
+  if (lateRoot === undefined) return null;
+  const { prepareLateModules } = await import("../build/late-modules.ts");
+  return prepareLateModules(modules, lateRoot);
+}
+
+interface Scripts {
+  readonly built: readonly ModuleScript[];
+  readonly findLate: FindLateModule<ModuleScript>;
 }
 
 /** The parts that all processes of a program have in common. */
@@ -94,7 +127,7 @@ class JavaScriptGuest implements Guest {
   constructor(
     system: ProcessSystem,
     { program, locator, absentApis, installRuntime }: SharedParts,
-    scripts: readonly ModuleScript[],
+    scripts: Scripts,
     omitsSourceLines: boolean,
     isDryRun = false,
   ) {
@@ -131,7 +164,8 @@ class JavaScriptGuest implements Guest {
     this.#streams = streams;
     this.#loop = loop;
     this.#builtins = builtins;
-    this.#loader = new ModuleLoader(scripts, {
+    this.#loader = new ModuleLoader(scripts.built, {
+      findLateScript: scripts.findLate,
       realm: this.#realm,
       getBuiltin: (name) => otherRuntime?.builtins.get(name) ?? builtins.get(name),
       otherRuntime,

@@ -15,6 +15,7 @@ import { Script } from "node:vm";
 import type { RuntimeModules } from "./other-runtimes/other-runtime.ts";
 import {
   type CompiledModule,
+  type FindLateModule,
   IMPORTS_END,
   IMPORTS_START,
   MODULE_HELPERS,
@@ -93,8 +94,10 @@ export interface Packages {
 export interface LoaderHost {
   readonly realm: Pick<Realm, "global" | "run">;
   getBuiltin(specifier: string): unknown;
-  /** Only a server has these. A whole program can load nothing but its build. */
+  /** Only a server has these. */
   readonly packages?: Packages;
+  /** Only a plain program that may compute a specifier has this. */
+  readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Only a program for Deno or Bun has this. */
   readonly otherRuntime?: RuntimeModules | undefined;
   /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
@@ -139,7 +142,8 @@ export class ModuleLoader {
   /** Implements `createRequire` of `node:module`. */
   createRequire(from: string | URL): unknown {
     const filename = decodeURIComponent(String(from).replace(/^file:\/\//, ""));
-    const named = this.#scripts.find(({ module }) => this.#toFilename(module) === filename);
+    const known = [...this.#scripts, ...this.#instances.keys()];
+    const named = known.find(({ module }) => this.#toFilename(module) === filename);
     if (named === undefined && this.#host.packages) return this.#host.packages.createRequire(from);
     const script = named ?? this.#scripts[0];
     return script === undefined ? undefined : this.#createRequire(script.module);
@@ -294,13 +298,15 @@ export class ModuleLoader {
   }
 
   #resolve(from: CompiledModule, specifier: string, table: LinkTable): ModuleScript {
-    const script = this.#find(from, specifier, table);
+    const condition = table === "imports" ? "import" : "require";
+    const script =
+      this.#find(from, specifier, table) ?? this.#host.findLateScript?.(from, specifier, condition);
     if (script !== undefined) return script;
     if (!from.isDependency) this.#host.otherRuntime?.noteMissing(specifier);
     if (PATH_SPECIFIER.test(specifier)) this.#host.onMissingFile?.(specifier);
     const error = new this.#host.realm.global.Error(
-      `Cannot find module '${specifier}' from ${from.path}. In virtual time, a module must be named by a string ` +
-        "literal somewhere in the program, and be JavaScript, TypeScript or JSON. Otherwise, use --bin.",
+      `Cannot find module '${specifier}' from ${from.path}. In virtual time, a module must be ` +
+        "JavaScript, TypeScript or JSON. Otherwise, use --bin.",
     );
     throw Object.assign(error, { code: "MODULE_NOT_FOUND" });
   }

@@ -16,7 +16,8 @@ export async function runProcessThread(data: ThreadData): Promise<never> {
   const system = new RemoteSystem(data, channel);
   // Creating the process makes system calls, so it has to wait for the first turn.
   const start = channel.receive();
-  const guest = loadJavaScript(data.program).createGuest(system);
+  const { createGuest } = await loadJavaScript(data.program);
+  const guest = createGuest(system);
   for (let command = start; ; command = channel.exchange({ kind: "idle" })) {
     if (command.kind === "start") guest.start();
     if (command.kind === "input") guest.input(command.chunk);

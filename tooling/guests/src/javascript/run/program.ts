@@ -1,4 +1,4 @@
-/** A JavaScript program as its builder hands it over: every module that it can load, compiled to CommonJS. */
+/** A JavaScript program as its builder hands it over: every module that it names, compiled to CommonJS. */
 
 import type { SourceFile, SourceLocation } from "@gossip-glomers/history";
 
@@ -20,6 +20,8 @@ export interface JavaScriptProgram {
   readonly packageFolders: ReadonlyMap<string, string>;
   /** Whether it reads stdin synchronously. Each of its processes then needs a thread, which is much slower. */
   readonly mayBlock: boolean;
+  /** Present if the program may ask for a module that the build has not found, which is then compiled on demand. */
+  readonly lateRoot?: BuildRoot;
   /** Absent if the program is for Node. */
   readonly otherRuntime?: OtherRuntime;
   /** Present if each process starts in this real folder, with these variables and the real disk. */
@@ -30,6 +32,24 @@ export interface JavaScriptProgram {
     readonly variables: Readonly<Record<string, string | undefined>>;
   };
 }
+
+/** The facts about a program that the compilation of each file depends on. All paths are absolute. */
+export interface BuildRoot {
+  readonly entry: string;
+  /** The program's folder. */
+  readonly folder: string;
+  /** The user's working directory. */
+  readonly directory: string;
+  /** Whether the program is for Deno or Bun. */
+  readonly isForeign: boolean;
+}
+
+/** Resolves a specifier that the build has not linked. One file always gives the same object. */
+export type FindLateModule<Module = CompiledModule> = (
+  from: CompiledModule,
+  specifier: string,
+  condition: "import" | "require",
+) => Module | undefined;
 
 export interface OtherRuntime {
   readonly name: "Deno" | "Bun";

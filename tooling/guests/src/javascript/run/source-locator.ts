@@ -96,7 +96,7 @@ export class CallHistory {
 }
 
 export class SourceLocator {
-  readonly #modulesByPath: ReadonlyMap<string, CompiledModule>;
+  readonly #modulesByPath: Map<string, CompiledModule>;
   /** The lines of the author's modules, without the types that they dispatch on. */
   readonly #lines: ReadonlyMap<CompiledModule, readonly string[]>;
   readonly #handlers: UniqueLocations;
@@ -113,6 +113,11 @@ export class SourceLocator {
       ]),
     );
     this.#handlers = indexHandlers(ownModules);
+  }
+
+  /** Makes the frames of a module count. Its handlers are not indexed, or a run would depend on earlier ones. */
+  addLateModule(module: CompiledModule): void {
+    this.#modulesByPath.set(module.path, module);
   }
 
   /**

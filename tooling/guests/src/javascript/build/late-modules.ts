@@ -1,0 +1,69 @@
+/**
+ * Compiles a module when the program first asks for it. The build scans the source for string literals, so it misses
+ * a name that is computed, as in `require(join(__dirname, name))`.
+ *
+ * `require` cannot wait, so this file imports every compiler up front. Only a program that may need it loads it.
+ */
+import { readFileSync } from "node:fs";
+import { dirname, join, posix, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { getOrAdd } from "@gossip-glomers/history";
+import { init } from "es-module-lexer";
+import { isTypeScript } from "../compile/file-kinds.ts";
+import { followCompilerMap, type MappedCode } from "../compile/source-map.ts";
+import { compileTypeScript } from "../compile/typescript.ts";
+import { toFilename } from "../run/module-loader.ts";
+import type { BuildRoot, CompiledModule, FindLateModule } from "../run/program.ts";
+import { type Condition, searchSpecifier } from "./node-resolver.ts";
+import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-file.ts";
+import { buildJsonModule, buildScriptModule } from "./unlinked-module.ts";
+
+/** @param built - the modules of the build, to which a computed name may lead too */
+export async function prepareLateModules(
+  built: readonly CompiledModule[],
+  root: BuildRoot,
+): Promise<FindLateModule> {
+  await init;
+  const modulesByFile = new Map(built.map((module) => [resolve(root.folder, module.path), module]));
+  // A handler may ask for its module on every request.
+  const filesByRequest = new Map<string, string | null>();
+  return (from, specifier, condition) => {
+    const request = JSON.stringify([from.path, specifier, condition]);
+    const file = getOrAdd(filesByRequest, request, () => findFile(from, specifier, condition, root));
+    return file === null ? undefined : getOrAdd(modulesByFile, file, () => compileFile(file, root));
+  };
+}
+
+function findFile(
+  from: CompiledModule,
+  specifier: string,
+  condition: Condition,
+  root: BuildRoot,
+): string | null {
+  const importer = resolve(root.folder, from.path);
+  const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
+  const candidates = [given];
+  if (posix.isAbsolute(given)) {
+    // A path that is derived from `__dirname` is in the folder that the program sees, and not in the real one.
+    const fromImporter = posix.relative(posix.dirname(toFilename(from)), given);
+    candidates.unshift(join(dirname(importer), fromImporter));
+  }
+  for (const candidate of candidates) {
+    const file = searchSpecifier(importer, candidate, condition, root.entry);
+    if (file !== null && (isJavaScriptExtension(file) || file.endsWith(".json"))) return file;
+  }
+  return null;
+}
+
+function compileFile(file: string, root: BuildRoot): CompiledModule {
+  if (file.endsWith(".json")) return buildJsonModule(file, root);
+  const script = readScript(file, root);
+  return buildScriptModule(file, { ...script, ...lexModuleSync(script.code, file) }, root);
+}
+
+function readScript(file: string, { entry, isForeign }: BuildRoot): MappedCode {
+  const text = stripShebang(readFileSync(file, "utf8"));
+  if (!isTypeScript(file)) return { code: text };
+  const compiled = compileTypeScript(text, file, entry, isForeign ? { verbatimModuleSyntax: false } : {});
+  return compiled.map === undefined ? compiled : followCompilerMap(compiled, file);
+}

@@ -1,0 +1,74 @@
+/** Turns one file into a module whose specifiers are not yet resolved. */
+import { readFileSync } from "node:fs";
+import { relative, sep } from "node:path";
+import { getOrAdd } from "@gossip-glomers/history";
+import { ImportType } from "es-module-lexer";
+import { toUserPath } from "../../files.ts";
+import { isTypeScript } from "../compile/file-kinds.ts";
+import type { BuildRoot, CompiledModule, Origin } from "../run/program.ts";
+import { isDeclaredEsModule } from "./program-folder.ts";
+import type { SourceFile } from "./source-file.ts";
+import { toCommonJs } from "./to-commonjs.ts";
+
+const COMMONJS_NAMES = /\b(require|module|exports|__dirname|__filename)\b/;
+
+export function locateModule(
+  file: string,
+  { folder, directory }: BuildRoot,
+): Pick<CompiledModule, "path" | "userPath" | "isDependency"> {
+  const path = relative(folder, file).replaceAll(sep, "/");
+  const isDependency = /^\.\.\/|(^|\/)node_modules\//.test(path);
+  return { path, userPath: toUserPath(file, directory), isDependency };
+}
+
+export function buildJsonModule(file: string, root: BuildRoot): CompiledModule {
+  return {
+    ...locateModule(file, root),
+    format: "json",
+    code: readFileSync(file, "utf8").replace(/^\uFEFF/, ""),
+    staticImports: [],
+    imports: new Map(),
+    requires: new Map(),
+  };
+}
+
+/** @throws {SyntaxError} if an ES module does not parse */
+export function buildScriptModule(file: string, source: SourceFile, root: BuildRoot): CompiledModule {
+  const location = locateModule(file, root);
+  return {
+    ...location,
+    format: chooseFormat(file, source, root.isForeign),
+    code: toCommonJs(source),
+    script: location.isDependency ? undefined : source.code,
+    origins: source.origins && toUserOrigins(source.origins, root.directory),
+    staticImports: listStaticImports(source),
+    imports: new Map(),
+    requires: new Map(),
+  };
+}
+
+export function listStaticImports({ imports }: SourceFile): readonly string[] {
+  return imports.filter(({ t }) => t === ImportType.Static).map(({ n }) => n ?? "");
+}
+
+/** A bundle has many lines, and few files. */
+function toUserOrigins(
+  origins: readonly (Origin | undefined)[],
+  directory: string,
+): readonly (Origin | undefined)[] {
+  const userPaths = new Map<string, string>();
+  const convert = (file: string): string => getOrAdd(userPaths, file, () => toUserPath(file, directory));
+  return origins.map((origin) => origin && { ...origin, file: convert(origin.file) });
+}
+
+function chooseFormat(
+  file: string,
+  { hasEsSyntax, code }: SourceFile,
+  isForeign: boolean,
+): CompiledModule["format"] {
+  if (isDeclaredEsModule(file)) return "module";
+  // Deno and Bun allow a top-level `await` also in a file without imports.
+  if (!hasEsSyntax && isForeign && !COMMONJS_NAMES.test(code)) return "module";
+  if (!hasEsSyntax) return "commonjs";
+  return isTypeScript(file) ? "transpiled" : "module";
+}
