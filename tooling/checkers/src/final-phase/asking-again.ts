@@ -7,10 +7,10 @@
  */
 import {
   bodyField,
-  type CallOutcome,
   clientRequests,
   exchangeOf,
   findOutcome,
+  mayHaveReply,
   type Nanoseconds,
   type Operation,
   type Run,
@@ -65,8 +65,8 @@ export function isOnlySlow(run: Run, invocation: Operation): boolean {
     ({ node, at, fault }) => node === asked.dest && at >= asked.at && fault.fault === "late-reply",
   );
   const hasRepliedLate = requests.some((request) => {
-    const { reply } = findOutcome(run, request);
-    return reply !== undefined && reply.id > asked.id;
+    const outcome = findOutcome(run, request);
+    return mayHaveReply(outcome) && outcome.reply !== undefined && outcome.reply.id > asked.id;
   });
   return hasRepliedToReplacedClient || hasRepliedLate;
 }
@@ -83,8 +83,4 @@ function indexWithheldReplies(run: Run, node: string): ReadonlyMap<string, Nanos
 
 function identifyRequest(request: SendEvent): string {
   return `${request.src} ${String(bodyField(request, "msg_id"))}`;
-}
-
-function mayHaveReply({ kind, reply }: CallOutcome): boolean {
-  return reply !== undefined || kind === "late" || kind === "possibly-late";
 }

@@ -26,15 +26,26 @@ const MAX_QUOTED_WORDS = 3;
 
 /** Returns one warning for each node that sent such replies. */
 export function explainUnmatchedReplies(run: Run): readonly Finding[] {
-  const getNode = ({ request }: UnmatchedReply) => request.dest;
   const explain = (unmatched: UnmatchedReply) => buildUnmatchedCase(run, unmatched);
-  return buildFindingsByNode(run, "unheard-answer", "warning", findUnmatchedReplies(run), getNode, explain);
+  return buildFindingsByNode(
+    run,
+    "unheard-answer",
+    "warning",
+    findUnmatchedReplies(run),
+    getReplier,
+    explain,
+  );
+}
+
+/** A reply whose `src` is the client comes from the asked node, which did not swap the addresses. */
+function getReplier({ request, reply }: UnmatchedReply): string {
+  return reply.src === request.src ? request.dest : reply.src;
 }
 
 function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
   const { request, reply } = unmatched;
   const { src, dest, body } = reply;
-  const isMisaddressed = src !== request.dest || dest !== request.src;
+  const isMisaddressed = dest !== request.src;
   const completion = [...run.operationEvents.values()].find(
     (event) => event.request === request.id && event.op.type !== "invoke",
   );
@@ -47,7 +58,7 @@ function buildUnmatchedCase(run: Run, unmatched: UnmatchedReply): FindingCase {
       viewMessage: (message) => (message === reply ? { focus: { on: "in-reply-to", request } } : {}),
     }),
     at: reply.at,
-    node: request.dest,
+    node: getReplier(unmatched),
     operations: completion === undefined ? [] : [completion.op.index],
     messages: [request.id, reply.id],
     details: [phrase("detail-message", { messageId: reply.id, json })],
@@ -73,7 +84,7 @@ function describeWrongInReplyTo(unmatched: UnmatchedReply): Mismatch {
 }
 
 function classifyInReplyTo({ request, reply, msgId }: UnmatchedReply): HeadlinePhrase {
-  const exchange = { node: request.dest, type: typeOf(request) };
+  const exchange = { node: reply.src, type: typeOf(request) };
   const inReplyTo = bodyField(reply, "in_reply_to");
   if (inReplyTo === undefined) return phrase("in-reply-to-missing", exchange);
 

@@ -23,6 +23,7 @@ describe("finds a reply", () => {
     ["that is an error and names nothing", { type: "error", code: 11 }],
   ])("%s", (_, body) => {
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c1", body])).toEqual([[0, 1]]);
+    expect(findIds(["c1", "n0", echo(1)], ["n1", "c1", body])).toEqual([[0, 1]]);
   });
 
   test("that names a request which was already answered", () => {
@@ -73,7 +74,12 @@ describe("ignores", () => {
   test("a lost reply, and messages that are not replies", () => {
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c1", echoOk(1), "lost"])).toEqual([]);
     expect(findIds(["c1", "n0", echo(1)], ["n0", "c1", { type: "gossip", msg_id: 1 }])).toEqual([]);
-    expect(findIds(["c1", "n0", echo(1)], ["n1", "c1", echoOk("1")])).toEqual([]);
+  });
+
+  test("a leader's second reply to an earlier request, which a follower has forwarded twice", () => {
+    expect(
+      findIds(["c1", "n0", echo(1)], ["n1", "c1", echoOk(1)], ["c1", "n0", echo(2)], ["n1", "c1", echoOk(1)]),
+    ).toEqual([]);
   });
 
   test("the correct replies to two clients that use the same msg_id", () => {

@@ -3,8 +3,9 @@ import { isAskedAgain } from "@gossip-glomers/checkers";
 import {
   type ClientRequest,
   clientRequests,
+  findOutcome,
   groupBy,
-  Journal,
+  mayHaveReply,
   type Run,
   typeOf,
 } from "@gossip-glomers/history";
@@ -39,5 +40,5 @@ function areIgnored(run: Run, requests: readonly ClientRequest[]): boolean {
   if (requests.length < MIN_IGNORED_REQUESTS || requests.some(({ reply }) => reply !== undefined))
     return false;
   // Only a reply that no operation has recorded needs the journal, which is costly to build.
-  return requests.every(({ request }) => Journal.of(run).replyTo(request) === undefined);
+  return requests.every(({ request }) => !mayHaveReply(findOutcome(run, request)));
 }

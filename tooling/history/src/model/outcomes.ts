@@ -59,6 +59,15 @@ export function hasReturned({ kind }: CallOutcome): boolean {
   return kind === "answered" || kind === "refused";
 }
 
+/**
+ * Whether a reply that the sender could match was sent, or may have been, even if it was late or lost. An unmatched
+ * reply is only an attempt to answer: no amount of patience would have completed the call.
+ */
+export function mayHaveReply({ kind, reply }: CallOutcome): boolean {
+  if (kind === "unmatched") return false;
+  return reply !== undefined || kind === "late" || kind === "possibly-late";
+}
+
 /** Whether a message asked for a reply and arrived, and its receiver sent none, not even a late or misaddressed one. */
 export function isUnanswered(run: Run, message: SendEvent): boolean {
   return Journal.of(run).isRequest(message) && findOutcome(run, message).kind === "unanswered";

@@ -24,7 +24,7 @@ interface ClientRequest {
   readonly msgId: number;
 }
 
-/** A request that timed out although its node replied. */
+/** A request that timed out although a node replied: the one that was asked, or another on its behalf. */
 export interface UnmatchedReply extends ClientRequest {
   /** The first message that was meant as the reply. */
   readonly reply: SendEvent;
@@ -111,12 +111,11 @@ function isMeantAsReply(run: Run, index: ReplyIndex, message: SendEvent, pending
     // Clients send no replies, so the node wrote this one and did not swap src and dest.
     return message.dest === request.dest && bodyField(message, "in_reply_to") === msgId;
   }
-  if (message.src !== request.dest) return false;
   if (message.dest === request.src) return hasWrongInReplyTo(index, message, pending);
-  return hasWrongReceiver(run, index, message, pending);
+  return message.src === request.dest && hasWrongReceiver(run, index, message, pending);
 }
 
-/** Judges a message from the right node to the right client, which the client could not match. */
+/** Judges a message from any node to the right client, which the client could not match. */
 function hasWrongInReplyTo(
   index: ReplyIndex,
   message: SendEvent,
@@ -126,7 +125,8 @@ function hasWrongInReplyTo(
   if (inReplyTo === undefined) return hasReplyType(message, request);
   // A client counts its msg_ids from 1. The first reply to one of its earlier requests is right, but late.
   const isForEarlierRequest = typeof inReplyTo === "number" && inReplyTo > 0 && inReplyTo < msgId;
-  const isMerelyLate = isForEarlierRequest && index.isFirst(message);
+  // A leader answers again if a follower forwards a request again, which says nothing about the next request.
+  const isMerelyLate = isForEarlierRequest && (index.isFirst(message) || message.src !== request.dest);
   return !isMerelyLate;
 }
 

@@ -11,6 +11,7 @@ import {
   type Execution,
   findLastExchange,
   findPrecedingReply,
+  findUnmatchedReplies,
   groupBy,
   isService,
   type Run,
@@ -184,9 +185,10 @@ function selectLastHandler(
     .sort(compareByAnchor);
 }
 
-/** A lost message, an error and a malformed reply are wrong whatever value they have. */
-export function isAboutValue({ role, operation }: StoryStep, run: Run): boolean {
+/** A lost message, an error and a malformed or unmatched reply are wrong whatever value they have. */
+export function isAboutValue({ role, operation, message }: StoryStep, run: Run): boolean {
   if (role !== "answer") return role === "told";
+  if (findUnmatchedReplies(run).some(({ reply }) => reply.id === message)) return false;
   return operation === undefined || run.operationEvents.get(operation)?.op.type === "ok";
 }
 
