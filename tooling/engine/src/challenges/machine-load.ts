@@ -39,7 +39,7 @@ interface ExaminedRun extends Pick<RunResult, "valid" | "run"> {
 /** The name in a sample that covers the real Maelstrom with all its nodes, whose processes we cannot tell apart. */
 export const ANY_NODE = "*";
 
-const CLIENT_TIMEOUT_MS = 5000;
+export const CLIENT_TIMEOUT_MS = 5000;
 
 /** Nobody knows by how much a node has missed a timeout. A wait for less than this part of it is no explanation. */
 const NEGLIGIBLE_FRACTION = 0.1;

@@ -110,7 +110,8 @@ export async function streamRun(
   };
   const simulation = buildSimulationConfig(limited, { write });
   // Other runs in real time keep Maelstrom's network and length, and a process may pass them in a storm.
-  if (limitsStorms && config.endsAtFatalMistake === true) stormLimit.attach(simulation);
+  const mayDelayMessages = subject.kind !== "bin" || config.endsAtFatalMistake === true;
+  if (limitsStorms && mayDelayMessages) stormLimit.attach(simulation);
   const findWallClockDay = (): string | undefined =>
     simulation.host.hasReadWallClock === true ? (config.options.startDate ?? DEFAULT_START_DATE) : undefined;
   try {

@@ -7,7 +7,8 @@
  * and else at most one hop apart. Real time has pauses of its own, so it makes the experiment of circulation-experiment.ts.
  * There, any traffic also fills the memory with its trace, so its size is limited too.
  *
- * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart.
+ * A correct node may repeat itself too, while it waits for a lock. polls.ts tells such messages apart, and
+ * crash-loops.ts deals with a wait for a handler that only throws.
  */
 import {
   involvesClient,
@@ -21,6 +22,7 @@ import {
 import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { HARD_LATENCY_MS } from "../challenges/hard-runs.ts";
 import { DEFAULT_HOP_MS } from "../options/test-options.ts";
+import { CrashLoops } from "./crash-loops.ts";
 import { Polls, printWithoutIds } from "./polls.ts";
 import { RepeatGate } from "./repeat-gate.ts";
 
@@ -84,6 +86,10 @@ export class StormLimit implements TraceSink {
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
+  readonly #crashLoops = new CrashLoops({
+    getMaxRepeats: () => this.#getMaxRepeats(),
+    onEndlessLoop: () => this.stop(`stopped by a storm of ${this.#messages} messages`),
+  });
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
   /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
@@ -121,10 +127,18 @@ export class StormLimit implements TraceSink {
     this.#controller.abort(reason);
   }
 
-  /** In real time, lets the limit hold messages back. Call `close` when the run has ended. */
+  /** Lets the limit hold messages back. Call `close` when the run has ended. */
   attach({ clock, network, nodes }: Pick<SimulationConfig, "clock" | "network" | "nodes">): void {
+    if (!this.#isRealTime) {
+      network.gateDeliveries(({ id }, deliver) => {
+        const delay = this.#crashLoops.takeDelay(id);
+        if (delay === undefined) deliver();
+        else clock.schedule(clock.now() + delay, deliver);
+      });
+      return;
+    }
     // On a slow network, every hop is a pause, as in virtual time.
-    if (!this.#isRealTime || this.#latencyMs > HARD_LATENCY_MS) return;
+    if (this.#latencyMs > HARD_LATENCY_MS) return;
     const gate = new RepeatGate(clock, {
       isComparing: () => this.#messages > UNCOMPARED_MESSAGES,
       getMaxRepeats: () => this.#getMaxRepeats(),
@@ -141,6 +155,7 @@ export class StormLimit implements TraceSink {
   }
 
   write(event: TraceEvent): void {
+    if (this.#polls.isFaultInForce) this.#crashLoops.noteFault(event.at);
     if (event.kind === "op" && event.op.type === "invoke") this.#operations += 1;
     if (event.kind === "op") this.#polls.noteOperation(event);
     if (event.kind === "op" && this.#polls.isFaultInForce) this.#gate?.noteFault();
@@ -164,7 +179,10 @@ export class StormLimit implements TraceSink {
     if (this.#followsPause(event)) this.#beginBurst(event.at);
     this.#lastSentAt = event.at;
     this.#messagesInBurst += 1;
-    if (this.#messagesInBurst <= UNCOMPARED_MESSAGES) return;
+    const isCompared = this.#messagesInBurst > UNCOMPARED_MESSAGES;
+    const mayBeCrashLoop = (isCompared || this.#crashLoops.isBackingOff) && !involvesService(event);
+    if (mayBeCrashLoop) this.#crashLoops.noteMessage(event);
+    if (!isCompared) return;
 
     const maxRepeats = this.#getMaxRepeats();
     const mayReachLimit = this.#messagesInBurst > maxRepeats || this.#messages > MAX_MESSAGES;
@@ -175,6 +193,7 @@ export class StormLimit implements TraceSink {
     for (const earlier of this.#postponed.splice(0)) this.#countRepeat(earlier);
     const isRepeatedPoll = this.#countRepeat(event);
     if (isRepeatedPoll) this.#limitSize(event);
+    if (isRepeatedPoll && mayBeCrashLoop && !isReply(event)) this.#crashLoops.noteRepeatedRequest(event);
 
     const repeats = Math.max(this.#countFutile(this.#repeats), this.#countFutile(this.#repeatsBetweenNodes));
     if (repeats > maxRepeats) {
@@ -228,6 +247,7 @@ export class StormLimit implements TraceSink {
       this.#repeatsBetweenNodes = new Repeats();
     }
     this.#polls.beginBurst();
+    this.#crashLoops.notePause();
     this.#burstStart = at;
     this.#messagesInBurst = 0;
   }
