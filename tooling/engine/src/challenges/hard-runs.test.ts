@@ -3,6 +3,7 @@ import { parseTestArguments } from "../options/command-line.ts";
 import { buildTraceHeader } from "../options/write-options.ts";
 import { hasDemand, PARTS } from "./challenges.ts";
 import { listHardRuns } from "./hard-runs.ts";
+import { CLIENT_TIMEOUT_MS } from "./machine-load.ts";
 
 const parse = (args: readonly string[]) => parseTestArguments([...args, "--bin", "any"]);
 
@@ -68,6 +69,12 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
     const verbs = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []).map(({ verb }) => verb);
     const isAsked = officialArgs.includes("--nemesis") || hasDemand(part, "partition tolerance");
     expect(new Set(verbs)).toEqual(new Set(isAsked ? ["cut"] : []));
+  });
+
+  it("have a partition that outlasts a client's timeout if and only if the official run has partitions", () => {
+    const cuts = hardRuns.flatMap(({ args }) => parse(args).script?.faults ?? []);
+    const hasLongCut = cuts.some(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6);
+    expect(hasLongCut).toBe(officialArgs.includes("--nemesis"));
   });
 
   it("make one partition at a time", () => {

@@ -76,7 +76,13 @@ const LOAD_PER_TURN_MS = 400;
 /** A scripted value follows the start of its turn by this long, so that the new cut is in force. */
 const VALUE_DELAY_MS = 10;
 
-const FINAL_CUT = "1-3s cut n1";
+/**
+ * A client waits 5 s for a reply, and sends nothing meanwhile. In a run of this length, one that gets stuck in the
+ * first two seconds times out and goes on, as it would in the official run.
+ */
+const PAST_TIMEOUT_SECONDS = 7;
+
+const SHORT_PARTITION_RUN_SECONDS = 3;
 
 /** Messages get through before it. It then lasts long enough to catch a batch, and leaves a timeout 1.7 s to expire. */
 const PROCESS_RUN_CUT = "0.3-1s cut n0";
@@ -121,7 +127,7 @@ const RECIPES: readonly Recipe[] = [
     difference:
       "In this run, seq-kv is as stale as it may be: a node sees the recent writes of others only after it has changed a value itself.",
     appliesTo: ({ workload }) => workload === "g-counter",
-    plan: () => ({ rate: CALM_RATE, seconds: 1, changes: { seqKv: "oldest" } }),
+    plan: () => ({ rate: CALM_RATE, seconds: PAST_TIMEOUT_SECONDS, changes: { seqKv: "oldest" } }),
   },
   {
     name: "last add",
@@ -166,21 +172,20 @@ const RECIPES: readonly Recipe[] = [
     name: "healed partition",
     difference: "In this run, n0 is cut off from the other nodes until shortly before the clients stop.",
     appliesTo: mustToleratePartitions,
-    plan: (official) => planPartition(official, ["0.5-2.5s cut n0"]),
+    plan: (official) => planPartition(official, SHORT_PARTITION_RUN_SECONDS, ["0.5-2.5s cut n0"]),
   },
   {
     name: "final partition",
     difference: "In this run, n1 is cut off from the other nodes from 1 s until the clients stop.",
     appliesTo: (official, part) => mustToleratePartitions(official, part) && !hasOneWayRing(official),
-    plan: (official) => planPartition(official, [FINAL_CUT]),
+    plan: (official) => planFinalPartition(official, []),
   },
   {
     name: "final partition",
     difference:
       "In this run, each link works in only one direction for 1 s. Then n1 is cut off until the clients stop.",
     appliesTo: (official, part) => mustToleratePartitions(official, part) && hasOneWayRing(official),
-    plan: (official) =>
-      planPartition(official, [`0-1s cut ${cutToRing(official.nodes).join(" ")}`, FINAL_CUT]),
+    plan: (official) => planFinalPartition(official, [`0-1s cut ${cutToRing(official.nodes).join(" ")}`]),
   },
   {
     name: "rolling partition",
@@ -279,11 +284,20 @@ function addDrainTime(official: TestOptions, { rate, seconds }: Plan): Changes {
   return drainSeconds > 0 ? { recoverySeconds: official.recoverySeconds + drainSeconds } : {};
 }
 
+/**
+ * Maelstrom's partitions often outlast a client's timeout, so a node must not wait for a heal before it replies. If
+ * only the page asks for partitions, the nodes may be as slow as they like during one, so the cut stays short.
+ */
+function planFinalPartition(official: TestOptions, earlierCuts: readonly string[]): Plan {
+  const seconds = hasPartitions(official) ? PAST_TIMEOUT_SECONDS : SHORT_PARTITION_RUN_SECONDS;
+  return planPartition(official, seconds, [...earlierCuts, `1-${seconds}s cut n1`]);
+}
+
 /** Like Maelstrom's partitions, a scripted one never cuts off clients or services. */
-function planPartition(official: TestOptions, script: readonly string[]): Plan {
+function planPartition(official: TestOptions, seconds: number, script: readonly string[]): Plan {
   return {
     rate: CALM_RATE,
-    seconds: 3,
+    seconds,
     changes: addLatency(official),
     script,
     hasPartition: true,

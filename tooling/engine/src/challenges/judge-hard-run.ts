@@ -4,7 +4,14 @@
  */
 import { isAskedAgain } from "@gossip-glomers/checkers";
 import { type Finding, getTraits, isReasonForVerdict } from "@gossip-glomers/diagnostics";
-import { bodyField, isClient, type Run, runOfEvents, type TraceEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  clientRequests,
+  isClient,
+  type Run,
+  runOfEvents,
+  type TraceEvent,
+} from "@gossip-glomers/history";
 import type { TestOptions } from "../options/resolved-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { hasFailed } from "../run/status.ts";
@@ -38,7 +45,10 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
   // A run that the user has not interrupted ends early only if it has a storm.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
-  if (isStale && (hasStorm || pollsSeqKv(judged) || waitsForSeqKvAtEnd(judged))) {
+  if (
+    isStale &&
+    (hasStorm || pollsSeqKv(judged) || pollsSeqKvUntilTimeout(judged) || waitsForSeqKvAtEnd(judged))
+  ) {
     return "waits for seq-kv";
   }
   return !hasStorm && lacksOnlySuccess(judged) && hasAnsweredRequest(judged.run) ? "too short" : "failed";
@@ -111,6 +121,16 @@ function pollsSeqKv({ run }: RunResult): boolean {
     if (dest === "seq-kv" && at > midpoint && at < quietUntil) return true;
   }
   return false;
+}
+
+/** Whether a client timed out while its node was still asking seq-kv. The node's reply may then come late. */
+function pollsSeqKvUntilTimeout({ run }: RunResult): boolean {
+  const calls = [...run.messages.values()].filter(({ dest }) => dest === "seq-kv");
+  return clientRequests(run).some(({ node, at, until, hasTimedOut }) => {
+    // The first half is left out, because a handler that merely forgets its reply asks seq-kv too.
+    const midpoint = (at + until) / 2;
+    return hasTimedOut && calls.some((call) => call.src === node && call.at > midpoint && call.at < until);
+  });
 }
 
 /** Whether the run ended because a node kept asking seq-kv, instead of replying to `init`. */
