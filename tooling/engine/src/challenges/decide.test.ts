@@ -107,10 +107,10 @@ describe("a hard run", () => {
     expect(play("3d", { smoke: { ...invalid, ...overloaded } }).outcome).toBe("not judged");
   });
 
-  it("leaves the verdict to the official run if it is too short", () => {
+  it("does not cancel the later runs if it is too short", () => {
     expect(play("3d", { smoke: { status: "invalid", excuse: "too short" } })).toMatchObject({
       outcome: "passed",
-      runs: ["smoke", "official"],
+      runs: play("3d", {}).runs,
     });
   });
 });
@@ -159,6 +159,17 @@ describe("the process run", () => {
       outcome: "failed",
       run: "process",
       shortfalls: ["crash in the process run"],
+    });
+  });
+
+  it("is not judged if it fails, and may have missed a file that was not copied", () => {
+    const signs = { hasFailed: true, isProven: true, copyGap: "it lacked a file" };
+    const { interference } = settleWith(getFirstConditions("real"), () => signs);
+    const official: Evidence = { run: "official", status: "valid", problem: null, ...measure(1) };
+    const process: Evidence = { ...official, ...crash, run: "process", interference };
+    expect(decide(getPart("3c"), [official, process])).toMatchObject({
+      outcome: "not judged",
+      run: "process",
     });
   });
 

@@ -3,7 +3,8 @@
  *
  * It passes if no run has a problem, and the official run meets every limit. Otherwise it fails, unless the
  * table of attempts (`attempts/table.ts`) has left a cause of ours that can account for that. Such a cause in the
- * process run leaves a pass standing, and only unconfirmed.
+ * process run leaves a pass standing, and only unconfirmed. A partial copy does not, or an unrelated file could turn a
+ * failure into a pass.
  */
 import type { Interference } from "./attempts/attempt.ts";
 import type { Breach } from "./breach.ts";
@@ -42,9 +43,7 @@ export function findNextRun(
   function isNeeded(planned: PlannedRun): boolean {
     if (planned.name === "process")
       return mayNeedProcessRun(planned, evidence) && decide(part, evidence).outcome === "passed";
-    // After a run that was too short, only the official one can tell whether the node ever answers.
-    if (planned.kind === "hard") return evidence.every(({ excuse }) => excuse !== "too short");
-    return planned.kind === "official" || evidence.some(({ hasIgnoredRequests }) => hasIgnoredRequests);
+    return planned.kind !== "follow-up" || evidence.some(({ hasIgnoredRequests }) => hasIgnoredRequests);
   }
   return (
     plan.find((planned) => evidence.every(({ run }) => run !== planned.name) && isNeeded(planned)) ?? null
@@ -73,7 +72,7 @@ function mayNeedProcessRun({ needsIo }: PlannedRun, evidence: readonly Evidence[
 /** @param evidence - of all runs that `findNextRun` has asked for */
 export function decide(part: Part, evidence: readonly Evidence[]): Verdict {
   const unconfirmed = evidence.find(({ run }) => run === "process")?.interference;
-  if (unconfirmed) {
+  if (unconfirmed && unconfirmed.cause !== "partial copy") {
     const inVirtualTime = evidence.filter(({ run }) => run !== "process");
     return { ...decide(part, inVirtualTime), unconfirmed };
   }

@@ -20,8 +20,12 @@ export interface Executable {
 export interface FileCopy {
   readonly files: readonly string[];
   readonly folders: readonly string[];
-  /** Whether some files have not fit. */
-  readonly isPartial: boolean;
+  /** The files whose content has not fit, with their sizes in bytes. */
+  readonly largeFiles: ReadonlyMap<string, number>;
+  /** The files and folders beyond the limit on entries. */
+  readonly omitted: readonly string[];
+  /** For each large file that has one, the path of the file of ours that takes its place. */
+  readonly placeholders?: ReadonlyMap<string, string>;
   /** The argument that names the program's script, if the process is to run the copy of that. */
   readonly script?: string | undefined;
 }

@@ -4,7 +4,7 @@
  *
  * Invariant: no link in it leads to a file of the user's, because a write would follow that link.
  */
-import { constants, copyFileSync, existsSync, mkdirSync } from "node:fs";
+import { constants, copyFileSync, existsSync, linkSync, mkdirSync } from "node:fs";
 import { homedir } from "node:os";
 import { dirname, isAbsolute, join } from "node:path";
 import { findCacheFolder } from "@gossip-glomers/guests/node";
@@ -38,6 +38,7 @@ export function enterScratchFolders(program: Executable, folders: RunFolders): E
     return { ...program, cwd, env };
   }
   copyFiles(scratch, root);
+  linkPlaceholders(scratch, root);
   const args = program.args.map((arg) => (arg === scratch.script ? join(root, arg) : arg));
   return { ...program, args, cwd, env };
 }
@@ -57,6 +58,14 @@ function linkCompilerCache(root: string): void {
   if (!existsSync(cache)) return;
   mkdirSync(dirname(join(root, cache)), { recursive: true });
   trySymlink(cache, join(root, cache));
+}
+
+/** A hard link shares its access time with the placeholder, which outlives the scratch folder. */
+function linkPlaceholders({ placeholders }: FileCopy, root: string): void {
+  for (const [file, placeholder] of placeholders ?? []) {
+    mkdirSync(dirname(join(root, file)), { recursive: true });
+    linkSync(placeholder, join(root, file));
+  }
 }
 
 function copyFiles({ files, folders }: FileCopy, root: string): void {

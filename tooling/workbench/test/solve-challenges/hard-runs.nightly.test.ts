@@ -78,7 +78,7 @@ describe("a part passes", () => {
   it.each([
     ["4", "polling", /warning in the stale reads run: The nodes keep asking seq-kv/],
     ["4", "waits-in-init", /warning in the stale reads run: The nodes keep asking seq-kv/],
-    ["3a", "warms-up", /not tested: the hard runs from smoke on/],
+    ["3a", "warms-up", /not tested: much of the smoke and contention runs/],
     ["3a --official", "no-retry", /not tested: the hard runs and the final phase, which --official skips/],
     ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
     ["3a", "answers-init-twice", /twice\. On Maelstrom .* ignores the node .* already answer init/],

@@ -1,6 +1,6 @@
 /** Hard runs catch their bugs, and a part repeats a failure that may be ours. Also the latency of a program in virtual time. */
 
-import { readFileSync, writeFileSync } from "node:fs";
+import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Overlap } from "@gossip-glomers/engine";
 import { planRuns } from "@gossip-glomers/engine";
@@ -23,10 +23,49 @@ it.each([
   { id: "4", mode: "counts-resent-adds", name: "final partition" },
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
+  { id: "4", mode: "drops-first-add", name: "stale reads" },
+  { id: "4", mode: "waits-for-heal", name: "final partition" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
   const completed = await runHardOnly(id, mode, { seed });
   expect(completed.find(({ verdict }) => verdict === "failed")?.evidence.run).toBe(name);
+});
+
+it.each(["replies-without-id", "peer-replies-without-id"])(
+  "a reply that no client can match is no sign of a slow node: %s",
+  async (mode) => {
+    const { code, out } = await run(directory.path, "challenges 4 --json", mode);
+    expect([code, JSON.parse(out).tests[0].findings[0].kind]).toEqual([1, "unheard-answer"]);
+  },
+);
+
+it("the report of an unmatched reply lists the line that sent it, and not the one that stored its value", async () => {
+  const counter = readFileSync(fixture("lost-values/merges.mjs"), "utf8").replace(
+    "answer(request, { value: total });",
+    'post(request.src, { type: "read_ok", value: total });',
+  );
+  writeFileSync(join(directory.path, "unmatched.mjs"), counter);
+  copyFileSync(fixture("lost-values/wire.mjs"), join(directory.path, "wire.mjs"));
+  const { out } = await glomers(
+    directory.path,
+    "test",
+    "-w",
+    "g-counter",
+    "--node-count",
+    "1",
+    "--module",
+    "unmatched.mjs",
+    "--at",
+    "0s n0 add 3",
+    "--at",
+    "1s n0 read",
+  );
+  expect(out).toContain("post(request.src");
+});
+
+it("a node that is not ready during the short runs gets the later ones too, and fails none", async () => {
+  const completed = await runHardOnly("3b", "warms-up");
+  expect(completed.map(({ verdict }) => verdict)).toEqual(["too short", "too short"]);
 });
 
 it("a node that hangs when Maelstrom's own run has no more to ask fails, but not with --official", async () => {

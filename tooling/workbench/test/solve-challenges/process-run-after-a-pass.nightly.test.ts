@@ -1,12 +1,12 @@
 /** The process run reaches code that passes in virtual time, and fails on the real runtime. */
-import { readFileSync, truncateSync } from "node:fs";
+import { appendFileSync, readFileSync, truncateSync } from "node:fs";
 import { join } from "node:path";
 import { createProject } from "@gossip-glomers/config/create-project";
 import { GO_BUILD_TIMEOUT_MS, hasGo } from "@gossip-glomers/config/go";
 import { canTest } from "@gossip-glomers/config/languages";
 import { expect, it } from "vitest";
 import { stripsTypes } from "../../src/new/node-version.ts";
-import { QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";
+import { FULL_COPY, QUICK_COPY } from "../../src/program/inputs/plan-copy.ts";
 import { glomers, glomersInChild } from "../utils/glomers.ts";
 import { echoNode } from "../utils/javascript-programs.ts";
 
@@ -131,6 +131,24 @@ it.skipIf(!canTest("python3")).each([
   truncateSync(join(folder, "table.bin"), QUICK_COPY.maxBytes + 1);
   const { code, out } = await glomersInChild({}, folder, "challenges", "1", "--module", "echo.py", ...args);
   expect([code, out]).toEqual([expectedCode, expect.stringContaining("process")]);
+});
+
+const READS_END_OF_TABLE = LISTS_ITS_FOLDER.replace(
+  /^has_table = .*/m,
+  `table = open(max(os.listdir(), key=os.path.getsize), "rb")
+table.seek(-1, os.SEEK_END)
+has_table = table.read() == b"!"`,
+);
+
+it.skipIf(!canTest("python3")).each([
+  ["lists", LISTS_ITS_FOLDER],
+  ["reads", READS_END_OF_TABLE],
+])("a correct node passes if it %s a file that fits into no copy", async (_, program) => {
+  const folder = createProject({ "echo.py": program, "table.bin": "" });
+  truncateSync(join(folder, "table.bin"), FULL_COPY.maxBytes);
+  appendFileSync(join(folder, "table.bin"), "!");
+  const { code, out } = await glomersInChild({}, folder, "challenges", "1", "--module", "echo.py");
+  expect(code, out).toBe(0);
 });
 
 it("a pass warns if Node refuses a file that starts itself", async () => {

@@ -14,6 +14,8 @@ export type Cause =
   | "short recovery"
   /** The nodes have found the files of an earlier run. */
   | "old files"
+  /** The process run had a copy of only some of the user's files. */
+  | "partial copy"
   /** Another cluster ran at the same time. */
   | "overlap"
   /** Other programs have kept the nodes from the processors. */
@@ -93,6 +95,8 @@ export interface Signs {
   readonly mayCarryFile?: boolean;
   /** Such a file that a fresh cluster has read, written and failed with. */
   readonly carriedFile?: string | undefined;
+  /** Says what even the largest copy of the user's files lacked, if nothing shows whether the nodes need it. */
+  readonly copyGap?: string | undefined;
   /** Whether another cluster ran at the same time, with which the nodes may have shared a file, a port or processors. */
   readonly hasOverlapped?: boolean;
   /** Describes a measured wait for a processor that is long enough to explain the failure. */

@@ -86,7 +86,8 @@ function findInterference(counted: Attempt, answers: ReadonlyMap<Rule, Answer>):
     if (answer === undefined || answer.conclusion === "rules out" || rule.describe === undefined) continue;
     return { cause: rule.cause, reason: rule.describe(counted.signs, answer.repeat) };
   }
-  return null;
+  const { copyGap } = counted.signs;
+  return copyGap === undefined ? null : { cause: "partial copy", reason: copyGap };
 }
 
 /** A failure that the pass has not reached counts again, but its part is not judged. */

@@ -22,7 +22,7 @@ export async function readVirtualTimeSigns(
   const signs = readTraceSigns(part, evidence, run);
   const mayHaveMetGap =
     isForeign && signs.symptom !== undefined && !signs.hasCrashed && evidence.problem !== "storm";
-  // A gap in one handler makes a hard run too short, and the later hard runs would then be skipped.
+  // A gap in one handler makes a hard run too short, and that run would then test nothing.
   if (!signs.hasFailed && !mayHaveMetGap) return signs;
   const { outcome } = run;
   const isComplete = outcome.kind === "judged" && outcome.judged.interrupted === null;

@@ -1,16 +1,25 @@
 /** Makes the process run, in which the real runtime confirms a pass in virtual time. */
+import { basename } from "node:path";
 import { findLoggedError } from "@gossip-glomers/diagnostics";
 import { type Conditions, lagsBehind, PACE_RECOVERY_SECONDS, type PlannedRun } from "@gossip-glomers/engine";
 import { bodyField } from "@gossip-glomers/history";
 import { escapeControls } from "@gossip-glomers/report/terminal";
 import type { Executable, FileCopy } from "../../program/executable.ts";
-import { type CopyLimits, FULL_COPY, planCopy, QUICK_COPY } from "../../program/inputs/plan-copy.ts";
+import {
+  type CopyLimits,
+  FULL_COPY,
+  isPartial,
+  planCopy,
+  QUICK_COPY,
+} from "../../program/inputs/plan-copy.ts";
 import type { InputScope } from "../../program/inputs/scope.ts";
 import type { Confirmation } from "../../program/runtimes/runtime.ts";
+import { Placeholders } from "../../run/placeholders.ts";
 import { findUserFolders } from "../../run/scratch-folders.ts";
 import type { Executor } from "./create-executor.ts";
 import type { ExecutedRun, MadeAttempt, Position, Runner } from "./execute-plan.ts";
 import type { ProcessRunner } from "./process-runner.ts";
+import { findUncopiedFile } from "./uncopied-files.ts";
 import { hasRefusedCall } from "./virtual-runner.ts";
 
 interface Settings {
@@ -31,14 +40,18 @@ export interface ProcessRun extends Runner {
 
 interface Prepared extends Confirmation {
   readonly runner: ProcessRunner;
-  readonly hasPartialCopy: boolean;
+  readonly scratch: "empty" | FileCopy;
 }
+
+const NAMED_FILES_TOO_LARGE = "it needs a copy of the files that your code names, which are too large";
 
 export function createProcessRun(settings: Settings): ProcessRun {
   const { planned, simulator } = settings;
   /** A string says why there is no process. */
   let preparing: Promise<Prepared | string> | null = null;
   let started: ProcessRunner | null = null;
+  /** Set once the run has the full copy. */
+  let placeholders: Placeholders | null = null;
 
   async function prepare(earlier: readonly ExecutedRun[]): Promise<Prepared | string> {
     if (settings.isVirtualOnly) return "--virtual skips it";
@@ -46,14 +59,13 @@ export function createProcessRun(settings: Settings): ProcessRun {
       return "it would touch this machine's files, or make a call that virtual time has refused";
     const confirmation = await settings.planConfirmation();
     if (!confirmation) return "glomers cannot start it with the tools that it is meant for";
-    return open(confirmation, QUICK_COPY);
+    const scratch = await planScratch(confirmation, QUICK_COPY);
+    return scratch === null ? NAMED_FILES_TOO_LARGE : open(confirmation, scratch);
   }
 
-  async function open(confirmation: Confirmation, limits: CopyLimits): Promise<Prepared | string> {
-    const scratch = await planScratch(confirmation, limits);
-    if (scratch === null) return "it needs a copy of the files that your code names, which are too large";
+  function open(confirmation: Confirmation, scratch: "empty" | FileCopy): Prepared {
     const runner = settings.openRunner(confirmation.subject, { ...confirmation.executable, scratch });
-    return { ...confirmation, runner, hasPartialCopy: scratch !== "empty" && scratch.isPartial };
+    return { ...confirmation, runner, scratch };
   }
 
   async function planScratch(
@@ -80,27 +92,48 @@ export function createProcessRun(settings: Settings): ProcessRun {
     const prepared = await preparing;
     if (typeof prepared === "string") return createImpossibleAttempt(position, conditions, prepared);
     const attempt = await examine(await make(prepared.runner), prepared);
-    const { hasFailed, obstacle, wait } = attempt.signs;
+    const { hasFailed, obstacle, wait, isProven } = attempt.signs;
+    const mayCopyMore = placeholders === null && prepared.scratch !== "empty" && isPartial(prepared.scratch);
     // Load is for the table of attempts to rule out.
-    if (!prepared.hasPartialCopy || !hasFailed || obstacle !== undefined || wait !== undefined)
-      return attempt;
+    const mayBeLoad = wait !== undefined && !isProven;
+    if (!mayCopyMore || !hasFailed || obstacle !== undefined || mayBeLoad) return attempt;
 
     // A node may list a folder, or test for a file, and then misses what the copy lacks without any error.
-    const full = await open(prepared, FULL_COPY);
-    if (typeof full === "string" || full.hasPartialCopy)
-      return excuse(attempt, "it failed with a copy of only some of your files, and all are too large");
+    const copy = await planScratch(prepared, FULL_COPY);
+    if (copy === null || copy === "empty") return excuse(attempt, NAMED_FILES_TOO_LARGE);
     attempt.close();
+    placeholders = new Placeholders(copy.largeFiles);
+    const full = open(prepared, { ...copy, placeholders: placeholders.pathsByFile });
     preparing = Promise.resolve(full);
     const repeat = await examine(await make(full.runner), full);
     if (repeat.signs.hasFailed) return repeat;
-    return excuse(repeat, "it failed with a copy of some of your files, and passed with one of all");
+    return excuse(
+      repeat,
+      `it passed with a larger copy of your files, after it had failed with a partial one${quoteError(attempt)}`,
+    );
+  }
+
+  /** Our limit on the copy excuses a failure only if the nodes are known to need a file beyond it. */
+  function examineCopy(attempt: MadeAttempt, { scratch }: Prepared): MadeAttempt {
+    if (!attempt.signs.hasFailed || scratch === "empty" || placeholders === null) return attempt;
+    const file = findUncopiedFile(scratch, placeholders, collectErrors(attempt));
+    if (file === null) return attempt;
+    const name = escapeControls(basename(file.path));
+    if (file.isNeeded)
+      return excuse(
+        attempt,
+        `it needs ${name}, which does not fit into the copy of your files${quoteError(attempt)}`,
+      );
+    const copyGap = `the process may have missed a file that did not fit into the copy of your folder, such as ${name}`;
+    return { ...attempt, signs: { ...attempt.signs, copyGap } };
   }
 
   /** Takes the blame off a failure that may be ours, or that only lacks time. */
   async function examine(attempt: MadeAttempt, prepared: Prepared): Promise<MadeAttempt> {
     const obstacle = attempt.signs.hasFailed ? findOurFault(attempt, prepared) : undefined;
     if (obstacle !== undefined) return excuse(attempt, obstacle);
-    if (!attempt.signs.mayNeedLongerRecovery || (await isLagging(attempt))) return attempt;
+    if (!attempt.signs.mayNeedLongerRecovery || (await isLagging(attempt)))
+      return examineCopy(attempt, prepared);
     const evidence = { ...attempt.evidence, problem: null, excuse: "needs more time" } as const;
     return { ...attempt, evidence, signs: { hasFailed: false, requests: attempt.signs.requests ?? 0 } };
   }
@@ -136,6 +169,8 @@ export function createProcessRun(settings: Settings): ProcessRun {
     async close() {
       preparing = null;
       await started?.close();
+      placeholders?.remove();
+      placeholders = null;
     },
   };
 }
@@ -161,13 +196,23 @@ function excuse(attempt: MadeAttempt, obstacle: string): MadeAttempt {
   return { ...attempt, signs: { hasFailed: true, obstacle } };
 }
 
-function findOurFault({ signs, run }: MadeAttempt, { mayBeOurFault }: Prepared): string | undefined {
-  const log = run.outcome.events.flatMap((event) => (event.kind === "log" ? event.line : []));
-  const texts = run.outcome.events.map((event) => event.kind === "send" && bodyField(event, "text"));
-  const errors = [...log, ...texts.filter((text) => typeof text === "string")].join("\n");
-  const failure = { hasStarted: !signs.hasSetupFailed, isProven: signs.isProven === true, errors };
-  if (!mayBeOurFault?.(failure)) return undefined;
-  const error = findLoggedError(log);
-  const quote = error === null ? "" : `: "${escapeControls(error.message)}"`;
-  return `its failure may be due to the way that glomers starts it${quote}`;
+function findOurFault(attempt: MadeAttempt, { mayBeOurFault }: Prepared): string | undefined {
+  const { hasSetupFailed, isProven = false } = attempt.signs;
+  if (!mayBeOurFault?.({ hasStarted: !hasSetupFailed, isProven, errors: collectErrors(attempt) }))
+    return undefined;
+  return `its failure may be due to the way that glomers starts it${quoteError(attempt)}`;
+}
+
+function collectErrors(attempt: MadeAttempt): string {
+  const texts = attempt.run.outcome.events.map((event) => event.kind === "send" && bodyField(event, "text"));
+  return [...listLogLines(attempt), ...texts.filter((text) => typeof text === "string")].join("\n");
+}
+
+function quoteError(attempt: MadeAttempt): string {
+  const error = findLoggedError(listLogLines(attempt));
+  return error === null ? "" : `: "${escapeControls(error.message)}"`;
+}
+
+function listLogLines({ run }: MadeAttempt): readonly string[] {
+  return run.outcome.events.flatMap((event) => (event.kind === "log" ? event.line : []));
 }

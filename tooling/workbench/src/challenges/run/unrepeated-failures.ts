@@ -29,7 +29,8 @@ export function keepReplacedRuns(
   directory: string,
 ): readonly ResultFinding[] {
   const replaced = runs.flatMap((run) => {
-    const cause = run.planned.name === "process" ? run.evidence.interference?.cause : undefined;
+    const cause =
+      run.planned.name === "process" && run !== shown ? run.evidence.interference?.cause : undefined;
     // The pass stands, so the failure that counts for the process run is not shown either.
     const unshown = cause === undefined || run.signs.obstacle !== undefined ? [] : [{ failed: run, cause }];
     return [...run.unexplained, ...unshown].map((failure) => ({

@@ -46,9 +46,10 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
 
 function describeMissingHardRuns(hardRuns: readonly Evidence[]): string | null {
   if (hardRuns.length === 0) return "the hard runs and the final phase, which --official skips";
-  const short = hardRuns.find(({ excuse }) => excuse === "too short");
-  if (short === undefined) return null;
-  return `the hard runs from ${short.run} on, as one kind of operation never succeeded in so short a run`;
+  const short = hardRuns.filter(({ excuse }) => excuse === "too short").map(({ run }) => run);
+  if (short.length === 0) return null;
+  const names = new Intl.ListFormat("en-GB").format(short);
+  return `much of the ${names} ${short.length === 1 ? "run" : "runs"}, as one kind of operation never succeeded in so short a run`;
 }
 
 function describeSlowRun(hardRuns: readonly Evidence[]): string | null {

@@ -62,7 +62,16 @@ export function planCopy(
     const code = files.filter((path) => isSource(path));
     for (const path of [...code, ...inputs.files.filter(isOwnFile), ...files, ...folders]) copy.add(path);
   }
-  return { files: [...copy.files], folders: [...copy.folders], isPartial: copy.isPartial };
+  return {
+    files: [...copy.files],
+    folders: [...copy.folders],
+    largeFiles: copy.largeFiles,
+    omitted: [...copy.omitted],
+  };
+}
+
+export function isPartial({ largeFiles, omitted }: FileCopy): boolean {
+  return largeFiles.size > 0 || omitted.length > 0;
 }
 
 function isOwnFile(path: string): boolean {
@@ -91,7 +100,8 @@ function addSpelledPaths(
 class BoundedCopy {
   readonly files = new Set<string>();
   readonly folders = new Set<string>();
-  isPartial = false;
+  readonly largeFiles = new Map<string, number>();
+  readonly omitted = new Set<string>();
   readonly #limits: CopyLimits;
   #byteCount = 0;
 
@@ -101,18 +111,19 @@ class BoundedCopy {
 
   /** Adds a file, or a folder without its content. A link stands for its target. Returns false if there is no room. */
   add(path: string): boolean {
-    const hasFit = this.#addIfFits(path);
-    if (!hasFit) this.isPartial = true;
-    return hasFit;
-  }
-
-  #addIfFits(path: string): boolean {
     if (this.files.has(path) || this.folders.has(path)) return true;
-    if (this.files.size + this.folders.size >= this.#limits.maxEntries) return false;
+    if (this.largeFiles.has(path)) return false;
+    if (this.files.size + this.folders.size + this.largeFiles.size >= this.#limits.maxEntries) {
+      this.omitted.add(path);
+      return false;
+    }
     const stats = statIfPresent(path);
     if (stats?.isDirectory()) this.folders.add(path);
     if (stats?.isFile() !== true) return true;
-    if (this.#byteCount + stats.size > this.#limits.maxBytes) return false;
+    if (this.#byteCount + stats.size > this.#limits.maxBytes) {
+      this.largeFiles.set(path, stats.size);
+      return false;
+    }
     this.#byteCount += stats.size;
     this.files.add(path);
     return true;

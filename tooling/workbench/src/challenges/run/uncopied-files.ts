@@ -1,0 +1,34 @@
+/** Decides whether a file that did not fit into the copy can explain a failure of the process run. */
+import { basename } from "node:path";
+import type { FileCopy } from "../../program/executable.ts";
+import type { Placeholders } from "../../run/placeholders.ts";
+
+export interface UncopiedFile {
+  readonly path: string;
+  /** False if there is no evidence either way. */
+  readonly isNeeded: boolean;
+}
+
+const MISSING_FILE = /ENOENT|no such file/i;
+
+/**
+ * Returns null if the nodes have missed nothing, so that their failure stands.
+ *
+ * @param errors - the nodes' logs, and the texts of their error replies
+ */
+export function findUncopiedFile(
+  { largeFiles, omitted }: Pick<FileCopy, "largeFiles" | "omitted">,
+  placeholders: Pick<Placeholders, "findUse">,
+  errors: string,
+): UncopiedFile | null {
+  const complaints = errors.split("\n").filter((line) => MISSING_FILE.test(line));
+  const missedNames = new Set(complaints.flatMap((line) => line.split(/["'/]/)));
+  const suspects = [...largeFiles.keys(), ...omitted].filter(
+    (path) => placeholders.findUse(path) !== "unread",
+  );
+  const needed = suspects.find(
+    (path) => placeholders.findUse(path) === "read" || missedNames.has(basename(path)),
+  );
+  const path = needed ?? suspects[0];
+  return path === undefined ? null : { path, isNeeded: needed !== undefined };
+}

@@ -1,0 +1,79 @@
+/**
+ * Finds out whether nodes need a file that is too large to copy. A *placeholder* takes its place: a sparse file of the
+ * same size. A node that only lists its folder sees no difference, and one that reads the file updates its access time.
+ */
+import {
+  closeSync,
+  linkSync,
+  openSync,
+  readFileSync,
+  readSync,
+  statSync,
+  truncateSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
+import { join } from "node:path";
+import { RunFolders } from "@gossip-glomers/simulator/node";
+
+/** A placeholder begins like its file. Otherwise a node that reads only the first line would load gigabytes of zeros. */
+const HEAD_BYTES = 2 ** 16;
+
+export class Placeholders {
+  readonly #folders = new RunFolders();
+  readonly #folder = this.#folders.prepareScratchFolder("placeholders");
+  readonly #pathsByFile = new Map<string, string>();
+  #recordsReads = false;
+
+  /** @param sizesByFile - in bytes, by the paths of the user's files */
+  constructor(sizesByFile: ReadonlyMap<string, number>) {
+    try {
+      const probe = this.#create("probe", Buffer.alloc(1), 1);
+      linkSync(probe, `${probe}-link`);
+      readFileSync(`${probe}-link`);
+      this.#recordsReads = wasRead(probe);
+      for (const [file, size] of sizesByFile)
+        this.#pathsByFile.set(file, this.#create(String(this.#pathsByFile.size), readHead(file), size));
+    } catch {
+      // A file is unreadable, or the file system lacks hard links. The use of the remaining files stays unknown.
+    }
+  }
+
+  get pathsByFile(): ReadonlyMap<string, string> {
+    return this.#pathsByFile;
+  }
+
+  /** The use is unknown without a placeholder, and on a file system that records no access times. */
+  findUse(file: string): "read" | "unread" | "unknown" {
+    const path = this.#pathsByFile.get(file);
+    if (path === undefined || !this.#recordsReads) return "unknown";
+    return wasRead(path) ? "read" : "unread";
+  }
+
+  remove(): void {
+    this.#folders.remove();
+  }
+
+  #create(name: string, head: Buffer, size: number): string {
+    const path = join(this.#folder, name);
+    writeFileSync(path, head);
+    truncateSync(path, size);
+    // Under `relatime`, a read updates only an access time that is older than the last write.
+    utimesSync(path, 0, new Date());
+    return path;
+  }
+}
+
+function wasRead(path: string): boolean {
+  return statSync(path).atimeMs > 0;
+}
+
+function readHead(file: string): Buffer {
+  const head = Buffer.alloc(HEAD_BYTES);
+  const descriptor = openSync(file, "r");
+  try {
+    return head.subarray(0, readSync(descriptor, head));
+  } finally {
+    closeSync(descriptor);
+  }
+}
