@@ -20,7 +20,7 @@ import { createContext, createTask } from "./move-to-real-time.ts";
 
 export const PROGRAM = fixture("subtle-nodes.mjs");
 /** With this seed, `plain-read` passes the smoke run, and `gives-up-on-cas` the stale reads run too. */
-export const LUCKY_COUNTER_SEED = 10;
+export const LUCKY_COUNTER_SEED = 104;
 
 export function run(folder: string, command: string, mode: string, seed = 1) {
   return glomers(folder, ...command.split(" "), "--module", PROGRAM, "--seed", String(seed), "--", mode);
