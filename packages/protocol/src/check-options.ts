@@ -78,8 +78,10 @@ function isOptionsObject(value: unknown, rules: object): value is Readonly<Recor
 
 /** Also accepts objects from another realm, which has its own `Object.prototype`. */
 function isPlainObject(value: object): boolean {
+  // Every RPC gets here, and `getPrototypeOf` is slower than a property read.
+  if (value.constructor === Object) return true;
   const prototype = Object.getPrototypeOf(value);
-  return prototype === Object.prototype || prototype === null || Object.getPrototypeOf(prototype) === null;
+  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 function formatWarning(problem: string, rules: object): string {

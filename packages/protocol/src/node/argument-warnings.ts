@@ -17,6 +17,7 @@ export function checkRequestArguments(
       `${type}: got a body in place of a definition, and sends only its type. Pass message("${type}"), then the payload.`,
     );
   }
+  if (payload?.constructor === Object) return;
   // Sets, Maps, promises and iterators have a tag, and no fields to send.
   const tag: unknown = Object(payload)[Symbol.toStringTag];
   if (typeof tag === "string" && Object.keys(Object(payload)).length === 0) {

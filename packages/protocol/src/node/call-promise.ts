@@ -1,3 +1,5 @@
+type Reject = (error: unknown) => void;
+
 /**
  * The promise of an `rpc` or a `quorum`. It records whether anyone has subscribed to it, so that the node can report
  * an ignored failure. An unhandled rejection would do that too, but may end the process.
@@ -8,6 +10,7 @@
  */
 export class CallPromise<T> extends Promise<T> {
   #isObserved = false;
+  #listener: Reject | undefined;
 
   static {
     Object.defineProperty(CallPromise.prototype, "constructor", {
@@ -18,13 +21,34 @@ export class CallPromise<T> extends Promise<T> {
     });
   }
 
+  constructor(executor: (resolve: (value: T) => void, reject: Reject) => void) {
+    let resolve!: (value: T) => void;
+    let reject!: Reject;
+    super((resolveNative, rejectNative) => {
+      resolve = resolveNative;
+      reject = rejectNative;
+    });
+    const fail: Reject = (error) => {
+      // Subscribing only now keeps successful calls cheap.
+      if (!this.#isObserved) {
+        this.catch((reason) => this.#listener?.(reason));
+        this.#isObserved = false;
+      }
+      reject(error);
+    };
+    try {
+      executor(resolve, fail);
+    } catch (error) {
+      fail(error);
+    }
+  }
+
   get isObserved(): boolean {
     return this.#isObserved;
   }
 
-  /** Calls `listener` on rejection, without counting as a subscriber. Call it before handing out the promise. */
-  watchRejection(listener: (error: unknown) => void): void {
-    this.catch(listener);
-    this.#isObserved = false;
+  /** Calls `listener` if the promise rejects before anyone subscribes. Call it right after the constructor. */
+  watchRejection(listener: Reject): void {
+    this.#listener = listener;
   }
 }

@@ -275,15 +275,15 @@ export class Node {
     dest: string,
     definition: Definition<object, object>,
     payload: object,
-    options: RpcOptions = {},
+    options?: RpcOptions,
   ): Promise<object> {
     checkOptions("node.rpc", options, RPC_OPTION_RULES, this.log);
     checkRequestArguments(definition, payload, this.log);
-    const reply = this.#pendingRpcs.start(dest, definition, options, (msgId) =>
+    const reply = this.#pendingRpcs.start(dest, definition, options ?? {}, (msgId) =>
       this.#transmit(this.id, dest, buildRequestBody(definition, payload, msgId)),
     );
     // A missing definition has rejected the promise, and must not throw here.
-    this.#unawaited.watch(definition?.type, reply, options.signal);
+    this.#unawaited.watch(definition?.type, reply, options?.signal);
     return reply;
   }
 

@@ -239,11 +239,10 @@ test("any sequence of replies, aborts and timeouts settles each RPC once and lea
           const controller = new AbortController();
           controllers.push(controller);
           const { timeoutMs } = step;
-          const reply = rpcs.start("n1", ask, { timeoutMs, signal: controller.signal }, (id) => {
+          void rpcs.start("n1", ask, { timeoutMs, signal: controller.signal }, (id) => {
             ids.push(id);
             open.set(id, clock.now + timeoutMs);
           });
-          reply.catch(() => {});
         }
         if (step.kind === "reply") {
           const id = ids[step.to] ?? step.to;
