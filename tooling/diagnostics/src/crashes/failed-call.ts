@@ -13,6 +13,7 @@ import {
   type TimerOrigin,
   typeOf,
 } from "@gossip-glomers/history";
+import { pickFromOneLine } from "../evidence/timed-out-calls.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 
 /** A host and a trace count time from different origins, so their differences are rounded differently. */
@@ -57,24 +58,4 @@ export function findTimedOutCall(
     .sentBy(node)
     .filter((call) => Math.abs(exitAt - age - call.at) <= ROUNDING_NS && isOnStack(call))
     .find((call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, exitAt)));
-}
-
-/** Returns the first call of a type to a node that had no reply at a time, if one line has sent all such calls. */
-export function findUnreturnedCall(
-  run: Run,
-  node: string,
-  { type, dest }: { readonly type: string; readonly dest: string },
-  at: Nanoseconds,
-): SendEvent | undefined {
-  const journal = Journal.of(run);
-  const calls = journal
-    .sentBy(node)
-    .filter((call) => call.at < at && call.dest === dest && typeOf(call) === type && journal.isRequest(call))
-    .filter((call) => !hasReturned(findOutcome(run, call, at)));
-  return pickFromOneLine(calls);
-}
-
-function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
-  const isSameLine = ({ source }: SendEvent) => source !== undefined && source.line === first?.source?.line;
-  return others.every(isSameLine) ? first : undefined;
 }

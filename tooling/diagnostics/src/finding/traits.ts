@@ -49,13 +49,15 @@ export interface FindingTraits {
   readonly unavailability: "failures" | "consequence" | null;
   /** Whether correct nodes get it as a warning so often under faults that a sweep does not list it. */
   readonly isRoutineWarning: boolean;
+  /** Whether an injected fault accounts for it, as a partition does for the timeout of an RPC. */
+  readonly isDueToFault: boolean;
   /** Whether it is about the way in which the run was checked, rather than about what happened in it. */
   readonly isAboutCheck: boolean;
 }
 
 /** The traits in which a finding may differ from others of its kind. */
 export type OwnTraits = Partial<
-  Pick<FindingTraits, "question" | "reach" | "absence" | "explainsWait" | "mayBeDueToLoad">
+  Pick<FindingTraits, "question" | "reach" | "absence" | "explainsWait" | "mayBeDueToLoad" | "isDueToFault">
 >;
 
 /** The traits of a finding that shows what a node did instead of replying, such as throwing an error. */
@@ -70,6 +72,7 @@ const PLAIN: FindingTraits = {
   mayBeDueToLoad: false,
   unavailability: null,
   isRoutineWarning: false,
+  isDueToFault: false,
   isAboutCheck: false,
 };
 const DELAY: FindingTraits = { ...PLAIN, mayBeDueToLoad: true };

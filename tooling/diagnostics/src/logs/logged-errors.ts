@@ -9,7 +9,16 @@
  * Correct nodes get a refused cas and a missing key all the time, and many log them. Such a line is marked as an echo
  * of the service's reply, so that a screen can leave it out.
  */
-import { bodyField, getOrAdd, isService, perRun, type Run, typeOf } from "@gossip-glomers/history";
+import {
+  bodyField,
+  getOrAdd,
+  isService,
+  perRun,
+  type Run,
+  type SourceLocation,
+  typeOf,
+} from "@gossip-glomers/history";
+import { findUnreturnedCall } from "../evidence/timed-out-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Quote } from "../finding/story.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
@@ -45,6 +54,8 @@ const PROGRAMMING_ERRORS: readonly RegExp[] = [
 interface CountedError {
   /** The first occurrence. */
   readonly error: LoggedError;
+  /** The line that raised it or, for the timeout of an RPC, that sent the request. */
+  readonly frame: SourceLocation | null;
   /** Whether the error only repeats the error reply of a service. */
   readonly isEcho: boolean;
   readonly nodes: Set<string>;
@@ -79,11 +90,11 @@ export function findCountedError(run: Run, entry: LogEntry): ErrorNote | null {
   return counted ? toNote(counted) : null;
 }
 
-function toNote({ error, isEcho, nodes, count }: CountedError): ErrorNote {
+function toNote({ error, frame, isEcho, nodes, count }: CountedError): ErrorNote {
   const params = { nodes: [...nodes].sort(), text: firstWords(error.message, MAX_ERROR_WORDS), count };
   const sentence = isEcho
     ? phrase("service-error-logged", params)
-    : phrase("error-logged", { ...params, frame: error.frame });
+    : phrase("error-logged", { ...params, frame });
   return { sentence, isEcho, error };
 }
 
@@ -117,6 +128,7 @@ const countErrors = perRun((run: Run): ReadonlyMap<string, CountedError> => {
     const echoed = findEchoedText(run, error);
     const counted = getOrAdd(counts, echoed ?? identifyError(error), () => ({
       error,
+      frame: error.frame ?? findUnreturnedCall(run, entry)?.source ?? null,
       isEcho: echoed !== undefined,
       nodes: new Set<string>(),
       count: 0,

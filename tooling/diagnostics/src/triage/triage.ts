@@ -56,6 +56,7 @@ export function triage(
  * But the node went on, and nothing proves that the failure follows from it. So every error stays as it is.
  *
  * A reply that the library has refused ranks as if it had been sent: its value may come from anywhere, so a storm leads.
+ * A timeout under a fault stays a warning, because correct nodes get those too.
  */
 function addExceptions(
   findings: readonly Finding[],
@@ -70,6 +71,7 @@ function addExceptions(
     (finding) => finding.severity === "error" || (isCutShort && isStormFinding(finding)),
   );
   if (!hasFailed) return [...exceptions, ...kept];
+  if (getTraits(first).isDueToFault) return [...kept, ...exceptions];
   const [lead, ...rest] = kept;
   const error: Finding = { ...first, severity: "error" };
   const yieldsToStorm = lead !== undefined && isStormFinding(lead) && isRefusedReply(first);

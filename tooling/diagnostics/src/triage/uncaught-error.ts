@@ -13,7 +13,8 @@ import { groupBy, Journal, type Run, type SendEvent, type ThrownException } from
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { describeCall } from "../crashes/crash.ts";
-import { findRefusedCall, findUnreturnedCall } from "../crashes/failed-call.ts";
+import { findRefusedCall } from "../crashes/failed-call.ts";
+import { findUnreturnedCall, isTimeoutUnderFault } from "../evidence/timed-out-calls.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { EventStep } from "../finding/story.ts";
 import { type LogEntry, listEntries, listEntriesByNode } from "../logs/entries.ts";
@@ -36,9 +37,11 @@ interface UncaughtError extends LogEntry {
   readonly error: LoggedError;
 }
 
-/** Returns a warning for each of the first mistakes, in the order of time. */
+/** Returns a warning for each of the first mistakes, in the order of time. Timeouts under faults come last. */
 export function explainUncaughtErrors(run: Run): readonly Finding[] {
-  const cases = groupMistakes(run)
+  const groups = groupMistakes(run);
+  const timeouts = groups.filter(([first]) => first !== undefined && isTimeoutUnderFault(run, first));
+  const cases = [...groups.filter((group) => !timeouts.includes(group)), ...timeouts]
     .slice(0, MAX_FINDINGS)
     .flatMap((group) => explainGroup(run, group) ?? []);
   return cases.flatMap((explanation) => buildFindings(run, "uncaught-error", "warning", [explanation]));
@@ -98,6 +101,7 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingC
     at,
     node,
     steps: [],
+    traits: isTimeoutUnderFault(run, first) ? { isDueToFault: true } : undefined,
     ...(thrown && explainThrow(run, first, thrown, occurrences.length)),
   });
 }
@@ -122,7 +126,7 @@ function explainThrow(
     const lines = reply.source === undefined ? [] : [reply.source];
     return { steps, lines, ...explainInvalidReply(run, request, reply, thrown, count) };
   }
-  const call = request === undefined ? findFailedCall(run, uncaught, thrown) : undefined;
+  const call = request === undefined ? findFailedCall(run, uncaught) : undefined;
   if (call === undefined) return { steps: listWitnessSteps(run, markedThrow) };
   const refusal = Journal.of(run).replyTo(call);
   const messages = refusal === undefined || refusal.at > at ? [call] : [call, refusal];
@@ -167,11 +171,8 @@ function explainInvalidReply(
   };
 }
 
-function findFailedCall(
-  run: Run,
-  { node, at, error }: UncaughtError,
-  { timedOutCall }: ThrownException,
-): SendEvent | undefined {
-  if (timedOutCall === undefined) return findRefusedCall(run, node, error, at);
-  return findUnreturnedCall(run, node, timedOutCall, at);
+function findFailedCall(run: Run, uncaught: UncaughtError): SendEvent | undefined {
+  const { node, at, error, thrown } = uncaught;
+  if (thrown?.timedOutCall === undefined) return findRefusedCall(run, node, error, at);
+  return findUnreturnedCall(run, uncaught);
 }

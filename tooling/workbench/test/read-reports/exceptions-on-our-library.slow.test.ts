@@ -22,7 +22,7 @@ function writeServer({
   broadcast = "",
   read = "return { messages: [...seen] };",
 }: Mistake): string {
-  return `import { broadcast, RpcError } from "@gossip-glomers/protocol";
+  return `import { broadcast, message, RpcError } from "@gossip-glomers/protocol";
 export function server(node) {
   const seen = new Set();
   ${setup}
@@ -49,10 +49,10 @@ function findMarkedLine(screen: string): number {
 }
 
 describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
-  async function run(mistake: Mistake, nodeCount = 2) {
+  async function run(mistake: Mistake, nodeCount = 2, ...flags: string[]) {
     const project = createServerProject(mistake);
     const options = `-w broadcast --module ${form} --node-count ${nodeCount} --time-limit 2 --seed 1`;
-    const { code, out, err } = await glomers(project, "test", ...options.split(" "));
+    const { code, out, err } = await glomers(project, "test", ...options.split(" "), ...flags);
     const screen = out + err;
     expect(screen).not.toMatch(/dist\/|flush|"in_reply_to":1} in the body/);
     return { project, code, screen, markedLine: findMarkedLine(screen) };
@@ -68,6 +68,27 @@ describe.each(["server.mjs", "bin.mjs"])("as %s", (form) => {
       { kind: "uncaught-error", story: { failedAt: [{ line: LINES.setup }] } },
       { kind: "lost-element", severity: "error" },
     ]);
+  });
+
+  describe("with uncaught timeouts under a partition", () => {
+    const ping = 'node.every(100, () => { node.rpc(node.peers[0], message("ping"), {}).then(() => {}); });';
+    const pong = 'node.on(message("ping"), () => {});';
+    const runCut = (setup: string) => run({ setup }, 2, "--at", "0-1s cut n0");
+
+    test("the failure leads, and the timeouts' line is named", async () => {
+      const { project, screen } = await runCut(ping + pong);
+      expect((await readFindings(project))[0]?.kind).toBe("lost-element");
+      expect(screen).toMatch(/timeout[^"]*",\s+from\s+server\.mjs:4/);
+    });
+
+    test.each([
+      ["a later TypeError", `${pong} setTimeout(() => seen.push(1), 1800);`],
+      ["an RPC that the peer does not serve", ""],
+      ["an RPC that the peer never answers", 'node.on(message("ping"), () => new Promise(() => {}));'],
+    ])("%s leads", async (_, mistake) => {
+      const { project } = await runCut(ping + mistake);
+      expect((await readFindings(project))[0]).toMatchObject({ kind: "uncaught-error", severity: "error" });
+    });
   });
 
   test("an exception in a run that passes is one warning, and the log has only the author's frames", async () => {

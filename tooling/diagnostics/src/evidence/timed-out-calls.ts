@@ -1,0 +1,46 @@
+/** Finds the calls behind an RPC timeout. Its error has no stack, and names only the request's type and receiver. */
+import {
+  findDisturbance,
+  findOutcome,
+  hasReturned,
+  isIgnored,
+  Journal,
+  type LogEvent,
+  type Run,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+
+/** Returns the first call that a logged timeout may refer to, if one line sent all such calls. */
+export function findUnreturnedCall(run: Run, log: LogEvent): SendEvent | undefined {
+  return pickFromOneLine(listUnreturnedCalls(run, log));
+}
+
+/** Whether a fault lost or delayed the call or its reply, and no receiver ignored a call of that type. */
+export function isTimeoutUnderFault(run: Run, log: LogEvent): boolean {
+  const journal = Journal.of(run);
+  const isHindered = (message: SendEvent | undefined): boolean => {
+    const disturbance = message && findDisturbance(run, message);
+    return disturbance !== undefined && disturbance.kind !== "repeated";
+  };
+  const hindered = listUnreturnedCalls(run, log).find(
+    (call) => isHindered(call) || isHindered(journal.replyTo(call)),
+  );
+  if (hindered === undefined) return false;
+  return !journal.sentBy(log.node).some((call) => typeOf(call) === typeOf(hindered) && isIgnored(run, call));
+}
+
+function listUnreturnedCalls(run: Run, { node, at, thrown }: LogEvent): readonly SendEvent[] {
+  if (thrown?.timedOutCall === undefined) return [];
+  const { type, dest } = thrown.timedOutCall;
+  const journal = Journal.of(run);
+  return journal
+    .sentBy(node)
+    .filter((call) => call.at < at && call.dest === dest && typeOf(call) === type && journal.isRequest(call))
+    .filter((call) => !hasReturned(findOutcome(run, call, at)));
+}
+
+export function pickFromOneLine([first, ...others]: readonly SendEvent[]): SendEvent | undefined {
+  const isSameLine = ({ source }: SendEvent) => source !== undefined && source.line === first?.source?.line;
+  return others.every(isSameLine) ? first : undefined;
+}
