@@ -1,6 +1,7 @@
 /** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
 import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
 import type { GuestProgram } from "../guest-program.ts";
+import { readImportedSource } from "../python/record/source-files.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
 import type { JobResult, TestCase } from "./worker-protocol.ts";
 
@@ -83,6 +84,15 @@ export class GuestPool {
   /** The author's files, as they were built. */
   get sources(): readonly SourceFile[] {
     return [...this.program.sources.values()];
+  }
+
+  /** Returns the author's files among these paths from the user's directory. */
+  selectSources(files: ReadonlySet<string>): readonly SourceFile[] {
+    const { program } = this;
+    const known = this.sources.filter(({ file }) => files.has(file));
+    if (program.language !== "python") return known;
+    const others = [...files].filter((file) => !known.some((source) => source.file === file));
+    return [...known, ...others.flatMap((file) => readImportedSource(program, file) ?? [])];
   }
 
   async perform<Note, Summary>(

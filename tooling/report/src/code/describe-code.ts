@@ -14,14 +14,15 @@ import {
   type SourceLocation,
 } from "@gossip-glomers/history";
 import { formatSeconds, formatSource } from "../format.ts";
+import { readStatement } from "./statement.ts";
 
 /** Returns the lines of a source file, or none if it is not the author's. */
 export function listSourceLines({ sources }: RunCode, file: string): readonly string[] {
   return sources.find((source) => source.file === file)?.text.split(/\r?\n/) ?? [];
 }
 
-export function quoteSource(code: RunCode, { file, line }: SourceLocation): string {
-  return listSourceLines(code, file)[line - 1]?.trim() ?? "";
+export function quoteSource(code: RunCode, location: SourceLocation): string {
+  return readStatement(code, location).text;
 }
 
 /**

@@ -532,3 +532,25 @@ it("lists the line at which the node stalled, and neither lists nor marks the la
   const cited = citeExecutedLines(steps, { sources: [], executions: [summing, stalled] }, runOfEvents([]));
   expect(cited.filter(({ isGuilty }) => isGuilty)).toMatchObject([{ role: "silence" }]);
 });
+
+describe("a statement of several lines", () => {
+  function listSource(text: string, lines: readonly ExecutedLine[]): string[] {
+    const code = { sources: [{ file: "a.go", text }], executions: [createExecution("n0", 1, lines)] };
+    const failure = { steps: [createStep({ message: 1, isGuilty: true })], subject: {} };
+    const [listing = ""] = renderExecutedLines(failure, code, runOfEvents([]), createStyle(false));
+    return listing.split("\n").slice(1);
+  }
+
+  it("is listed once, even if each of its lines was recorded", () => {
+    expect(listSource("add(\nfirst(),\n)", [createLine(2), createLine(1)])).toEqual([
+      "    a.go:1  add(first())",
+    ]);
+  });
+
+  it("is wrapped to the terminal's width, and loses nothing", () => {
+    const names = Array.from({ length: 30 }, (_, index) => `argument${index}`);
+    const rows = listSource(`add(\n${names.join(",\n")},\n)`, [createLine(1)]);
+    expect(rows.map((row) => row.trim()).join(" ")).toBe(`a.go:1  add(${names.join(", ")})`);
+    expect(rows.filter((row) => row.length > createStyle(false).columns)).toEqual([]);
+  });
+});

@@ -38,6 +38,7 @@ import {
   selectExcerpts,
 } from "../code/select-lines.ts";
 import { shortenPath } from "../code/short-names.ts";
+import { readStatement } from "../code/statement.ts";
 import { formatSource, joinWithAnd, truncate } from "../format.ts";
 import { escapeControls } from "./escape.ts";
 import { ROOT_CAUSE_MARKER } from "./sequence-diagram.ts";
@@ -55,6 +56,9 @@ const MIN_NOTE_LENGTH = 32;
 /** No row has room for more, and a loop on one line may send thousands. */
 const MAX_MESSAGE_NOTES = 8;
 const MAX_QUOTED_LINES = 4;
+/** Minified code or a table of data would otherwise fill many screens. */
+const MAX_STATEMENT_LENGTH = 2000;
+const MISSING_SOURCE = "(source not stored)";
 
 /** Code and values keep this many columns, however long the path is. */
 const MIN_CODE_COLUMNS = 60;
@@ -209,6 +213,7 @@ function renderListing(
         return place + palette.dim(fitNotes({ messages: describe(ids), values: [] }, room));
       });
     }
+    const continuations = listContinuations(lines, code);
     let valuesAbove: readonly string[] = [];
     for (const [index, line] of lines.entries()) {
       rows.push(...renderArrivals(index));
@@ -222,7 +227,13 @@ function renderListing(
         values: [...listWaitNotes(listVisits(line, execution)), ...values.map(clean)],
       };
       const start = renderPlace(line, ids, gaps[index]) + (indents[index] ?? "");
-      rows.push(...renderLine(line, start, notes, code, style));
+      const hasNews =
+        notes.messages.length + notes.values.length > 0 ||
+        hasFact(line) ||
+        isMarked(line, ids) ||
+        gaps[index];
+      if (hasNews || !continuations.has(formatSource(line)))
+        rows.push(...renderLine(line, start, notes, code, style));
       valuesAbove = isKnown ? listValueNotes(line, code) : [];
     }
     rows.push(...renderArrivals(lines.length));
@@ -249,6 +260,16 @@ function findGaps({ execution, lines }: Excerpt): boolean[] {
   return [...gaps, all.slice(next).some(isOwn)];
 }
 
+/** Returns the places whose code another row includes. In Rust, each line of a statement may be recorded. */
+function listContinuations(lines: readonly ExecutedLine[], code: RunCode): ReadonlySet<string> {
+  const places = new Set<string>();
+  for (const first of lines) {
+    for (const line of readStatement(code, first).laterLines)
+      places.add(formatSource({ file: first.file, line }));
+  }
+  return places;
+}
+
 /** A listed line stands for all its passes in its thread. */
 function listVisits(listed: ExecutedLine, { lines }: Execution): ExecutedLine[] {
   return lines.filter((line) => line.thread === listed.thread && toFoldKey(line) === toFoldKey(listed));
@@ -264,13 +285,11 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, code: RunCo
     return [place + palette.dim(truncate(allNotes, width)), ...renderFacts(line, margin, width, style)];
   // In Python, `//` is a division.
   const notePrefix = line.file.endsWith(".py") ? "# " : "// ";
-  const text = truncate(clean(quoteSource(code, line)), width);
-  const roomBeside = width - text.length - notePrefix.length;
-
-  const rows = [place + text];
+  const rows = wrapStatement(quoteSource(code, line) || MISSING_SOURCE, place, width);
+  const roomBeside = place.length + width - (rows.at(-1)?.length ?? 0) - notePrefix.length;
   if (allNotes === "" || allNotes.length <= roomBeside) {
     const beside = fitNotes(notes, roomBeside);
-    if (beside !== "") rows[0] += GAP + palette.dim(notePrefix + beside);
+    if (beside !== "") rows[rows.length - 1] += GAP + palette.dim(notePrefix + beside);
   } else {
     const room = width - notePrefix.length;
     const parts =
@@ -284,6 +303,13 @@ function renderLine(line: ExecutedLine, place: string, notes: Notes, code: RunCo
     rows.push(...noteRows.map((row) => margin + palette.dim(notePrefix + row)));
   }
   return [...rows, ...renderFacts(line, margin, width, style)];
+}
+
+/** Continuation rows are indented beneath the first. */
+function wrapStatement(text: string, place: string, width: number): string[] {
+  const margin = " ".repeat(place.length) + INDENT;
+  const rows = wrapText(truncate(clean(text), MAX_STATEMENT_LENGTH), width);
+  return rows.map((row, index) => (index === 0 ? place : margin) + row);
 }
 
 function renderFacts({ facts }: ExecutedLine, margin: string, width: number, { palette }: Style): string[] {
@@ -318,8 +344,9 @@ export function renderSendingLines({ steps, phrases }: Story, code: RunCode, { c
   for (const { source, isGuilty } of steps) {
     const text = source === undefined ? "" : quoteSource(code, source);
     if (source === undefined || text === "") continue;
-    const quote = truncate(clean(text), Math.max(columns - formatSource(source).length, MIN_CODE_COLUMNS));
-    const row = `${INDENT}${clean(formatSource(source))}: ${quote}`;
+    const place = `${INDENT}${clean(formatSource(source))}: `;
+    const width = Math.max(columns - place.length - INDENT.length, MIN_CODE_COLUMNS);
+    const row = wrapStatement(text, place, width).join("\n");
     rows.add(row);
     if (isGuilty === true) guiltyRows.add(row);
   }

@@ -83,9 +83,7 @@ async function collectCode(
   if (subject.kind !== "guest" || subject.pool.sources.length === 0 || failure === null) return null;
   const { pool } = subject;
   const executions = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
-  const namedFiles = listNamedFiles(failure, executions);
-  const sources = pool.sources.filter(({ file }) => namedFiles.has(file));
-  return { sources, executions };
+  return { sources: pool.selectSources(listNamedFiles(failure, executions)), executions };
 }
 
 /** Stores the files from which a function has sent messages. Only the trace of a failed run names any. */

@@ -14,6 +14,7 @@ import {
 } from "../../code/describe-code.ts";
 import { findErasure, findSource } from "../../code/follow-value.ts";
 import { findExecutions, isAboutValue } from "../../code/select-lines.ts";
+import { readStatement } from "../../code/statement.ts";
 import { formatSource, pluralize } from "../../format.ts";
 import { measureIndent } from "./indented-line.tsx";
 import { SourceLine } from "./source-line.tsx";
@@ -91,7 +92,7 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
             <tr key={index} class={line.role === "plumbing" ? "plumbing" : ""}>
               <td class="place">{formatPlace(line)}</td>
               <td>
-                <SourceLine code={code} location={line} indent={0} />
+                <StatementView code={code} location={line} />
               </td>
               <td class="notes">
                 {[
@@ -112,5 +113,30 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
       {omittedLineCount > 0 && <p>Loops ran {pluralize(omittedLineCount, "more line")}.</p>}
       {execution.isIncomplete && <p>{INCOMPLETE_NOTE}</p>}
     </section>
+  );
+}
+
+function StatementView({
+  code,
+  location,
+}: {
+  readonly code: RunCode;
+  readonly location: SourceLocation;
+}): JSX.Element {
+  const { file } = location;
+  const measure = (line: number): number => measureIndent(listSourceLines(code, file)[line - 1] ?? "");
+  return (
+    <>
+      <SourceLine code={code} location={location} indent={0} />
+      {readStatement(code, location).laterLines.map((line) => (
+        <div key={line}>
+          <SourceLine
+            code={code}
+            location={{ file, line }}
+            indent={Math.max(measure(line) - measure(location.line), 0)}
+          />
+        </div>
+      ))}
+    </>
   );
 }

@@ -5,6 +5,7 @@ import { highlightCode, tagHighlighter, tags } from "@lezer/highlight";
 import { parser as javaScriptParser } from "@lezer/javascript";
 import { parser as pythonParser } from "@lezer/python";
 import { parser as rustParser } from "@lezer/rust";
+import { detectLanguage } from "../../code/tokens.ts";
 
 export interface Token {
   readonly text: string;
@@ -36,7 +37,7 @@ export function highlightLines({ file, text }: SourceFile): readonly (readonly T
 }
 
 function chooseParser(file: string): typeof goParser {
-  if (file.endsWith(".go")) return goParser;
-  if (file.endsWith(".rs")) return rustParser;
-  return file.endsWith(".py") ? pythonParser : javaScriptParser.configure({ dialect: "ts" });
+  const language = detectLanguage(file);
+  if (language === "javascript") return javaScriptParser.configure({ dialect: "ts" });
+  return { go: goParser, python: pythonParser, rust: rustParser }[language];
 }
