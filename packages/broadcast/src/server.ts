@@ -6,7 +6,7 @@
  * Nodes keep track of each other's version vectors, from which they see what to send or resend.
  * If the hub is unreachable, another node takes over.
  *
- * `parts/anti-entropy.ts` has the idea in one file.
+ * `parts/cumulative-acks.ts` shows the batching in one file, and `parts/anti-entropy.ts` the version vectors.
  * Challenges 5 and 6 need the same algorithm, so it lives in `GossipLog`; start reading at
  * `packages/protocol/src/gossip/gossip-log.ts`. This file makes each value an entry of that log, and
  * chooses the trade-off between latency and messages.

@@ -6,10 +6,11 @@ import { server as part3c } from "./3c.ts";
 import { server as part3d } from "./3d.ts";
 import { server as part3e } from "./3e.ts";
 import { server as antiEntropy } from "./anti-entropy.ts";
+import { server as cumulativeAcks } from "./cumulative-acks.ts";
 
 export const partOption = {
   type: "choice",
-  choices: ["final", "3a", "3b", "3c", "3d", "3e", "anti-entropy"],
+  choices: ["final", "3a", "3b", "3c", "3d", "3e", "anti-entropy", "cumulative-acks"],
   default: "final",
   description: "The solution to run. That of a single part ignores the other options.",
 } as const;
@@ -23,4 +24,5 @@ export const parts: Record<Part, (node: Node) => void> = {
   "3d": part3d,
   "3e": part3e,
   "anti-entropy": antiEntropy,
+  "cumulative-acks": cumulativeAcks,
 };

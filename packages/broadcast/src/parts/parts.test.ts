@@ -59,6 +59,16 @@ const STEPS: readonly Step[] = [
       return (await line.isEverywhere(50)) && line.listServerMessages().length < 50;
     },
   },
+  {
+    part: "cumulative-acks",
+    previous: "3e",
+    ability: "spreads a value within 400 ms, in one message per link",
+    async isAble(line) {
+      await write(line, "n4", 7);
+      await line.advance(400);
+      return (await line.isEverywhere(7)) && line.listServerMessages().length === 4;
+    },
+  },
   ...["n0", "n4"].map(
     (id): Step => ({
       part: "anti-entropy",
@@ -98,7 +108,7 @@ describe.each(STEPS)("$part $ability", ({ part, previous, isAble }) => {
   });
 });
 
-test.each(["3a", "3b", "3c", "3d", "3e"] as const)(
+test.each(["3a", "3b", "3c", "3d", "3e", "cumulative-acks"] as const)(
   "%s: a node reads each of its values once",
   async (part) => {
     const line = await createLine(createServer({ part }));
@@ -135,6 +145,7 @@ test.each([
   { part: "3c", messages: 8 },
   { part: "3d", messages: 8 },
   { part: "3e", messages: 8 },
+  { part: "cumulative-acks", messages: 8 },
 ] as const)(
   "$part: a value crosses each link once, in $messages messages, and nothing else does",
   async (row) => {
@@ -149,7 +160,7 @@ test.each([
   },
 );
 
-test.each(["3c", "3d", "3e"] as const)(
+test.each(["3c", "3d", "3e", "cumulative-acks"] as const)(
   "%s: resending ends even if acknowledgements take 8 s",
   async (part) => {
     const pair = await cluster(createServer({ part }), { nodes: 2, latencyMs: 4_000 });

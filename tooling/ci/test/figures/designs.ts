@@ -31,6 +31,10 @@ export const BROADCAST: Comparison = {
     { name: "retries, `--part 3c`", server: createBroadcast({ part: "3c" }) },
     { name: "a star, `--part 3d`", server: createBroadcast({ part: "3d" }) },
     { name: "batches, `--part 3e`", server: createBroadcast({ part: "3e" }) },
+    {
+      name: "cumulative acknowledgements, `--part cumulative-acks`",
+      server: createBroadcast({ part: "cumulative-acks" }),
+    },
     { name: "version vectors, `--part anti-entropy`", server: createBroadcast({ part: "anti-entropy" }) },
     { name: "final", server: createBroadcast() },
     { name: "final, `--profile frugal`", server: createBroadcast({ profile: "frugal" }) },
