@@ -169,7 +169,7 @@ export type {
   TraceSink,
   UnquotedLine,
 } from "./trace/events.ts";
-export { createSendEvent } from "./trace/events.ts";
+export { createSendEvent, senderOf } from "./trace/events.ts";
 export {
   type Arrival,
   type ExecutedLine,

@@ -3,15 +3,15 @@
  * run on several. The evidence is that every message of the run is from or to a client.
  */
 
-import { isClient, type Run } from "@gossip-glomers/history";
+import { isClient, type Run, senderOf } from "@gossip-glomers/history";
 import { addBlockedThreads } from "../concurrency/blocked-threads.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { type Advice, phrase } from "../wording/phrase.ts";
 
 /** Whether the nodes talk only to clients: neither to each other, nor to a service. */
 export function areNodesIsolated(run: Run): boolean {
-  for (const { src, dest } of run.messages.values()) {
-    if (!isClient(src) && !isClient(dest)) return false;
+  for (const message of run.messages.values()) {
+    if (!isClient(senderOf(message)) && !isClient(message.dest)) return false;
   }
   return true;
 }

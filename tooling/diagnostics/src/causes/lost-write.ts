@@ -6,6 +6,7 @@ import {
   Journal,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { addBlockedThreads } from "../concurrency/blocked-threads.ts";
@@ -75,17 +76,17 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
 
   const { carrier } = fate;
   const cited = [...requests, carrier];
-  const message = { from: carrier.src, type: typeOf(carrier) };
+  const message = { from: senderOf(carrier), type: typeOf(carrier) };
   switch (fate.kind) {
     case "received": {
-      const from = isClient(carrier.src) ? null : carrier.src;
+      const from = isClient(senderOf(carrier)) ? null : senderOf(carrier);
       return { facts: [phrase("write-ignored", { ...name, from, to: reading.node })], cited };
     }
     case "late":
       return { facts: [phrase("write-late", { ...ends, ...message })], cited };
     case "lost": {
       const { attempts, isFinal } = fate;
-      const loss = { from: carrier.src, reason: findCommonDropReason(run, attempts) };
+      const loss = { from: senderOf(carrier), reason: findCommonDropReason(run, attempts) };
       const fact =
         carriers.isCertain && !isUnreadable(carriers)
           ? phrase("write-lost", {
@@ -97,7 +98,7 @@ function describeFate(run: Run, write: NamedWrite, reading: Reading, fate: Fate)
             })
           : phrase("write-possibly-lost", { ...ends, ...loss, ...message });
       // A shrunk run has too few messages to prove which of them carry a write, so both count as one cause.
-      return addBlockedThreads(run, carrier.src, { facts: [fact], cited, signature: "write-lost" });
+      return addBlockedThreads(run, senderOf(carrier), { facts: [fact], cited, signature: "write-lost" });
     }
   }
 }

@@ -17,6 +17,7 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { REACTION_NS } from "../evidence/handler-exchanges.ts";
@@ -43,7 +44,7 @@ export function explainOldMessage(run: Run, stale: Operation): Cause | undefined
   const askedPeers = new Set(journal.sentBetween(node, start, end).map(({ dest }) => dest));
   // Ordinary gossip is always in flight, and may arrive by chance while a node answers from its own state.
   const isNotable = (message: SendEvent): boolean =>
-    askedPeers.has(message.src) || findDisturbance(run, message) !== undefined;
+    askedPeers.has(senderOf(message)) || findDisturbance(run, message) !== undefined;
   const old = lastInputs.findLast(({ message }) => message.at < request.at && isNotable(message));
   if (old === undefined) return undefined;
 
@@ -51,7 +52,7 @@ export function explainOldMessage(run: Run, stale: Operation): Cause | undefined
   const wait = repliedAt - journal.timeAt(position);
   const fact = phrase("answered-after-old-message", {
     node,
-    from: message.src,
+    from: senderOf(message),
     type: typeOf(message),
     wait: wait <= REACTION_NS ? null : wait,
     age: request.at - message.at,

@@ -20,6 +20,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { listHandlerCalls } from "../evidence/handler-activity.ts";
@@ -164,7 +165,7 @@ export function explainRelayedOverwrite(run: Run, update: ServiceCall): Cause | 
   if (!isFromPeer(input) || !mentions(input, value)) return undefined;
   const fact = phrase("overwrote-with-relayed-value", {
     ...getOverwriteParams(update, overwritten),
-    from: input.src,
+    from: senderOf(input),
     type: typeOf(input),
   });
   return {
@@ -199,7 +200,9 @@ export function explainForwardedRefusal(
     journal.sendPosition(call.request) > journal.arrivalPosition(request) &&
     journal.arrivalPosition(call.reply) < journal.sendPosition(errorReply);
   const refusal = listServiceCalls(run)
-    .filter((call) => call.node === errorReply.src && (hasFailedPrecondition(call) || hasMissedKey(call)))
+    .filter(
+      (call) => call.node === senderOf(errorReply) && (hasFailedPrecondition(call) || hasMissedKey(call)),
+    )
     .findLast((call) => isDuringRequest(call) && repeatsError(errorReply, call.reply));
   if (refusal === undefined) return undefined;
   if (hasFailedPrecondition(refusal)) return describeRefusedCas(refusal);

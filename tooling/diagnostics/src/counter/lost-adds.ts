@@ -8,7 +8,14 @@
  *   then in the next such message.
  * - Otherwise any message may carry the add if it follows the add in Lamport's happened-before order.
  */
-import { groupBy, Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
+import {
+  groupBy,
+  Journal,
+  type Run,
+  type SendEvent,
+  senderOf,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import { explainLoss, type LostWrite, locateLoss } from "../causes/lost-write.ts";
 import type { Carriers } from "../evidence/write-fate.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
@@ -33,7 +40,7 @@ export function explainLostDeltas(run: Run, read: WrongRead): Cause | undefined 
     const message = lost.find(({ delta }) => delta !== 0)?.message;
     if (message === undefined || sumDeltas(lost) !== shortfall) continue;
 
-    const add = findLastAdd(run, message.src, Journal.of(run).sendPosition(message));
+    const add = findLastAdd(run, senderOf(message), Journal.of(run).sendPosition(message));
     const carriers = { messages: [message], isCertain: false, isComplete: true };
     const loss = add && locateLossOfAdd(run, add, carriers, read);
     if (loss?.fate.kind !== "lost") continue;
@@ -50,7 +57,7 @@ function listSentDeltas(run: Run, field: PeerField, receiver: string): readonly 
     const delta = message.dest === receiver ? readPeerField(field, message) : undefined;
     if (typeof delta === "number") sent.push({ message, delta });
   }
-  return [...groupBy(sent, ({ message }) => message.src)]
+  return [...groupBy(sent, ({ message }) => senderOf(message))]
     .filter(([sender, deltas]) => sumDeltas(deltas) === sumDeltas(listAddsAt(run, sender)))
     .flatMap(([, deltas]) => deltas);
 }
@@ -82,7 +89,7 @@ function listCausalSuccessors(run: Run, add: Add): readonly SendEvent[] {
   const getKnowledge = (node: string) => earliestKnowledge.get(node) ?? Number.POSITIVE_INFINITY;
   const successors: SendEvent[] = [];
   for (const message of listPeerMessages(run)) {
-    if (journal.sendPosition(message) < getKnowledge(message.src)) continue;
+    if (journal.sendPosition(message) < getKnowledge(senderOf(message))) continue;
     successors.push(message);
     earliestKnowledge.set(
       message.dest,

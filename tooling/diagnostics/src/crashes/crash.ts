@@ -22,6 +22,7 @@ import {
   type Run,
   type SendEvent,
   type SourceLocation,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
@@ -157,8 +158,8 @@ function listFatalExchange(run: Run, fatal: FatalMessage | null): readonly SendE
 function findOwnRequest(run: Run, message: SendEvent): SendEvent | undefined {
   if (isClient(message.src)) return undefined;
   const journal = Journal.of(run);
-  const input = findPrecedingInput(run, message.src, journal.sendPosition(message));
-  return journal.requestOf(message) ?? (input?.src === message.dest ? input : undefined);
+  const input = findPrecedingInput(run, senderOf(message), journal.sendPosition(message));
+  return journal.requestOf(message) ?? (senderOf(input) === message.dest ? input : undefined);
 }
 
 function identifyExit(exit: Exit, unhandled: FatalMessage | null): string {
@@ -249,9 +250,9 @@ export function locateErrorReply(run: Run, reply: SendEvent | undefined): Thrown
   const text = reply && bodyField(reply, "text");
   if (reply === undefined || typeof text !== "string" || text === "") return undefined;
   const [firstLine] = text.split("\n");
-  const errors = listOwnExceptions(listEntries(run, reply.src));
+  const errors = listOwnExceptions(listEntries(run, senderOf(reply)));
   const error = errors.find(({ message }) => message.endsWith(`: ${firstLine}`));
-  return error?.frame ? describeThrownError(reply.src, error) : undefined;
+  return error?.frame ? describeThrownError(senderOf(reply), error) : undefined;
 }
 
 /** Says how the fatal message relates to the exit, without claiming that it caused it. */
@@ -264,8 +265,8 @@ function describeInput(run: Run, node: string, { fatal, unhandled }: ExitEvidenc
   }
   const { message, awaitsReply } = fatal;
   if (unhandled !== null && isFromPeerWithoutType(message))
-    return [phrase("sent-without-type", { node: message.src })];
-  const params = { type: typeOf(message), sender: message.src };
+    return [phrase("sent-without-type", { node: senderOf(message) })];
+  const params = { type: typeOf(message), sender: senderOf(message) };
   return [phrase(awaitsReply ? "request-open-at-exit" : "received-before-exit", params)];
 }
 

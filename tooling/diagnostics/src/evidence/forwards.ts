@@ -23,6 +23,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
 } from "@gossip-glomers/history";
 import { containsError, ENVELOPE_FIELDS, fingerprintMessage, mentions } from "./message-body.ts";
 
@@ -121,11 +122,11 @@ export class Forwards {
       const peer = sent[0]?.dest;
       if (peer === undefined) break;
       // A message back to a node of the chain belongs to another client with the same arguments.
-      if (chain.some(({ request }) => request.src === peer)) break;
+      if (chain.some(({ request }) => senderOf(request) === peer)) break;
       // If another node replied to the client, there is no chain of replies to follow, but only one hop.
-      const isAnsweredByOtherNode = hop === client && client.reply.src !== client.request.dest;
+      const isAnsweredByOtherNode = hop === client && senderOf(client.reply) !== client.request.dest;
       if (isAnsweredByOtherNode) {
-        return client.reply.src === peer ? this.#pickDirectForward(sent, client.request.src) : [];
+        return senderOf(client.reply) === peer ? this.#pickDirectForward(sent, client.request.src) : [];
       }
       const next = this.#pickAnswered(this.#keepSmallest(sent), hop.reply, getResults());
       if (next === null) break;

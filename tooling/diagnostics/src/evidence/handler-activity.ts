@@ -4,7 +4,14 @@
  * No message says for which request it was sent. If the node was handling several at once, the results
  * include the messages of all of them.
  */
-import { isClient, Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
+import {
+  isClient,
+  Journal,
+  type Run,
+  type SendEvent,
+  senderOf,
+  type TracePosition,
+} from "@gossip-glomers/history";
 import type { Handling } from "./handling.ts";
 import { listServiceCalls, type ServiceCall } from "./service-calls.ts";
 
@@ -65,7 +72,7 @@ export function listRoundTripPeers(
   const peers: string[] = [];
   for (const [peer, arrival] of firstArrivals) {
     const cameBack = received.some(
-      ({ message }) => message.src === peer && journal.sendPosition(message) > arrival,
+      ({ message }) => senderOf(message) === peer && journal.sendPosition(message) > arrival,
     );
     if (cameBack) peers.push(peer);
   }

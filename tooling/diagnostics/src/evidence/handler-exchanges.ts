@@ -20,6 +20,7 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
@@ -101,7 +102,7 @@ export function findTrigger(run: Run, call: SendEvent): SendEvent | undefined {
 export function findOnlyInput(run: Run, sent: SendEvent): SendEvent | undefined {
   const journal = Journal.of(run);
   const since = journal.positionAt(sent.at - REACTION_NS);
-  const [input, ...rivals] = journal.deliveriesBetween(sent.src, since, journal.sendPosition(sent));
+  const [input, ...rivals] = journal.deliveriesBetween(senderOf(sent), since, journal.sendPosition(sent));
   return rivals.length === 0 ? input?.message : undefined;
 }
 
@@ -129,7 +130,7 @@ function listOwnExchanges(run: Run, handler: Handler, subject: Subject): readonl
 
 function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<SendEvent>): boolean {
   const since = journal.positionAt(message.at - REACTION_NS);
-  const lastInput = journal.deliveriesBetween(message.src, since, journal.sendPosition(message)).at(-1);
+  const lastInput = journal.deliveriesBetween(senderOf(message), since, journal.sendPosition(message)).at(-1);
   return lastInput !== undefined && inputs.has(lastInput.message);
 }
 
@@ -137,7 +138,7 @@ function isReaction(journal: Journal, message: SendEvent, inputs: ReadonlySet<Se
 function isUpdateForSend(journal: Journal, call: SendEvent, handler: Handler): boolean {
   if (typeOf(handler.request) !== "poll" || !isService(call.dest) || typeOf(call) === "read") return false;
   const sentAt = journal.sendPosition(call);
-  return journal.deliveriesBetween(call.src, 0, sentAt).some(({ message }) => {
+  return journal.deliveriesBetween(senderOf(call), 0, sentAt).some(({ message }) => {
     const reply = typeOf(message) === "send" ? journal.replyTo(message) : undefined;
     return reply !== undefined && sentAt < journal.sendPosition(reply);
   });

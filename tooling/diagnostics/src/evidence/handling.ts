@@ -12,6 +12,7 @@ import {
   perRun,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
 } from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";
@@ -38,7 +39,7 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
   const lastHop = forwards.at(-1);
   const handlerReply = lastHop?.reply ?? reply;
   return {
-    node: lastHop?.request.dest ?? reply?.src ?? request.dest,
+    node: lastHop?.request.dest ?? senderOf(reply) ?? request.dest,
     request: lastHop?.request ?? request,
     forwards,
     handlerReplyPosition: handlerReply ? journal.sendPosition(handlerReply) : Number.POSITIVE_INFINITY,

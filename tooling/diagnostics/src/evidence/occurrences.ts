@@ -17,6 +17,7 @@ import {
   type OperationEvent,
   type Run,
   type SendEvent,
+  senderOf,
 } from "@gossip-glomers/history";
 import { type FieldPath, FieldPaths } from "./field-paths.ts";
 import { type KeyedDatum, valuesReadBy, valuesWrittenBy } from "./operation-values.ts";
@@ -96,7 +97,7 @@ export class Occurrences {
   }
 
   #onSend(message: SendEvent): void {
-    const sender = this.#nodeIndices.get(message.src);
+    const sender = this.#nodeIndices.get(senderOf(message));
     const receiver = this.#nodeIndices.get(message.dest);
     // A write is recorded at its request and at its invocation (`#onOperation`). The earlier of the two
     // counts.

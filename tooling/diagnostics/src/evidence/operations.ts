@@ -1,5 +1,5 @@
 /** Finds what belongs to an operation of the history: its invocation and its messages. */
-import { exchangeOf, type Operation, pairCalls, perRun, type Run } from "@gossip-glomers/history";
+import { exchangeOf, type Operation, pairCalls, perRun, type Run, senderOf } from "@gossip-glomers/history";
 
 /** The ids of an operation's request and reply, as far as the trace has them. */
 export function operationMessageIds(run: Run, index: number): readonly number[] {
@@ -35,5 +35,5 @@ export function findAskedNode(run: Run, { index }: Operation): string | undefine
 /** A leader may reply in place of the node that was asked. Returns null if the run has no trace. */
 export function findReplyingNode(run: Run, operation: Operation | undefined): string | null {
   if (operation === undefined) return null;
-  return exchangeOf(run, operation.index).reply?.src ?? findAskedNode(run, operation) ?? null;
+  return senderOf(exchangeOf(run, operation.index).reply) ?? findAskedNode(run, operation) ?? null;
 }

@@ -15,6 +15,7 @@ import {
   type Nanoseconds,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
@@ -43,7 +44,8 @@ export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): re
       const isOwn = input === request || calls.has(journal.requestOf(input) ?? input);
       ownInputAt = isOwn ? event.at : null;
     }
-    if (event.kind !== "send" || event.src !== node || isClient(event.dest) || event.dest === node) continue;
+    if (event.kind !== "send" || senderOf(event) !== node || isClient(event.dest) || event.dest === node)
+      continue;
     const isReaction = ownInputAt !== null && event.at - ownInputAt <= MAX_REACTION_NS;
     if (isReaction && (isService(event.dest) || journal.isRequest(event))) calls.add(event);
   }

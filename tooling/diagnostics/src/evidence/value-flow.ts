@@ -29,6 +29,7 @@ import {
   perRun,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
@@ -232,7 +233,7 @@ export class ValueFlow {
       // If the known fields do not explain how nodes got other values, this one may have taken that way too.
       if (!roles.isComplete) return false;
       // A sender had the value already, so an acknowledgement that repeats the value brings it nothing new.
-      const senders = new Set(carriers.map(({ src }) => src));
+      const senders = new Set(carriers.map((message) => senderOf(message)));
       const receivers = new Set([...nodes].filter((node) => !senders.has(node)));
       return !doubtful.some(({ dest }) => receivers.has(dest));
     };

@@ -12,7 +12,7 @@
  * A workload only says which messages carry the write, and how sure it is. "Received" needs a message that
  * certainly carries it, and "never sent" needs all that may. causes/lost-write.ts words the result.
  */
-import { Journal, type Run, type SendEvent, type TracePosition } from "@gossip-glomers/history";
+import { Journal, type Run, type SendEvent, senderOf, type TracePosition } from "@gossip-glomers/history";
 import { listReactions } from "./handler-activity.ts";
 import { listServiceCalls } from "./service-calls.ts";
 
@@ -72,7 +72,7 @@ export function classifyWrite(run: Run, write: TrackedWrite, reader: Reader): Fa
   }
 
   const sentInTime = toReader.filter((message) => journal.sendPosition(message) < reader.end);
-  const attempts = sentInTime.filter(({ src }) => src === sentInTime[0]?.src);
+  const attempts = sentInTime.filter((message) => senderOf(message) === senderOf(sentInTime[0]));
   const lastAttempt = attempts.at(-1);
   const isLost = ({ id }: SendEvent) => run.drops.has(id) && !run.deliveries.has(id);
   if (lastAttempt !== undefined && sentInTime.every(isLost)) {
@@ -95,5 +95,5 @@ export function isUnreadable({ messages, isComplete }: Carriers): boolean {
 /** A write that is encoded or compressed is most likely in what its origin sent on receiving it. */
 function listCandidates(run: Run, { request, carriers }: TrackedWrite): readonly SendEvent[] {
   const messages = isUnreadable(carriers) ? listReactions(run, request) : carriers.messages;
-  return messages.filter(({ src, dest }) => src !== dest);
+  return messages.filter((message) => senderOf(message) !== message.dest);
 }

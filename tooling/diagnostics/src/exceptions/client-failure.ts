@@ -12,6 +12,7 @@ import {
   type Operation,
   printExactJson,
   type Run,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { errorDefinition } from "@gossip-glomers/protocol";
@@ -43,7 +44,7 @@ export function isTimeout(run: Run, op: Operation): boolean {
 
 /** Names the node that replied, which may differ from the one that was asked. A bare history has no nodes. */
 export function findReplier(run: Run, op: Operation): string {
-  return findLastExchange(run, op).reply?.src ?? nameNode(run, op);
+  return senderOf(findLastExchange(run, op).reply) ?? nameNode(run, op);
 }
 
 /** The error's text shares a headline with its code and name. */

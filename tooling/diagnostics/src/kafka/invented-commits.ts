@@ -1,6 +1,7 @@
 /** Explains a listed offset that no client has committed. */
 
 import type { KafkaAnalysis } from "@gossip-glomers/checkers";
+import { senderOf } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings } from "../cases/build-findings.ts";
 import { groupExchangesByKey } from "../evidence/log-exchanges.ts";
@@ -21,7 +22,7 @@ export function explainInventedCommits({
     const listing = earlier.findLast((exchange) => exchange.reply === reply);
     const context = [lastCommit, listing].flatMap((exchange) => exchange?.request ?? []);
     return buildCase({
-      headline: phrase("commit-invented", { node: reply.src, key, offset }),
+      headline: phrase("commit-invented", { node: senderOf(reply), key, offset }),
       advice: phrase("advice-list-what-was-committed"),
       steps: [
         ...context.map((message) => messageStep(run, message)),
@@ -31,7 +32,7 @@ export function explainInventedCommits({
         }),
       ],
       at: reply.at,
-      node: reply.src,
+      node: senderOf(reply),
     });
   });
   return buildFindings(run, "invented-commit", isByDefinition ? "error" : "warning", cases);

@@ -12,7 +12,7 @@
  * that returns its case, and call it in `findPollPattern`.
  */
 
-import { bodyField, groupBy, isExactList, type Run } from "@gossip-glomers/history";
+import { bodyField, groupBy, isExactList, type Run, senderOf } from "@gossip-glomers/history";
 import { buildCase, type CaseDraft } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
 import {
@@ -203,7 +203,7 @@ function countRecords(examples: readonly Example[]): number {
 
 function describePair({ send, poll, offset, value }: PairExample): Phrase {
   return phrase("pair-differs-from-send", {
-    node: poll.reply.src,
+    node: senderOf(poll.reply),
     key: poll.key,
     pair: bodyValue([offset, value]),
     expected: bodyValue([send.offset, bodyField(send.request, "msg") ?? null]),

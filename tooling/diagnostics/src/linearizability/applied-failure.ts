@@ -24,6 +24,7 @@ import {
   Journal,
   type Run,
   type SendEvent,
+  senderOf,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
@@ -160,7 +161,7 @@ function mayServeAnotherClient(run: Run, update: RegisterCall, message: SendEven
     const wasOpen = other.invokedAt < sentAt && !wasAnswered;
     if (!wasOpen) return false;
     // The other request may have come from its client, or have been forwarded to this node.
-    return other.request?.dest === message.src || other.findHandling()?.node === message.src;
+    return other.request?.dest === senderOf(message) || other.findHandling()?.node === senderOf(message);
   });
 }
 
@@ -207,7 +208,8 @@ function cutOffAfter(ops: readonly RegisterOp[], index: number): readonly Regist
 
 export function explainAppliedFailure(run: Run, failure: AppliedFailure): FindingCase {
   const { update, code, answered, isConfirmed, rejected, observer } = failure;
-  const { src: node, dest: receiver } = answered.request;
+  const { dest: receiver } = answered.request;
+  const node = senderOf(answered.request);
   const headline = phrase("register-failed-update-applied", {
     key: formatValue(update.key),
     operation: { ...summarizeCall(run, update), node },

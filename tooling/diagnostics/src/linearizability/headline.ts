@@ -17,7 +17,7 @@
  */
 
 import { type DescribedOutcome, formatValue, isSameDatum, readErrorName } from "@gossip-glomers/checkers";
-import type { Run } from "@gossip-glomers/history";
+import { type Run, senderOf } from "@gossip-glomers/history";
 import { nameHandler } from "../evidence/handling.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
 import { phrase } from "../wording/phrase.ts";
@@ -91,7 +91,7 @@ function listSuppliers({ history, unlinearizable }: Conflict): readonly Register
 
 function describeResult(run: Run, call: RegisterCall): RegisterResult {
   // A forwarder may have changed the reply, so the handler is not named.
-  const node = call.reply?.src ?? nameHandler(run, call.end);
+  const node = senderOf(call.reply) ?? nameHandler(run, call.end);
   const outcome = describeOutcome(call);
   const key = formatValue(call.key);
   const from = call.f === "cas" ? summarizeCall(run, call).found : null;

@@ -17,6 +17,7 @@ import {
   Journal,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
 } from "@gossip-glomers/history";
 import { type LostWrite, locateLoss } from "../causes/lost-write.ts";
@@ -111,7 +112,8 @@ function listPossibleCarriers(
   return [...run.messages.values()].filter((message) => {
     const sentAt = journal.sendPosition(message);
     const isInRange = since < sentAt && sentAt < until;
-    return isInRange && isBetweenNodes(message) && mayCarry(message, [update.key, update.newValue]);
+    const route = { src: senderOf(message), dest: message.dest };
+    return isInRange && isBetweenNodes(route) && mayCarry(message, [update.key, update.newValue]);
   });
 }
 

@@ -11,7 +11,14 @@
  * findings.ts decides which of these apply to a verdict. Knossos is the checker that Maelstrom uses.
  */
 import { formatValue, type Identity, identityOf, readErrorName } from "@gossip-glomers/checkers";
-import { bodyField, isKvService, isVector, type Run, type SendEvent } from "@gossip-glomers/history";
+import {
+  bodyField,
+  isKvService,
+  isVector,
+  type Run,
+  type SendEvent,
+  senderOf,
+} from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainReadWithoutServiceCall } from "../causes/service-reads.ts";
@@ -112,7 +119,7 @@ function nameErrorSource(run: Run, read: RegisterCall): string {
   const readCode = (reply: SendEvent | undefined) => Number(reply && bodyField(reply, "code"));
   const forwards = read.findHandling()?.forwards ?? [];
   const isReplaced = forwards.some(({ reply }) => reply !== null && readCode(reply) !== readCode(read.reply));
-  return isReplaced && read.reply !== undefined ? read.reply.src : nameHandler(run, read.end);
+  return isReplaced && read.reply !== undefined ? senderOf(read.reply) : nameHandler(run, read.end);
 }
 
 /** These errors are answers of a cas that works. */

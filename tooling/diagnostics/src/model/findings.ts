@@ -13,7 +13,7 @@ import type {
   SpecificationAnalysis,
   ViolatedInvariant,
 } from "@gossip-glomers/checkers";
-import { exchangeOf, type Run, typeOf } from "@gossip-glomers/history";
+import { exchangeOf, type Run, senderOf, typeOf } from "@gossip-glomers/history";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
 import { findAskedNode } from "../evidence/operations.ts";
@@ -257,7 +257,8 @@ function findKill(run: Run, calls: readonly DescribedCall[]): CauseWithFaults | 
 
 function describeDuplicate(duplicate: DuplicatedCarrier | null): readonly Phrase[] {
   if (duplicate === null) return [];
-  const { src: from, dest: to } = duplicate.message;
+  const { dest: to } = duplicate.message;
+  const from = senderOf(duplicate.message);
   return [phrase("message-delivered-twice", { from, to, type: typeOf(duplicate.message) })];
 }
 

@@ -14,6 +14,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -38,7 +39,7 @@ export function explainInvalidErrorCodes(run: Run): readonly Finding[] {
   const replies = [...run.messages.values()].filter(
     (message) => isErrorToClient(message) && !hasValidCode(message),
   );
-  const getNode = ({ src }: SendEvent) => src;
+  const getNode = (reply: SendEvent) => senderOf(reply);
   const explain = (reply: SendEvent) => buildInvalidCodeCase(run, reply);
   return buildFindingsByNode(run, "unreadable-error", "warning", replies, getNode, explain);
 }
@@ -65,7 +66,7 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
     ),
     steps: listWitnessSteps(run, { symptom: reply }),
     at: reply.at,
-    node: reply.src,
+    node: senderOf(reply),
     operations: [],
     messages: [reply.id],
     details: [phrase("detail-message", { messageId: reply.id, json })],
@@ -74,18 +75,20 @@ function buildInvalidCodeCase(run: Run, reply: SendEvent): FindingCase {
 
 /** That a node serves no request of a type matters more than the code with which it says so. */
 function describeRefusals(run: Run, reply: SendEvent): readonly Phrase[] {
-  const received = clientRequests(run).filter(({ node }) => node === reply.src);
+  const received = clientRequests(run).filter(({ node }) => node === senderOf(reply));
   const request = Journal.of(run).requestOf(reply);
   const sameType = received.filter(
     (other) => request !== undefined && typeOf(other.request) === typeOf(request),
   );
   const areAllRefused = sameType.every((other) => findOutcome(run, other.request).kind === "refused");
   if (request === undefined || sameType.length < 2 || !areAllRefused) return [];
-  return [phrase("type-always-refused", { node: reply.src, type: typeOf(request), count: sameType.length })];
+  return [
+    phrase("type-always-refused", { node: senderOf(reply), type: typeOf(request), count: sameType.length }),
+  ];
 }
 
 function describeCode(reply: SendEvent): HeadlinePhrase {
-  const node = reply.src;
+  const node = senderOf(reply);
   const code = bodyField(reply, "code");
   if (code === undefined) return phrase("error-code-missing", { node });
   const excerpt = firstWords(printExactJson(code), MAX_QUOTED_WORDS);

@@ -29,6 +29,7 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import type { CaseDraft } from "../cases/build-case.ts";
@@ -105,7 +106,7 @@ export function findReasonOfFailure(run: Run, completion: Operation): CauseWithS
 
   const outcome = describeErrorOutcome(run, completion);
   if (outcome !== null) {
-    const failure = phrase("replied-with-failure", { node: reply?.src ?? node, outcome });
+    const failure = phrase("replied-with-failure", { node: senderOf(reply) ?? node, outcome });
     const thrown = locateErrorReply(run, reply);
     return { ...thrown, facts: [failure, ...(thrown?.facts ?? [])], steps: draw() };
   }
@@ -195,7 +196,7 @@ export function describeUnansweredCall(call: SendEvent, outcome: CallOutcome): U
   const isLost = outcome.kind === "request-lost" || outcome.kind === "reply-lost";
   const cited = outcome.kind === "reply-lost" ? [call, outcome.reply] : [call];
   const params: Params["call-unanswered"] = {
-    node: call.src,
+    node: senderOf(call),
     callee: call.dest,
     type: typeOf(call),
     outcome: isLost ? outcome.kind : "no-reply",

@@ -18,6 +18,7 @@ import {
   type Nanoseconds,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { listSentBeforeNextInput } from "../evidence/handler-activity.ts";
@@ -71,7 +72,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
 }
 
 function describeCall(call: SendEvent) {
-  return { node: call.src, callee: call.dest, type: typeOf(call) };
+  return { node: senderOf(call), callee: call.dest, type: typeOf(call) };
 }
 
 function listExchanges(run: Run, calls: readonly SendEvent[]): readonly SendEvent[] {
@@ -96,11 +97,11 @@ function isLastSignOfWork(run: Run, input: SendEvent, until: Nanoseconds): boole
 function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
   const journal = Journal.of(run);
   const replies = journal
-    .sentBy(reply.src)
+    .sentBy(senderOf(reply))
     .filter((other) => !isClient(other.dest) && run.deliveries.has(other.id) && journal.isReply(other));
   const isIgnored = (other: SendEvent) => listSentBeforeNextInput(run, other).length === 0;
   if (replies.length < 2 || !replies.every(isIgnored)) return [];
-  return [phrase("silent-after-every-reply", { callee: reply.src, count: replies.length })];
+  return [phrase("silent-after-every-reply", { callee: senderOf(reply), count: replies.length })];
 }
 
 /** Shows the first round that ends with `last`'s kind of call. */
@@ -109,7 +110,7 @@ function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Ca
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
   const round = calls.slice(0, calls.findIndex(isSame) + 1);
   const first = round.at(-1) ?? last;
-  const copies = journal.sentBy(last.src).filter((call) => call.id >= first.id && isSame(call));
+  const copies = journal.sentBy(senderOf(last)).filter((call) => call.id >= first.id && isSame(call));
   const replies = copies.flatMap((call) => journal.replyTo(call) ?? []);
   const codes = new Set(
     replies.map((reply) => (typeOf(reply) === "error" ? bodyField(reply, "code") : null)),
@@ -143,7 +144,7 @@ export function explainStop(run: Run, request: SendEvent): Cause | undefined {
   const wait = describeUnansweredCall(open, findOutcome(run, open));
   return {
     facts: [
-      phrase("answered-nothing-after", { node: last.dest, from: last.src, type: typeOf(last) }),
+      phrase("answered-nothing-after", { node: last.dest, from: senderOf(last), type: typeOf(last) }),
       ...wait.facts,
     ],
     cited: [inputs[index] ?? request, ...wait.cited, last],

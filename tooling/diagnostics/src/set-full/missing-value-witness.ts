@@ -1,7 +1,7 @@
 /** The witness of a missing value: its add, the reads with and without it, and the route that it took. */
 
 import type { ElementTimeline, SetRead } from "@gossip-glomers/checkers";
-import type { Datum, Run, SendEvent } from "@gossip-glomers/history";
+import { type Datum, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import { findAskedNode } from "../evidence/operations.ts";
 import type { Focus } from "../steps/focus-kinds.ts";
 import { findMistakableReply } from "../steps/reused-ids.ts";
@@ -98,11 +98,13 @@ function listContext(
     return nodes.length <= MAX_NODES_FOR_ALL_ROUTES ? [...missing.arrivals.values()] : [];
   const reply = findMistakableReply(run, rootCause);
   const replies = reply === undefined ? [] : [reply];
-  const senders = [...cited, ...messages].filter(({ id }) => run.drops.has(id)).map(({ src }) => src);
+  const senders = [...cited, ...messages]
+    .filter(({ id }) => run.drops.has(id))
+    .map((message) => senderOf(message));
   const readers = operations.flatMap(({ operation }) => findAskedNode(run, operation) ?? []);
   const shownNodes =
     nodes.length <= MAX_NODES_FOR_ALL_ROUTES
-      ? [...senders, ...replies.map(({ src }) => src), ...readers]
+      ? [...senders, ...replies.map((message) => senderOf(message)), ...readers]
       : [];
   return [...replies, ...shownNodes.flatMap((node) => listRoute(missing, node))];
 }
@@ -139,7 +141,7 @@ function listRoute({ arrivals }: MissingValue, destination: string): readonly Se
   let message = arrivals.get(destination);
   while (message !== undefined && !route.includes(message)) {
     route.push(message);
-    message = arrivals.get(message.src);
+    message = arrivals.get(senderOf(message));
   }
   return route;
 }

@@ -14,6 +14,7 @@ import {
   Journal,
   type Run,
   type SendEvent,
+  senderOf,
   type TracePosition,
   typeOf,
 } from "@gossip-glomers/history";
@@ -51,7 +52,7 @@ export function* walkCausalPast(
 ): Generator<SendEvent> {
   const journal = Journal.of(run);
   const toMoment = (message: SendEvent): Moment => ({
-    node: message.src,
+    node: senderOf(message),
     position: journal.sendPosition(message),
   });
   const cited = listStepMessages(run, steps).filter(isBetweenNodes);
@@ -60,7 +61,7 @@ export function* walkCausalPast(
   if (wrong?.node !== undefined) {
     const reply = findStepMessage(run, wrong);
     queue.unshift(
-      reply?.src === wrong.node
+      reply !== undefined && senderOf(reply) === wrong.node
         ? toMoment(reply)
         : { node: wrong.node, position: journal.positionAt(waiting?.at ?? wrong.at) },
     );
@@ -139,7 +140,8 @@ export function hasFields(message: SendEvent): boolean {
 
 /** The messages of one type on one link that met the same fate form a series. A service has one for each key. */
 export function nameSeries(run: Run, message: SendEvent): string {
-  const { src, dest } = message;
+  const { dest } = message;
+  const src = senderOf(message);
   const call = isService(src) ? (Journal.of(run).requestOf(message) ?? message) : message;
   const key = isService(call.dest) ? printKey(call) : "";
   const fate = `${findDisturbance(run, message)?.kind} ${classifyOutcome(run, message)}`;

@@ -13,7 +13,7 @@
  *
  * A small run needs none of this, and is shown in full (whole-run.ts).
  */
-import { clientRequests, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { clientRequests, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import { findOddOutcome, listMixedRows } from "../conversation/conversation.ts";
 import { mayCarry } from "../evidence/carriers.ts";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
@@ -134,7 +134,7 @@ function warnOfOtherRequests(run: Run, steps: readonly Step[], ownSteps: readonl
   for (const { message: id } of steps) {
     const added = id === undefined || ownIds.has(id) ? undefined : run.messages.get(id);
     const call = added && journal.requestOf(added);
-    if (added === undefined || call?.src !== node) continue;
+    if (added === undefined || call === undefined || senderOf(call) !== node) continue;
     const open = clientRequests(run).filter(
       ({ request, reply }) =>
         request.dest === node &&

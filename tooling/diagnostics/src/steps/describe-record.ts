@@ -13,7 +13,14 @@ import {
   type Message,
   messagesOf,
 } from "@gossip-glomers/checkers";
-import { type Datum, itemsOf, type Operation, type Run, type SendEvent } from "@gossip-glomers/history";
+import {
+  type Datum,
+  itemsOf,
+  type Operation,
+  type Run,
+  type SendEvent,
+  senderOf,
+} from "@gossip-glomers/history";
 import { findPoll, listAcknowledged } from "../evidence/log-exchanges.ts";
 import { findReplyingNode, nameClient } from "../evidence/operations.ts";
 import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
@@ -80,7 +87,7 @@ export function describePolledPair(
       ? phrase("polled-nothing", { key })
       : phrase("polled-pair", { key, pair: bodyValue(poll.pairs[index]) });
   return phrase("step-poll-reply", {
-    node: reply.src,
+    node: senderOf(reply),
     client: poll.request.src,
     fromOffset: poll.offset,
     content,

@@ -6,6 +6,7 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { listEmbeddedNumbers } from "../evidence/carriers.ts";
@@ -45,7 +46,8 @@ function classifyPresence(
 /** `n1 tells n0`, or `n1 sends n0 "gossip" without 5`. Returns undefined unless the trace shows either. */
 export function describeSpread(run: Run, message: SendEvent, spread: Spread): Phrase | undefined {
   const flow = ValueFlow.of(run);
-  const { id, src: from, dest: to } = message;
+  const { id, dest: to } = message;
+  const from = senderOf(message);
   if (!spread.messages.includes(message)) {
     if (!flow.hasCarrierType(message) || flow.isForOneValue(message)) return undefined;
     const { value } = spread.writtenValue;
@@ -58,7 +60,7 @@ export function describeSpread(run: Run, message: SendEvent, spread: Spread): Ph
   if (!spread.isCertain) return undefined;
   const isRepeat = spread.messages.some(
     (earlier) =>
-      earlier.src === from &&
+      senderOf(earlier) === from &&
       earlier.dest === to &&
       flow.journal.arrivalPosition(earlier) < flow.journal.sendPosition(message),
   );
@@ -72,6 +74,6 @@ export function describeKeyValues(run: Run, message: SendEvent, key: string): Ph
   const carried = ValueFlow.of(run).carriedBy(message);
   const values = carried.filter((written) => written.key === key).map(({ value }) => value);
   if (values.length === 0) return undefined;
-  const summary = phrase("step-sends-key", { from: message.src, to: message.dest, key, values });
+  const summary = phrase("step-sends-key", { from: senderOf(message), to: message.dest, key, values });
   return appendDeliveryOutcome(run, message.id, summary);
 }

@@ -13,6 +13,7 @@ import {
   type Operation,
   printExactJson,
   type Run,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { listAcknowledged } from "../evidence/log-exchanges.ts";
@@ -63,7 +64,8 @@ function findStepOperation(run: Run, { operation }: Step): Operation | undefined
 function describeMessage(run: Run, step: Step, focus: Focus): Phrase | undefined {
   const message = findStepMessage(run, step);
   if (message === undefined) return undefined;
-  const { src: from, dest: to } = message;
+  const { dest: to } = message;
+  const from = senderOf(message);
   switch (focus.on) {
     case "body":
       return phrase("step-sends-body", { from, to, body: excerptBody(message) });

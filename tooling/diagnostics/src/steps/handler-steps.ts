@@ -16,6 +16,7 @@ import {
   type Operation,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { listScalars, mayCarry } from "../evidence/carriers.ts";
@@ -113,7 +114,9 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
     if (!hasFailed(exchange)) return false;
     const { request, reply } = exchange;
     if (reply !== undefined) return true;
-    if (steps.some(({ role, node, to }) => role === "lost" && node === request.src && to === request.dest)) {
+    if (
+      steps.some(({ role, node, to }) => role === "lost" && node === senderOf(request) && to === request.dest)
+    ) {
       return false;
     }
     // A heartbeat may leave together with the messages that matter.
@@ -121,7 +124,7 @@ function selectFailures(run: Run, handler: Handler, steps: readonly Step[]): rea
     const matters = isCall || hasPart(request.dest, steps) || carriesWrite(request, operation);
     return matters && !wasRepaired(run, request, operation, wrong);
   });
-  return keepFirst(failures, ({ request, outcome }) => `${request.src} ${request.dest} ${outcome}`);
+  return keepFirst(failures, ({ request, outcome }) => `${senderOf(request)} ${request.dest} ${outcome}`);
 }
 
 /** Whether the receiver got the write anyway before the wrong reply. Only a value that is written once shows that. */

@@ -11,6 +11,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { findServiceCall, KEY_DOES_NOT_EXIST, parseEmbeddedJson } from "../evidence/service-calls.ts";
@@ -33,8 +34,10 @@ export function quotedStep(
   key?: string,
   written: readonly BodyValue[] = [],
 ): Step {
-  const { id, src, dest } = message;
-  if (isClient(src) || isClient(dest) || typeOf(message) === "") return messageStep(run, message);
+  const { id, dest } = message;
+  const src = senderOf(message);
+  if (isClient(src) || message.writer === dest || isClient(dest) || typeOf(message) === "")
+    return messageStep(run, message);
   const quoted =
     describeServiceMessage(run, message, key, written) ??
     phrase("step-sends-body", { from: src, to: dest, body: excerptBody(message) });
@@ -77,7 +80,7 @@ function describeServiceMessage(
   if (!isWellFormed(request.body)) return null;
   const { type } = request.body;
   const access = {
-    node: request.src,
+    node: senderOf(request),
     service: request.dest,
     serviceKey: bodyValue(request.body.key),
     key: key ?? null,

@@ -6,6 +6,7 @@ import {
   listCrashes,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
@@ -20,7 +21,7 @@ export function describeReusedId(run: Run, steps: readonly StepFields[]): readon
   if (request === undefined) return [];
   const msgId = Number(bodyField(request, "msg_id"));
   const count = new Set(listRequestsWithSameId(run, request).map(identify)).size;
-  return [phrase("detail-msg-id-reused", { node: request.src, msgId, count, messageId: request.id })];
+  return [phrase("detail-msg-id-reused", { node: senderOf(request), msgId, count, messageId: request.id })];
 }
 
 /** Returns a reply to another request that was open at the same time with the same id, unless it equals this one's. */
@@ -38,7 +39,7 @@ export function findMistakableReply(run: Run, request: SendEvent): SendEvent | u
 function listRequestsWithSameId(run: Run, request: SendEvent): readonly SendEvent[] {
   const journal = Journal.of(run);
   return journal
-    .sentBy(request.src)
+    .sentBy(senderOf(request))
     .filter((other) => bodyField(other, "msg_id") === bodyField(request, "msg_id"))
     .filter((other) => journal.isRequest(other) && !hasRestartedBetween(run, request, other));
 }
@@ -49,7 +50,7 @@ function identify(message: SendEvent): string {
 
 /** A new process counts from the start again. */
 function hasRestartedBetween(run: Run, a: SendEvent, b: SendEvent): boolean {
-  return listCrashes(run, a.src).some(
+  return listCrashes(run, senderOf(a)).some(
     ({ from }) => Math.min(a.at, b.at) <= from && from < Math.max(a.at, b.at),
   );
 }

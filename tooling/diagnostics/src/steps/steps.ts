@@ -24,6 +24,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   toName,
   typeOf,
 } from "@gossip-glomers/history";
@@ -94,7 +95,7 @@ export function describeInvocation(run: Run, operation: Operation): Phrase {
 function quoteLogRequest(run: Run, { f, index }: Operation): Phrase | null {
   const { request } = exchangeOf(run, index);
   if (!QUOTED_LOG_FUNCTIONS.has(f) || request === undefined || typeOf(request) === "assign") return null;
-  return phrase("step-sends-body", { from: request.src, to: request.dest, body: excerptBody(request) });
+  return phrase("step-sends-body", { from: senderOf(request), to: request.dest, body: excerptBody(request) });
 }
 
 /** `n0 answers 7`, or `n0 gives no answer`. */
@@ -105,7 +106,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
   const replyId = followUp === undefined ? event?.reply : followUp.reply?.id;
   const reply = replyId === undefined ? undefined : run.messages.get(replyId);
   // A leader may reply in place of the node that was asked.
-  const node = reply?.src ?? event?.node;
+  const node = senderOf(reply) ?? event?.node;
   const replier = node ?? `process ${completion.process}`;
   // A history without a trace has no replies at all, so a missing reply alone does not show silence.
   const hasNoOutcome = () => completion.type === "info" || isTimeout(run, completion);
@@ -179,7 +180,9 @@ function describeOutcome(run: Run, completion: Operation, node: string): Phrase 
 export function messageStep(run: Run, messageOrId: SendEvent | number, marks: StepMarks = {}): Step {
   const message = typeof messageOrId === "number" ? run.messages.get(messageOrId) : messageOrId;
   if (message === undefined) throw new Error(`messageStep: the run has no message ${messageOrId}`);
-  const { id, src, dest, at } = message;
+  const { id, dest, at } = message;
+  // A reply whose addresses were not swapped is drawn as it was addressed.
+  const src = message.writer === dest ? message.src : senderOf(message);
   if (isClient(src) || isClient(dest)) return clientMessageStep(run, message, marks);
 
   const type = bodyField(message, "type");
@@ -196,7 +199,8 @@ export function messageStep(run: Run, messageOrId: SendEvent | number, marks: St
 }
 
 function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step {
-  const { id, src, dest, at, body } = message;
+  const { id, dest, at, body } = message;
+  const src = isClient(dest) ? senderOf(message) : message.src;
   for (const { op, request, reply } of run.operationEvents.values()) {
     if (request === id) return requestStep(run, op, marks);
     // If the operation failed in a later RPC, its outcome does not describe this reply.

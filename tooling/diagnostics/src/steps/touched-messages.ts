@@ -13,6 +13,7 @@ import {
   type Nanoseconds,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import type { Step } from "../finding/story.ts";
@@ -84,7 +85,7 @@ export function quoteTouchedMessages(
     const groups = [...groupBy(messages, typeOf)].map(([type, sameType]) => ({
       type,
       count: sameType.length,
-      links: [...new Set(sameType.map(({ src, dest }) => `${src}→${dest}`))],
+      links: [...new Set(sameType.map((message) => `${senderOf(message)}→${message.dest}`))],
     }));
     // Heartbeats are the most frequent, and the least likely to matter.
     groups.sort((a, b) => a.count - b.count);

@@ -21,6 +21,7 @@ import {
   printEdn,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { fingerprintFields } from "../evidence/message-body.ts";
@@ -217,9 +218,9 @@ function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly S
   const from = journal.arrivalPosition(request) + 1;
   const to = journal.sendPosition(reply) - 1;
   const isAtomic =
-    reply.src === request.dest &&
-    journal.sentBetween(reply.src, from, to).length === 0 &&
-    journal.deliveriesBetween(reply.src, from, to).length === 0;
+    senderOf(reply) === request.dest &&
+    journal.sentBetween(senderOf(reply), from, to).length === 0 &&
+    journal.deliveriesBetween(senderOf(reply), from, to).length === 0;
   if (!isAtomic) return steps;
   const both = phrase("step-and-reply", { step: asked.phrase, reply: answered.phrase });
   return [cite({ ...answered, phrase: both })];

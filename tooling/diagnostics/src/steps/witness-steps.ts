@@ -6,7 +6,7 @@
  * operations, and names messages and events instead. complete-story.ts then adds what the handlers sent.
  */
 
-import { exchangeOf, isClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { exchangeOf, isClient, Journal, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import { findHandling } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Step } from "../finding/story.ts";
@@ -97,7 +97,7 @@ function listOperationSteps(
 function findRootCause(run: Run, { cause, rootCause }: Witness, cited: readonly SendEvent[]) {
   const blamed = rootCause ?? (cause?.isInternal ? undefined : cited.at(-1));
   if (blamed === undefined || cause?.endsInSilence) return blamed;
-  return isClient(blamed.src) ? Journal.of(run).replyTo(blamed) : blamed;
+  return isClient(senderOf(blamed)) ? Journal.of(run).replyTo(blamed) : blamed;
 }
 
 function showMessage(run: Run, witness: Witness, message: SendEvent): Step {

@@ -17,6 +17,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
@@ -71,7 +72,7 @@ function explainFromTrace(
     details: [quoteReply(reply), quoteExpectedReply(request, invalid)],
     at: op.time,
     signature: identifyViolation(request, invalid),
-    node: reply.src,
+    node: senderOf(reply),
     operations: [op.index],
   });
 }
@@ -115,7 +116,7 @@ function describeViolation(
   reply: SendEvent,
   { violation }: InvalidReply,
 ): HeadlinePhrase {
-  const subject = { node: reply.src, type: typeOf(request) };
+  const subject = { node: senderOf(reply), type: typeOf(request) };
   if (violation.problem === "wrong-type") {
     return phrase("reply-has-wrong-type", { ...subject, found: bodyValue(bodyField(reply, "type")) });
   }

@@ -16,6 +16,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { type RpcReference, serviceReferences } from "@gossip-glomers/protocol/reference";
@@ -123,7 +124,8 @@ function findClosestRpc(rpcs: readonly RpcReference[], body: ExactRecord): RpcRe
 
 function explainRequest(run: Run, malformed: MalformedRequest): FindingCase {
   const { request, rpc, missingFields } = malformed;
-  const { src: node, dest: service } = request;
+  const { dest: service } = request;
+  const node = senderOf(request);
   const type = typeOf(request);
   const [name = ""] = missingFields;
   const isTypeKnown = type === rpc.type;

@@ -7,6 +7,7 @@ import {
   type Execution,
   type Nanoseconds,
   type SendEvent,
+  senderOf,
   type TraceEvent,
   typeOf,
   type Visit,
@@ -108,9 +109,9 @@ export class Recorder {
     }
     if (event.kind === "log") this.#processes.get(event.node)?.noteLog?.(event.line);
     if (event.kind !== "send") return;
-    if (typeOf(event) === "init_ok") this.#logs.get(event.src)?.waits.noteInitialized();
+    if (typeOf(event) === "init_ok") this.#logs.get(senderOf(event))?.waits.noteInitialized();
     this.#records.messages.set(event.id, event);
-    this.#processes.get(event.src)?.noteSend(event);
+    this.#processes.get(senderOf(event))?.noteSend(event);
   }
 
   /**

@@ -157,7 +157,7 @@ function encodeEvent(event: TraceEvent): EncodedEvent {
     case "log":
       return event.thrown === undefined ? ["log", event.at, event.node, event.line] : traceLine(event);
     case "send": {
-      if (isJson(event.body))
+      if (event.writer === undefined && isJson(event.body))
         return ["send", event.at, event.id, event.src, event.dest, event.body, event.source ?? null];
       const { source, ...fields } = event;
       return printExactJson(source === undefined ? fields : { ...fields, source: { ...source } });

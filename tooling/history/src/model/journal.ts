@@ -7,10 +7,10 @@
  */
 
 import { countBefore } from "../collections/count-before.ts";
-import { getOrAdd } from "../collections/get-or-add.ts";
+import { getOrAdd, groupBy } from "../collections/get-or-add.ts";
 import { lazily } from "../collections/lazily.ts";
 import type { Nanoseconds } from "../operation.ts";
-import type { SendEvent } from "../trace/events.ts";
+import { type SendEvent, senderOf } from "../trace/events.ts";
 import { isBetweenNodes, isService } from "./address.ts";
 import { matchRepliesByCorrelationId } from "./correlation-ids.ts";
 import { perRun } from "./per-run.ts";
@@ -55,6 +55,7 @@ export class Journal {
   readonly #groups: (IdGroup | undefined)[] = [];
   readonly #bySender = new Map<string, SendEvent[]>();
   readonly #byReceiver = new Map<string, Delivery[]>();
+  readonly #getBySrc = lazily(() => groupBy([...this.#run.messages.values()], ({ src }) => src));
   readonly #getCorrelated = lazily(() => this.#correlate());
 
   private constructor(run: Run) {
@@ -103,6 +104,11 @@ export class Journal {
     return this.#bySender.get(sender) ?? [];
   }
 
+  /** The messages with this `src`, whoever wrote them. */
+  sentAs(src: string): readonly SendEvent[] {
+    return this.#getBySrc().get(src) ?? [];
+  }
+
   /** The messages sent between two positions, both inclusive. */
   sentBetween(sender: string, from: TracePosition, to: TracePosition): readonly SendEvent[] {
     const sent = this.sentBy(sender);
@@ -116,8 +122,8 @@ export class Journal {
     return this.sentBetween(sender, this.positionAt(from), this.positionAt(to + 1) - 1);
   }
 
-  sentOnLink(sender: string, receiver: string): readonly SendEvent[] {
-    return this.sentBy(sender).filter(({ dest }) => dest === receiver);
+  sentOnLink(src: string, receiver: string): readonly SendEvent[] {
+    return this.sentAs(src).filter(({ dest }) => dest === receiver);
   }
 
   /** The first reply to a request, by `in_reply_to` or by a correlation id of the nodes' own. */
@@ -156,7 +162,7 @@ export class Journal {
   #addSend(message: SendEvent, position: TracePosition, groupsByLink: GroupsByLink): void {
     const { id, src, dest } = message;
     this.#sendPositions[id] = position;
-    getOrAdd(this.#bySender, src, (): SendEvent[] => []).push(message);
+    getOrAdd(this.#bySender, senderOf(message), (): SendEvent[] => []).push(message);
     // The lookup comes first. A node's reply to itself may reuse the request's msg_id, and must not match itself.
     this.#matchRequest(message, groupsByLink);
     const msgId = bodyField(message, "msg_id");

@@ -165,7 +165,7 @@ function listAskedNodes(run: Run, reply: SendEvent, msgId: number): readonly str
   const isRequest = (message: SendEvent) =>
     bodyField(message, "msg_id") === msgId && typeOf(message) !== typeOf(reply);
   return Journal.of(run)
-    .sentBy(reply.dest)
+    .sentAs(reply.dest)
     .filter((message) => message.id < reply.id && isRequest(message))
     .map(({ dest }) => dest);
 }

@@ -53,14 +53,28 @@ export interface SendEvent {
   readonly body: ExactJson;
   /** The line that sent the message. Only a host that sees inside the program knows it. */
   readonly source?: SourceLocation;
+  /** The node that wrote the message, if `src` names another address. Maelstrom does not record it. */
+  readonly writer?: string;
 }
 
-/** Both objects are spelled out, because V8 takes many times as long to add a field to a spread. */
+/**
+ * Returns the process that wrote a message. A leader may reply in a follower's name, and a follower may forward a
+ * request in its client's. Routing, partitions and verdicts use `src`, as on Maelstrom.
+ */
+export function senderOf(message: SendEvent): string;
+export function senderOf(message: SendEvent | undefined): string | undefined;
+export function senderOf(message: SendEvent | undefined): string | undefined {
+  return message?.writer ?? message?.src;
+}
+
+/** The common objects are spelled out, because V8 takes many times as long to add a field to a spread. */
 export function createSendEvent(
   at: Nanoseconds,
   { id, src, dest, body }: Pick<SendEvent, "id" | "src" | "dest" | "body">,
   source: SourceLocation | undefined,
+  writer: string = src,
 ): SendEvent {
+  if (writer !== src) return { kind: "send", at, id, src, dest, body, ...(source && { source }), writer };
   if (source === undefined) return { kind: "send", at, id, src, dest, body };
   return { kind: "send", at, id, src, dest, body, source };
 }

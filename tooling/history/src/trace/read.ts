@@ -277,6 +277,7 @@ const EVENT_SCHEMAS: SchemasByKind = {
     dest: STRING,
     body: PRESENT,
     source: optional(SOURCE_LOCATION),
+    writer: optional(STRING),
   },
   recv: { at: NUMBER, id: NUMBER },
   drop: { at: NUMBER, id: NUMBER, reason: oneOf(...DROP_REASONS) },

@@ -26,12 +26,13 @@ export function traceLine(event: TraceEvent): string {
       return JSON.stringify({ kind, at, client, node, request, reply, op: operationToJson(event.op) });
     }
     case "send": {
-      const { id, src, dest, source } = event;
+      const { id, src, dest, source, writer } = event;
       // A body keeps its numbers as they were on the wire, without the `$integer` of an operation's value.
       const body = sortKeys(event.body);
-      if (source === undefined) return printExactJson({ kind, at, id, src, dest, body });
-      const { file, line } = source;
-      return printExactJson({ kind, at, id, src, dest, body, source: { file, line } });
+      const fields: { [name: string]: ExactJson } = { kind, at, id, src, dest, body };
+      if (source !== undefined) fields.source = { file: source.file, line: source.line };
+      if (writer !== undefined) fields.writer = writer;
+      return printExactJson(fields);
     }
     case "recv":
       return JSON.stringify({ kind, at, id: event.id });

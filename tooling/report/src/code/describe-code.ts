@@ -12,6 +12,7 @@ import {
   type RunCode,
   type SendEvent,
   type SourceLocation,
+  senderOf,
 } from "@gossip-glomers/history";
 import { formatSeconds, formatSource } from "../format.ts";
 import { readStatement } from "./statement.ts";
@@ -63,7 +64,7 @@ export function describeExecution(
   if (handled === undefined) return title;
   const msgId = showsMessageId ? bodyField(handled, "msg_id") : undefined;
   const idNote = msgId === undefined ? "" : ` with msg_id ${printExactJson(msgId)}`;
-  return `${title} from ${handled.src}${idNote}: ${summarizeBody(handled)}`;
+  return `${title} from ${senderOf(handled)}${idNote}: ${summarizeBody(handled)}`;
 }
 
 /** Lists a line's messages, such as `→ lin-kv read {"key":0}`. */
@@ -72,7 +73,7 @@ export function listMessageNotes(ids: readonly number[], node: string, run: Run 
   for (const id of ids) {
     const message = run?.messages.get(id);
     if (message === undefined) continue;
-    const direction = message.src === node ? `→ ${message.dest}` : "←";
+    const direction = senderOf(message) === node ? `→ ${message.dest}` : "←";
     notes.push(`${direction} ${summarizeBody(message)}`);
   }
   return notes;

@@ -1,6 +1,6 @@
 /** Panels with the details of one message or operation: its endpoints, its times, and its JSON. */
 import { formatDuration, formatTime, type StoryStep } from "@gossip-glomers/diagnostics";
-import type { Run, SendEvent } from "@gossip-glomers/history";
+import { type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import type { ComponentChildren, JSX } from "preact";
 import { formatSource } from "../format.ts";
 import { formatBody } from "./format.ts";
@@ -31,7 +31,9 @@ export function MessageDetails({ id, run }: RunProps & { readonly id: number }):
       {run !== null && message !== undefined && (
         <>
           <p>
-            {message.src} → {message.dest}, sent at {formatTime(message.at)}
+            {senderOf(message)}
+            {message.writer !== undefined && ` (as ${message.src})`} → {message.dest}, sent at{" "}
+            {formatTime(message.at)}
             {message.source !== undefined && ` by ${formatSource(message.source)}`}
           </p>
           <Delivery message={message} run={run} />

@@ -17,7 +17,7 @@ const MUTING_FAULTS = ["not-json", "malformed-message", "unknown-address", "late
  * message.
  */
 export class FaultReporter {
-  readonly #node: string;
+  readonly node: string;
   readonly #events: HostEvents;
   readonly #muteOnFault: boolean;
   readonly #counts = new Map<string, number>();
@@ -25,7 +25,7 @@ export class FaultReporter {
   #gracePeriod: { readonly clock: Clock; readonly until: Nanoseconds } | null = null;
 
   constructor(node: string, events: HostEvents, muteOnFault: boolean) {
-    this.#node = node;
+    this.node = node;
     this.#events = events;
     this.#muteOnFault = muteOnFault;
   }
@@ -47,7 +47,7 @@ export class FaultReporter {
     }
     const count = (this.#counts.get(fault.fault) ?? 0) + 1;
     this.#counts.set(fault.fault, count);
-    if (count <= MAX_REPORTS_PER_KIND) this.#events.fault(this.#node, fault);
+    if (count <= MAX_REPORTS_PER_KIND) this.#events.fault(this.node, fault);
     if (this.#muteOnFault && MUTING_FAULTS.includes(fault.fault)) this.#isMuted = true;
   }
 
@@ -55,7 +55,7 @@ export class FaultReporter {
   finish(): void {
     for (const [kind, count] of this.#counts) {
       if (count > MAX_REPORTS_PER_KIND) {
-        this.#events.fault(this.#node, { fault: "repeated", of: kind, count: count - MAX_REPORTS_PER_KIND });
+        this.#events.fault(this.node, { fault: "repeated", of: kind, count: count - MAX_REPORTS_PER_KIND });
       }
     }
     this.#counts.clear();

@@ -106,11 +106,12 @@ function findEnvelopeViolation(value: ExactJson): Violation | null {
 export function sendIfFaultless(
   value: ExactJson,
   network: SimulatedNetwork,
+  writer: string,
   source?: SourceLocation,
 ): boolean {
   if (!isEnvelope(value) || !network.isAttached(value.src) || !network.isAttached(value.dest)) return false;
   const { src, dest, body = null } = value;
-  network.send({ src, dest, body }, source);
+  network.send({ src, dest, body }, source, writer);
   return true;
 }
 
@@ -128,7 +129,7 @@ export function sendOutputLine(
   }
   const { message, trailing } = output;
   try {
-    network.send(message, source);
+    network.send(message, source, faults.node);
   } catch (error) {
     if (!(error instanceof UnknownAddressError)) throw error;
     const fault = toAddressFault(error, message, quoteLine(line), source);

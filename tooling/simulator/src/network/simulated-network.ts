@@ -201,9 +201,10 @@ export class SimulatedNetwork {
   /**
    * Sends a message and returns its id.
    * @param source - the line that sent it, for the trace
+   * @param writer - the node that wrote it, also only for the trace
    * @throws {UnknownAddressError} if an address is unknown; the id is consumed anyway
    */
-  send(outgoing: OutgoingMessage, source?: SourceLocation): number {
+  send(outgoing: OutgoingMessage, source?: SourceLocation, writer?: string): number {
     const { src, dest } = outgoing;
     // Maelstrom assigns the id before it checks the addresses. Doing the same keeps ids comparable.
     const id = this.#nextId++;
@@ -214,7 +215,7 @@ export class SimulatedNetwork {
 
     const message: Envelope = { id, src, dest, body: outgoing.body ?? {} };
     if (this.#sendWatcher?.("before", message) === false) return id;
-    this.#trace.write(createSendEvent(this.#clock.now(), message, source));
+    this.#trace.write(createSendEvent(this.#clock.now(), message, source, writer));
     const waitMs = this.#roundTrips?.measureLatencyMs(message, this.#clock.now()) ?? 0;
     const latencyMs = this.#capLatency(this.#sampleLatency(message)) + waitMs;
     if (this.#scheduler !== undefined && !involvesClient(message)) {

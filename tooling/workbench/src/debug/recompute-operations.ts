@@ -7,6 +7,7 @@ import {
   type Operation,
   printExactJson,
   type SendEvent,
+  senderOf,
   type TraceEvent,
 } from "@gossip-glomers/history";
 import {
@@ -108,7 +109,7 @@ function* clientRequestsFrom(requests: readonly SendEvent[], start: number): Gen
 function indexReplies(node: string, events: readonly TraceEvent[]): Replies {
   const replies = new Map<string, SendEvent>();
   for (const event of events) {
-    if (event.kind !== "send" || event.src !== node) continue;
+    if (event.kind !== "send" || senderOf(event) !== node) continue;
     const inReplyTo = readField(event, "in_reply_to");
     if (inReplyTo !== "") replies.set(`${event.dest} ${inReplyTo}`, event);
   }

@@ -13,6 +13,7 @@ import {
   printExactJson,
   readExactJson,
   type SendEvent,
+  senderOf,
   type TraceEvent,
 } from "@gossip-glomers/history";
 
@@ -69,7 +70,7 @@ function toInput(message: SendEvent, at: Nanoseconds): Input {
  * Returns the event as an output of `node`, or null. Faults count, as they may be the mistake to reproduce.
  */
 export function toOutput(event: TraceEvent, node: string): Output | null {
-  if (event.kind === "send" && event.src === node) return messageOutput(event);
+  if (event.kind === "send" && senderOf(event) === node) return messageOutput(event);
   if (event.kind === "fault" && event.node === node) return faultOutput(event.fault, event.at);
   return null;
 }

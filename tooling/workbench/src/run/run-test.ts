@@ -142,7 +142,7 @@ function hasSource(subject: TestSubject): boolean {
 }
 
 function dropSourceLine(event: TraceEvent): TraceEvent {
-  if (event.kind === "send") return createSendEvent(event.at, event, undefined);
+  if (event.kind === "send") return createSendEvent(event.at, event, undefined, event.writer);
   if (event.kind !== "fault") return event;
   if (event.fault.fault === "exited") {
     const { timer: _timer, ...fault } = event.fault;

@@ -2,7 +2,7 @@
  * Says why a node's last read lacks a value, from the fates of the value at the lacking nodes. They are tried
  * backwards from the read to the client, since a node that drops a value also fails to pass it on.
  */
-import { isClient, type SendEvent, typeOf } from "@gossip-glomers/history";
+import { isClient, type SendEvent, senderOf, typeOf } from "@gossip-glomers/history";
 import { explainLoss } from "../../causes/lost-write.ts";
 import { MAX_STEPS } from "../../steps/arrange.ts";
 import { phrase } from "../../wording/phrase.ts";
@@ -78,7 +78,7 @@ function explainIgnored(missing: MissingValue): MissingValueCause | undefined {
 
 function explainLateMessage({ losses }: MissingValue): MissingValueCause | undefined {
   const loss = losses.find(({ fate }) => fate.kind === "late");
-  return loss?.fate.kind === "late" ? { ...explainLoss(loss), node: loss.fate.carrier.src } : undefined;
+  return loss?.fate.kind === "late" ? { ...explainLoss(loss), node: senderOf(loss.fate.carrier) } : undefined;
 }
 
 /** If all nodes ignore their peers, no read shows which messages carry values. Then they only contain numbers. */
@@ -86,7 +86,8 @@ function explainPossibleReceipt(missing: MissingValue): MissingValueCause | unde
   const { value, lackingNodes, arrivals } = missing;
   const [message] = lackingNodes.flatMap((node) => arrivals.get(node) ?? []);
   if (message === undefined) return undefined;
-  const { src: from, dest: node } = message;
+  const { dest: node } = message;
+  const from = senderOf(message);
   return {
     node,
     read: findFirstReadWithout(missing, node),

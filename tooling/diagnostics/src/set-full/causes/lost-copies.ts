@@ -2,7 +2,7 @@
  * Finds the kills that destroyed the copies of a value. A kill after which its node sent or received the value again
  * has done no harm.
  */
-import { listCrashes, type Nanoseconds } from "@gossip-glomers/history";
+import { listCrashes, type Nanoseconds, senderOf } from "@gossip-glomers/history";
 import { explainRestart } from "../../causes/restart.ts";
 import { joinCauses } from "../../finding/cause.ts";
 import { faultSteps } from "../../steps/fault-steps.ts";
@@ -49,8 +49,9 @@ function findLastContact(missing: MissingValue, node: string, until: Nanoseconds
   const { deliveries } = flow.run;
   const first = arrivals.get(node) ?? request;
   const times = [first && deliveries.get(first.id), findLastReadWith(missing, node)?.completion.time];
-  for (const { id, src, dest, at } of spread.isCertain ? spread.messages : []) {
-    if (src === node) times.push(at);
+  for (const message of spread.isCertain ? spread.messages : []) {
+    const { id, dest, at } = message;
+    if (senderOf(message) === node) times.push(at);
     if (dest === node) times.push(deliveries.get(id));
   }
   return times.reduce<Nanoseconds>((last, time = 0) => (time <= until ? Math.max(last, time) : last), 0);

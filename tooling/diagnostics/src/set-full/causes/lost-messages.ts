@@ -7,7 +7,7 @@
  *
  * Lost messages are normal, so the bug is that the sender stopped trying, unless it was killed first.
  */
-import { groupBy, type Nanoseconds, type Run, type SendEvent } from "@gossip-glomers/history";
+import { groupBy, type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import { explainLoss, type LostWrite } from "../../causes/lost-write.ts";
 import { explainRestart } from "../../causes/restart.ts";
 import { REACTION_NS } from "../../evidence/handler-exchanges.ts";
@@ -30,7 +30,7 @@ export function explainLostMessages(missing: MissingValue): MissingValueCause | 
   const loss = losses.find(({ fate }) => fate.kind === "lost");
   if (loss?.fate.kind !== "lost") return undefined;
   const { carrier, attempts } = loss.fate;
-  const node = carrier.src;
+  const node = senderOf(carrier);
 
   const last = attempts.at(-1) ?? carrier;
   const kill = explainRestart(flow.run, node, last.at, last.at + MAX_RETRY_DELAY_NS);
@@ -67,7 +67,7 @@ function describeOtherAttempts(
   { value, to }: { readonly value: string; readonly to: string },
   attempts: readonly SendEvent[],
 ): readonly Phrase[] {
-  const senders = attempts.map(({ src }) => src);
+  const senders = attempts.map((message) => senderOf(message));
   return senders.length === 0 ? [] : [phrase("write-also-lost", { value, senders, to })];
 }
 
@@ -75,7 +75,7 @@ function describeOtherAttempts(
 function listLastResend({ carriers }: LostWrite, lastAttempt: SendEvent): readonly SendEvent[] {
   if (!carriers.isCertain) return [];
   const later = carriers.messages.filter(
-    ({ src, at }) => src === lastAttempt.src && at > lastAttempt.at + REACTION_NS,
+    (message) => senderOf(message) === senderOf(lastAttempt) && message.at > lastAttempt.at + REACTION_NS,
   );
   return later.slice(-1);
 }
@@ -88,7 +88,9 @@ function listOtherSendersAttempts(
 ): readonly SendEvent[] {
   if (!carriers.isCertain) return [];
   const lost = carriers.messages.filter(
-    ({ id, src, dest }) => dest === reader && src !== sender && run.drops.has(id),
+    (message) => message.dest === reader && senderOf(message) !== sender && run.drops.has(message.id),
   );
-  return [...groupBy(lost, ({ src }) => src).values()].flatMap((attempts) => attempts.slice(0, 1));
+  return [...groupBy(lost, (message) => senderOf(message)).values()].flatMap((attempts) =>
+    attempts.slice(0, 1),
+  );
 }

@@ -12,6 +12,7 @@ import {
   isExactList,
   isExactRecord,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { explainIsolatedNodes } from "../../causes/isolated-nodes.ts";
@@ -37,10 +38,11 @@ export function explainNeverSent(missing: MissingValue): MissingValueCause | und
   const shownLoss = neverSent.find(({ reader }) => reader === omission?.dest) ?? loss;
   const silence = explainIsolation(missing) ?? addLoggedError(missing, shownLoss.cause) ?? shownLoss.cause;
   if (omission === undefined || !mayBeForOtherValue(flow, omission))
-    return { ...silence, node: omission?.src ?? origin, omission, rootCause: omission ?? request };
+    return { ...silence, node: senderOf(omission) ?? origin, omission, rootCause: omission ?? request };
 
   // A message for another value has done nothing wrong. The handler that was given this one is to blame.
-  const { src: node, dest: to } = omission;
+  const { dest: to } = omission;
+  const node = senderOf(omission);
   const arrival = arrivals.get(node);
   const facts = flow.isForOneValue(omission) ? [phrase("other-value-sent", { node, to })] : [];
   return {

@@ -7,7 +7,15 @@
  * The program must have retried another message more often, and while its receiver was still cut off. Otherwise it may
  * have no retries, have used them up, or retry only when it hears from the receiver.
  */
-import { bodyField, groupBy, isBetweenNodes, perRun, type SendEvent, typeOf } from "@gossip-glomers/history";
+import {
+  bodyField,
+  groupBy,
+  isBetweenNodes,
+  perRun,
+  type SendEvent,
+  senderOf,
+  typeOf,
+} from "@gossip-glomers/history";
 import { ValueFlow } from "../../evidence/value-flow.ts";
 import type { Cause } from "../../finding/cause.ts";
 import { phrase } from "../../wording/phrase.ts";
@@ -32,7 +40,7 @@ export function explainStoppedResending(
   const times = retries.slice(attempts.length - 1, attempts.length + 2).map(({ at }) => at);
   const pause = Math.max(...times.map((at, index) => at - (times[index - 1] ?? at)));
   const inputs = journal
-    .deliveriesBetween(lost.src, journal.sendPosition(lost), journal.positionAt(lost.at + pause) - 1)
+    .deliveriesBetween(senderOf(lost), journal.sendPosition(lost), journal.positionAt(lost.at + pause) - 1)
     .map(({ message }) => message);
 
   const msgId = bodyField(lost, "msg_id");
@@ -56,10 +64,10 @@ export function explainStoppedResending(
       return arrivedAt !== undefined && copies.filter(({ at }) => at > arrivedAt).length > 1;
     });
     const stop = {
-      node: lost.src,
+      node: senderOf(lost),
       to: lost.dest,
       value: missing.value,
-      from: last.src,
+      from: senderOf(last),
       type: typeOf(last),
       relation,
     };
@@ -80,6 +88,6 @@ const listSeries = perRun((run): readonly (readonly SendEvent[])[] => {
       isBetweenNodes(message) && !flow.journal.isReply(message) && flow.carriedBy(message).length > 0,
   );
   const identify = (message: SendEvent) =>
-    `${message.src} ${message.dest} ${flow.carriedBy(message)[0]?.value}`;
+    `${senderOf(message)} ${message.dest} ${flow.carriedBy(message)[0]?.value}`;
   return [...groupBy(carriers, identify).values()];
 });

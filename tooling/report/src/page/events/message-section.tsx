@@ -1,6 +1,6 @@
 /** The table of every message of a run, those of clients and services included. */
 import { formatTime } from "@gossip-glomers/diagnostics";
-import { findFate, printExactJson, type Run, type SendEvent } from "@gossip-glomers/history";
+import { findFate, printExactJson, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { formatSource, truncate } from "../../format.ts";
@@ -23,7 +23,7 @@ export function MessageSection({ run, followedId, ...link }: Props): JSX.Element
   const columns: readonly Column<SendEvent>[] = [
     { name: "id", render: ({ id }) => id },
     { name: "time", render: ({ at }) => formatTime(at) },
-    { name: "from", render: ({ src }) => src },
+    { name: "from", render: (message) => senderOf(message) },
     { name: "to", render: ({ dest }) => dest },
     {
       name: "body",
@@ -63,8 +63,8 @@ function isLost(message: SendEvent, run: Run): boolean {
 }
 
 function printSearchText(message: SendEvent, run: Run): string {
-  const { id, src, dest, body, source } = message;
+  const { id, dest, body, source } = message;
   const fate = isLost(message, run) ? "lost" : "";
   const sourceLine = source === undefined ? "" : formatSource(source);
-  return `id:${id} from:${src} to:${dest} ${fate} ${sourceLine} ${printExactJson(body)}`;
+  return `id:${id} from:${senderOf(message)} to:${dest} ${fate} ${sourceLine} ${printExactJson(body)}`;
 }

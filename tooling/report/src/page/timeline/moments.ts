@@ -3,7 +3,14 @@
  * a missing record for ten seconds, and a timer may send the same gossip throughout a recovery.
  */
 import { fingerprintFields } from "@gossip-glomers/diagnostics";
-import { isClient, type Nanoseconds, type Run, type SendEvent, typeOf } from "@gossip-glomers/history";
+import {
+  isClient,
+  type Nanoseconds,
+  type Run,
+  type SendEvent,
+  senderOf,
+  typeOf,
+} from "@gossip-glomers/history";
 
 /** Returns the times at which the run, a fault, an operation or a message starts or ends, in ascending order. */
 export function listMoments(run: Run): readonly Nanoseconds[] {
@@ -25,6 +32,6 @@ export function listMoments(run: Run): readonly Nanoseconds[] {
 
 /** Clients come and go, so all of them count as one. */
 function identifyContent(run: Run, message: SendEvent): string {
-  const ends = [message.src, message.dest].map((name) => (isClient(name) ? "client" : name));
+  const ends = [senderOf(message), message.dest].map((name) => (isClient(name) ? "client" : name));
   return `${ends} ${typeOf(message)} ${run.deliveries.has(message.id)} ${fingerprintFields(message)}`;
 }

@@ -6,6 +6,7 @@ import {
   type Nanoseconds,
   type Operation,
   type Run,
+  senderOf,
 } from "@gossip-glomers/history";
 import { bisector, max } from "d3-array";
 import type { Partition } from "../../page-data.ts";
@@ -58,12 +59,13 @@ export function buildTracks(run: Run, nodes: readonly string[], partitions: read
   const end = run.events.at(-1)?.at ?? 0;
   // A message that was neither delivered nor dropped is drawn as if it were as slow as the slowest.
   const maxDelay = max(sends, ({ id, at }) => (run.deliveries.get(id) ?? at) - at) ?? 0;
-  const messages = sends.map(({ id, at, src, dest }): MessageTrack => {
+  const messages = sends.map((message): MessageTrack => {
+    const { id, at, dest } = message;
     const deliveredAt = run.deliveries.get(id);
     const drop = run.drops.get(id);
     return {
       id,
-      senderLane: laneByName.get(src) ?? 0,
+      senderLane: laneByName.get(senderOf(message)) ?? 0,
       receiverLane: laneByName.get(dest) ?? 0,
       sentAt: at,
       endedAt: deliveredAt ?? drop?.at ?? Math.min(at + maxDelay, end),

@@ -308,7 +308,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
       this.#locator && (this.#throwingLines.get(message.body) ?? this.#locator.locateSender(message));
     // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
     const copy = copyPlainJson(message);
-    const isSent = copy !== undefined && sendIfFaultless(copy, network, source);
+    const isSent = copy !== undefined && sendIfFaultless(copy, network, faults.node, source);
     if (!isSent) sendOutputLine(this.#serialize(message), network, faults, source);
   }
 
