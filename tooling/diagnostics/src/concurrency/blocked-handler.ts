@@ -20,6 +20,7 @@ import {
 } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import type { FindingCase } from "../cases/build-findings.ts";
+import { listLastExchanges, traceCalls } from "../evidence/request-trail.ts";
 import type { Step } from "../finding/story.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -104,6 +105,7 @@ export function explainBlockedHandler(
     messages.push(rpc.request);
     if (rpc.lost !== undefined) messages.push(rpc.lost);
   }
+  messages.push(...listLastExchanges(run, listOwnCalls(run, request, end, wait)));
   const symptom = createThreadStep(node, end - age, wait, phrase("step-handler-waits", waitParams));
   return buildCase({
     headline: phrase("handler-blocked", { node, type: typeOf(request), ...waitParams }),
@@ -146,14 +148,32 @@ export function describeWaiters(node: string, { handlers, wait }: BlockedHandler
   });
 }
 
-/** Finds the request that was sent from the waiting line as the wait began, if no reply to it has arrived. */
-function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): OpenRpc | null {
+/** Lists the requests that were sent from the waiting line as the wait began. */
+function listAwaitedCalls(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): readonly SendEvent[] {
   const journal = Journal.of(run);
   const start = end - wait.age;
-  const waitLine = formatLine(wait.source);
-  for (const request of journal.sentDuring(node, start - ROUNDING_NS, start + ROUNDING_NS)) {
-    const isFromWaitLine = request.source !== undefined && formatLine(request.source) === waitLine;
-    if (!isFromWaitLine || !journal.isRequest(request)) continue;
+  const isFromWaitLine = ({ source }: SendEvent) =>
+    source !== undefined && formatLine(source) === formatLine(wait.source);
+  return journal
+    .sentDuring(node, start - ROUNDING_NS, start + ROUNDING_NS)
+    .filter((request) => isFromWaitLine(request) && journal.isRequest(request));
+}
+
+/** If the node read the request late, no call directly follows its arrival, and only the waiting line identifies one. */
+function listOwnCalls(
+  run: Run,
+  request: SendEvent,
+  end: Nanoseconds,
+  wait: ThreadWait,
+): readonly SendEvent[] {
+  const traced = traceCalls(run, request, end - wait.age + ROUNDING_NS);
+  const awaited = listAwaitedCalls(run, request.dest, end, wait);
+  return awaited.some((call) => traced.includes(call)) ? traced : [...traced, ...awaited];
+}
+
+/** Finds an awaited request to which no reply has arrived. */
+function findOpenRpc(run: Run, node: string, end: Nanoseconds, wait: ThreadWait): OpenRpc | null {
+  for (const request of listAwaitedCalls(run, node, end, wait)) {
     const { kind, reply } = findOutcome(run, request);
     if (kind === "request-lost" || kind === "reply-lost") return { request, lost: reply ?? request };
     if (reply === undefined) return { request, lost: undefined };

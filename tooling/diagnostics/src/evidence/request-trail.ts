@@ -25,6 +25,9 @@ import { printKey } from "./service-calls.ts";
 /** A message that follows its node's last input by more than this is put down to a timer. */
 const MAX_REACTION_NS: Nanoseconds = 5e7;
 
+/** A read and a cas, and one call before them. */
+const MAX_SHOWN_CALLS = 3;
+
 /** Returns the input that an act of a node directly follows, unless the act is put down to a timer. */
 export function findPrecedingInput(run: Run, node: string, position: TracePosition): SendEvent | undefined {
   const journal = Journal.of(run);
@@ -50,6 +53,33 @@ export function traceCalls(run: Run, request: SendEvent, until: Nanoseconds): re
     if (isReaction && (isService(event.dest) || journal.isRequest(event))) calls.add(event);
   }
   return [...calls];
+}
+
+/** Lists the last few calls, each followed by its reply. */
+export function listLastExchanges(run: Run, calls: readonly SendEvent[]): readonly SendEvent[] {
+  return calls.slice(-MAX_SHOWN_CALLS).flatMap((call) => {
+    const reply = Journal.of(run).replyTo(call);
+    return reply === undefined ? [call] : [call, reply];
+  });
+}
+
+/**
+ * Maps each of a node's calls to the request that it can be traced to. Unlike `traceCalls`, this stops at the reply to
+ * the request: on a busy node, a timer's call often follows a request that is already answered.
+ */
+export function attributeCalls(run: Run, node: string): ReadonlyMap<SendEvent, SendEvent> {
+  const journal = Journal.of(run);
+  const owners = new Map<SendEvent, SendEvent>();
+  for (const call of journal.sentBy(node)) {
+    const input = isClient(call.dest) ? undefined : findPrecedingInput(run, node, journal.sendPosition(call));
+    if (input === undefined) continue;
+    const earlierCall = journal.requestOf(input);
+    const owner = earlierCall === undefined ? input : owners.get(earlierCall);
+    if (owner === undefined || !journal.isRequest(owner)) continue;
+    const { reply } = findOutcome(run, owner);
+    if (reply === undefined || call.id < reply.id) owners.set(call, owner);
+  }
+  return owners;
 }
 
 /** Lists what a node did next about a reply: the next call that can be traced to it, and the answer that it then gave. */
@@ -79,15 +109,22 @@ export function findRepeatedCall(
   calls: readonly SendEvent[],
   until: Nanoseconds,
 ): SendEvent | undefined {
+  if (calls.length === 0) return undefined;
   const halfTime = (request.at + until) / 2;
   const others = clientRequests(run).filter(({ node, at }) => node === request.dest && at <= until);
-  const hangingCount = others.filter(({ at, reply }) => at > halfTime && reply === undefined).length;
+  const owners = attributeCalls(run, request.dest);
+  const started = new Set(owners.values());
+  // A request without a traced call may have been queued, and make its first call at any time.
+  const hangingCount = others.filter(
+    (other) => other.reply === undefined && (other.at > halfTime || !started.has(other.request)),
+  ).length;
+  const servesPeer = (call: SendEvent) => !isClient((owners.get(call) ?? request).src);
   const ownCalls = new Set(calls);
   const mayServeOther = ({ id }: SendEvent) =>
     others.some(({ request, reply }) => reply !== undefined && request.id < id && id < reply.id);
   const lateCalls = Journal.of(run)
     .sentDuring(request.dest, halfTime, until)
-    .filter((call) => ownCalls.has(call) || !mayServeOther(call));
+    .filter((call) => ownCalls.has(call) || !(servesPeer(call) || mayServeOther(call)));
   const copiesByKind = groupBy(lateCalls, identifyCall);
   const ownByKind = groupBy(calls, identifyCall);
   const repeated = calls.filter((call) => {

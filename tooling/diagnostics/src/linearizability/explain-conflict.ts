@@ -23,12 +23,13 @@ import { nameHandler } from "../evidence/handling.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import { stateCause } from "../finding/cause.ts";
 import { describeStates } from "../model/findings.ts";
+import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { phrase } from "../wording/phrase.ts";
 import { explainAppliedFailure, findFailureThatResolves } from "./applied-failure.ts";
 import { chooseHeadline } from "./headline.ts";
 import { explainLocalAnswer } from "./local-answer.ts";
-import { findMissedUpdate, followsAllSuppliers } from "./missed-update.ts";
+import { findMissedUpdate, followsAllSuppliers, listSuppliers } from "./missed-update.ts";
 import {
   type Conflict,
   describeCall,
@@ -115,6 +116,7 @@ function presentConflict(
   const operations = [
     describeCall(unlinearizable, { isWrong: true }),
     ...[...others].map((call) => describeCall(call)),
+    ...listUndrawnWriter(run, conflict, others),
   ];
   return buildCase({
     headline: chooseHeadline(run, conflict),
@@ -123,6 +125,23 @@ function presentConflict(
     at: unlinearizable.end.time,
     operations: [...partners, unlinearizable].map(({ end }) => end.index),
   });
+}
+
+/**
+ * Returns the latest update that may have written the value of a wrong read, unless one is drawn. The witness omits it
+ * if the read is wrong either way, but a reader would wonder where the value came from.
+ */
+function listUndrawnWriter(
+  run: Run,
+  { history, unlinearizable }: Conflict,
+  drawn: ReadonlySet<RegisterCall>,
+): readonly WitnessOperation[] {
+  if (unlinearizable.f !== "read") return [];
+  const suppliers = listSuppliers(history, unlinearizable).filter(
+    ({ request }) => request === undefined || run.deliveries.has(request.id),
+  );
+  if (suppliers.some((supplier) => drawn.has(supplier))) return [];
+  return suppliers.slice(-1).map(({ end }) => ({ operation: end }));
 }
 
 /** Finds the update whose value the latest earlier operation of the witness wrote or found. */

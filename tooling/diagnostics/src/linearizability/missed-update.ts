@@ -38,7 +38,8 @@ export function followsAllSuppliers(
   return listSuppliers(history, call).every((supplier) => precedes(supplier, update));
 }
 
-function listSuppliers(history: readonly RegisterCall[], call: RegisterCall): readonly RegisterCall[] {
+/** Lists the updates that may have written what `call` found, in the order of their invocations. */
+export function listSuppliers(history: readonly RegisterCall[], call: RegisterCall): readonly RegisterCall[] {
   return listUpdatesBefore(history, call).filter(({ written }) => isSameDatum(written, call.expected));
 }
 

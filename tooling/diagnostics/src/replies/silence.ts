@@ -22,13 +22,16 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { listSentBeforeNextInput } from "../evidence/handler-activity.ts";
-import { findRepeatedCall, identifyCall, traceCalls } from "../evidence/request-trail.ts";
+import {
+  attributeCalls,
+  findRepeatedCall,
+  identifyCall,
+  listLastExchanges,
+  traceCalls,
+} from "../evidence/request-trail.ts";
 import type { Cause } from "../finding/cause.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { describeUnansweredCall } from "./failed-operation.ts";
-
-/** A read and a cas, and one call before them. */
-const MAX_SHOWN_CALLS = 3;
 
 /** The last cited message is the one to mark. None is cited if the request itself is the last related one. */
 export function explainUnanswered(run: Run, request: SendEvent): Cause {
@@ -37,10 +40,10 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const until = Math.min(timeout ?? Number.POSITIVE_INFINITY, run.events.at(-1)?.at ?? 0);
   const calls = traceCalls(run, request, until);
   const repeated = findRepeatedCall(run, request, calls, until);
-  if (repeated !== undefined) return explainLoop(run, calls, repeated);
+  if (repeated !== undefined) return explainLoop(run, request, calls, repeated);
   // A node that was still at work did not fall silent.
   if (calls.some(({ at }) => at > (request.at + until) / 2))
-    return { facts: [], cited: listExchanges(run, calls) };
+    return { facts: [], cited: listLastExchanges(run, calls) };
 
   const open = calls.findLast(
     (call) => journal.isRequest(call) && !hasReturned(findOutcome(run, call, until)),
@@ -56,7 +59,7 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const last = arrivals.sort((a, b) => journal.arrivalPosition(a) - journal.arrivalPosition(b)).at(-1);
   const call = last && journal.requestOf(last);
   if (last === undefined || call === undefined) return { facts: [] };
-  const cited = [...listExchanges(run, calls), last];
+  const cited = [...listLastExchanges(run, calls), last];
   // A message that is no call, or that came too late for the trail, may yet be the node's reaction.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {
@@ -73,13 +76,6 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
 
 function describeCall(call: SendEvent) {
   return { node: senderOf(call), callee: call.dest, type: typeOf(call) };
-}
-
-function listExchanges(run: Run, calls: readonly SendEvent[]): readonly SendEvent[] {
-  return calls.slice(-MAX_SHOWN_CALLS).flatMap((call) => {
-    const reply = Journal.of(run).replyTo(call);
-    return reply === undefined ? [call] : [call, reply];
-  });
 }
 
 /** Whether the node's later messages never outnumber its later inputs, so that each can be the reaction to one. */
@@ -105,12 +101,28 @@ function describeEqualSilences(run: Run, reply: SendEvent): readonly Phrase[] {
 }
 
 /** Shows the first round that ends with `last`'s kind of call. */
-function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Cause {
+function explainLoop(run: Run, request: SendEvent, calls: readonly SendEvent[], last: SendEvent): Cause {
   const journal = Journal.of(run);
   const isSame = (call: SendEvent) => identifyCall(call) === identifyCall(last);
   const round = calls.slice(0, calls.findIndex(isSame) + 1);
   const first = round.at(-1) ?? last;
-  const copies = journal.sentBy(senderOf(last)).filter((call) => call.id >= first.id && isSame(call));
+  const owners = attributeCalls(run, request.dest);
+  const copies = journal
+    .sentBy(request.dest)
+    .filter((call) => call.id >= first.id && isSame(call) && (owners.get(call) ?? request) === request);
+  const cited = listLastExchanges(run, round);
+  if (copies.length < 2) return { facts: [], cited };
+  // A call that follows a sleep cannot be traced, so it may be for any request that is still unanswered.
+  const untraced = copies.findLast((call) => !owners.has(call));
+  const mayIncludeOthers =
+    untraced !== undefined &&
+    clientRequests(run).some(
+      (other) =>
+        other.node === request.dest &&
+        other.request !== request &&
+        other.reply === undefined &&
+        other.at <= untraced.at,
+    );
   const replies = copies.flatMap((call) => journal.replyTo(call) ?? []);
   const codes = new Set(
     replies.map((reply) => (typeOf(reply) === "error" ? bodyField(reply, "code") : null)),
@@ -119,11 +131,11 @@ function explainLoop(run: Run, calls: readonly SendEvent[], last: SendEvent): Ca
   const fact = phrase("repeated-call", {
     ...describeCall(last),
     count: copies.length,
+    ...(mayIncludeOthers && { mayIncludeOthers }),
     lastAt: (copies.at(-1) ?? last).at,
     isAnswered: replies.length > 0,
     code: codes.size === 1 && typeof code === "number" ? code : null,
   });
-  const cited = listExchanges(run, round);
   return { facts: [fact], cited, endsInSilence: cited.every(({ id }) => run.deliveries.has(id)) };
 }
 

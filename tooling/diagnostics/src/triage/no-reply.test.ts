@@ -95,6 +95,37 @@ describe("the story of an unanswered request", () => {
     expect(because).toBe(`seq-kv refused n0's "cas", and n0 sent nothing more for that add.`);
   });
 
+  test("does not count the calls of other handlers as retries", () => {
+    const { because } = explainAdd((run, call) => {
+      for (let round = 0; round < 20; round++) {
+        call(run, CAS, REFUSED);
+        const other = run.wait(100).callAdd("n0", 1);
+        call(run, CAS, { type: "cas_ok" });
+        run.reply(other, { type: "add_ok" });
+        run.wait(100);
+      }
+    });
+    expect(because).toMatch(/: 20 times, until .* Every reply was error 22\.$/);
+  });
+
+  test("does not take the first calls of queued requests for a loop", () => {
+    const { because } = explainAdd((run, call) => {
+      call(run, READ, MISSING);
+      for (let index = 0; index < 4; index++) run.wait(10).callAdd("n0", 1);
+      for (let index = 0; index < 4; index++) call(run.wait(1000), READ, MISSING);
+    });
+    expect(because).not.toContain("kept sending");
+  });
+
+  test("says so if the retries of several requests cannot be told apart", () => {
+    const { because } = explainAdd((run, call) => {
+      call(run, CAS, REFUSED);
+      run.callAdd("n0", 1);
+      for (let round = 0; round < 20; round++) call(run.wait(200), CAS, REFUSED);
+    });
+    expect(because).toContain("21 times for this or other requests");
+  });
+
   test("does not take a timer's call for the request's", () => {
     const { steps } = explainAdd((run, call) => call(run.wait(400), CAS, REFUSED));
     expect(steps.filter(({ role }) => role === "told")).toEqual([]);

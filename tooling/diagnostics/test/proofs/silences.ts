@@ -1,4 +1,5 @@
 /** Proofs of the facts about what did not follow a message. */
+
 import { exempting, type Proofs } from "./proof.ts";
 import {
   hasType,
@@ -46,6 +47,19 @@ export const SILENCE_PROOFS: Proofs = {
           toJson(call.body.key) === toJson(first.body.key),
       );
       const replies = raw.to(fact.node).filter((reply) => copies.some((call) => isReplyTo(raw, reply, call)));
+      // Once another request has arrived, some copies may be for that one, and are not counted.
+      const hasRival = raw
+        .to(fact.node)
+        .some(({ id, body }) => id > first.id && body.in_reply_to === undefined);
+      if (fact.mayIncludeOthers !== undefined && fact.mayIncludeOthers !== hasSeveralRequests(raw, fact.node))
+        return false;
+      if (hasRival && fact.count < copies.length) {
+        return (
+          fact.count > 1 &&
+          copies.some(({ sendPosition }) => raw.timeAt(sendPosition) === fact.lastAt) &&
+          (fact.code === null || replies.some(({ body }) => body.code === fact.code))
+        );
+      }
       return (
         copies.length === fact.count &&
         raw.timeAt(copies.at(-1)?.sendPosition ?? NEVER) === fact.lastAt &&
@@ -126,4 +140,8 @@ function isFollowedByNothing(raw: RawTrace, { dest, arrivalPosition }: RawMessag
   return !raw.messages.some(
     ({ src, sendPosition }) => src === dest && arrivalPosition < sendPosition && sendPosition < next,
   );
+}
+
+function hasSeveralRequests(raw: RawTrace, node: string): boolean {
+  return raw.to(node).filter(({ src }) => isClient(src)).length > 1;
 }

@@ -33,6 +33,8 @@ interface Call extends NodeRequest {
 
 interface RepeatedCall extends Call {
   readonly count: number;
+  /** Set if the trace cannot tell these calls from those for other requests. */
+  readonly mayIncludeOthers?: true;
   readonly lastAt: Nanoseconds;
   readonly isAnswered: boolean;
   /** Set if every reply was an error with this code. */
@@ -80,7 +82,8 @@ export const REPLY_WORDING = {
   "silent-after-every-reply": (p: { callee: string; count: number }): string =>
     `The same followed all ${p.count} replies of ${p.callee}.`,
   "repeated-call": (p: RepeatedCall): string => {
-    const repeats = `${p.node} kept sending its ${nameType(p)} to ${p.callee}: ${p.count} times, until ${formatTime(p.lastAt)}.`;
+    const scope = p.mayIncludeOthers ? " for this or other requests" : "";
+    const repeats = `${p.node} kept sending its ${nameType(p)} to ${p.callee}: ${p.count} times${scope}, until ${formatTime(p.lastAt)}.`;
     if (!p.isAnswered) return `${repeats} It got no reply.`;
     return p.code === null ? repeats : `${repeats} Every reply was error ${p.code}.`;
   },
