@@ -3,15 +3,19 @@
  * run on several. The evidence is that every message of the run is from or to a client.
  */
 
-import { isClient, type Run, senderOf } from "@gossip-glomers/history";
+import { getOrAdd, isClient, type Run, senderOf } from "@gossip-glomers/history";
 import { addBlockedThreads } from "../concurrency/blocked-threads.ts";
 import { type Cause, cause } from "../finding/cause.ts";
 import { type Advice, phrase } from "../wording/phrase.ts";
 
 /** Whether the nodes talk only to clients: neither to each other, nor to a service. */
 export function areNodesIsolated(run: Run): boolean {
+  const nodeByClient = new Map<string, string>();
   for (const message of run.messages.values()) {
     if (!isClient(senderOf(message)) && !isClient(message.dest)) return false;
+    if (!run.isReconstructed || !isClient(message.src)) continue;
+    // Maelstrom's clients each talk to one node, so a node has forwarded this request in the client's name.
+    if (getOrAdd(nodeByClient, message.src, () => message.dest) !== message.dest) return false;
   }
   return true;
 }

@@ -7,6 +7,7 @@
 
 import {
   exchangeOf,
+  isNode,
   Journal,
   type Operation,
   perRun,
@@ -16,6 +17,7 @@ import {
   type TracePosition,
 } from "@gossip-glomers/history";
 import { type Forward, Forwards } from "./forwards.ts";
+import { mentions } from "./message-body.ts";
 import { nameNode } from "./operations.ts";
 
 export interface Handling {
@@ -49,4 +51,28 @@ export function findHandling(run: Run, operation: Operation): Handling | null {
 /** Names the handler of an operation. A history without a trace has no nodes, so it names the process. */
 export function nameHandler(run: Run, operation: Operation): string {
   return findHandling(run, operation)?.node ?? nameNode(run, operation);
+}
+
+/**
+ * Whether another node may have replied in the handler's name, which Maelstrom does not record. That node must first
+ * have been told who the client is.
+ */
+export function mayHaveUnknownReplier(
+  run: Run,
+  { node, request, forwards, handlerReplyPosition }: Handling,
+): boolean {
+  if (!run.isReconstructed || forwards.length > 0) return false;
+  const journal = Journal.of(run);
+  const listSent = (src: string) =>
+    journal.sentBetween(src, journal.arrivalPosition(request), handlerReplyPosition);
+  const naming = [
+    ...listSent(request.src),
+    ...listSent(node).filter((message) => mentions(message, request.src)),
+  ];
+  return naming.some(
+    (message) =>
+      isNode(message.dest) &&
+      message.dest !== node &&
+      journal.arrivalPosition(message) < handlerReplyPosition,
+  );
 }

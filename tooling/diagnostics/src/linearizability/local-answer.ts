@@ -23,7 +23,7 @@ import {
 import { type LostWrite, locateLoss } from "../causes/lost-write.ts";
 import { mayCarry } from "../evidence/carriers.ts";
 import { listRoundTripPeers } from "../evidence/handler-activity.ts";
-import type { Handling } from "../evidence/handling.ts";
+import { type Handling, mayHaveUnknownReplier } from "../evidence/handling.ts";
 import { hasOpaqueText } from "../evidence/message-body.ts";
 import { listServiceCalls } from "../evidence/service-calls.ts";
 import { type Cause, joinCauses } from "../finding/cause.ts";
@@ -51,7 +51,7 @@ export function explainLocalAnswer(run: Run, stale: RegisterCall, update: Regist
   const wasConfirmedBefore = updateHandling.handlerReplyPosition <= askedAt;
   if (!wasConfirmedBefore) return undefined;
   const hasAskedPeer = listRoundTripPeers(run, node, askedAt, handlerReplyPosition).length > 0;
-  if (hasAskedPeer) return undefined;
+  if (hasAskedPeer || mayHaveUnknownReplier(run, staleHandling)) return undefined;
 
   const missed = { stale, update, staleHandling, updateHandling };
   return node === updateHandling.node
@@ -67,7 +67,9 @@ function explainMissAtSameNode(run: Run, missed: MissedUpdate): Cause | undefine
 
 function explainMissAtOtherNode(run: Run, missed: MissedUpdate): Cause | undefined {
   const noRoundTrip = stateNoRoundTrip(missed);
-  const loss = locateLossOfUpdate(run, missed);
+  const loss = mayHaveUnknownReplier(run, missed.updateHandling)
+    ? undefined
+    : locateLossOfUpdate(run, missed);
   if (loss === undefined) {
     // The node may have had the update. A cas may then have gone wrong in its comparison instead.
     return missed.stale.f === "read" ? noRoundTrip : undefined;

@@ -115,7 +115,8 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   const stdout = crash.stdout.map(truncateLine);
   const fault = { fault: "exited", code: status, signal: null, stdout, stderr } as const;
   const before = listEventsUntilExit(run, node);
-  const at = before.at(-1)?.at ?? 0;
+  // The time is made up, so it must not coincide with an arrival, which would count as evidence.
+  const at = (before.at(-1)?.at ?? 0) + 1;
   const exited = runOfEvents([
     ...before,
     ...toLogEvents(node, stderr, at),
@@ -127,20 +128,47 @@ function explainNodeExit(crash: Crash<"node-exited">, { run, nodeLogs }: CrashEv
   // The headline of the crash has the status, and the quotes have the last lines.
   const isErrorKnown = headline.id === "crashed" || headline.id === "exited-without-handler";
   const cause = setup.facts.length > 0 || !isErrorKnown ? setup.facts : [headline];
-  const cited = messages.flatMap((id) => run.messages.get(id) ?? []);
+  const suspects = messages.flatMap((id) => run.messages.get(id) ?? []);
+  const request = suspects.find(({ src }) => isClient(src));
+  const isUnproven =
+    request !== undefined && headline.id !== "exited-without-handler" && hasHeardFromPeer(exited, node);
   // Without a journal, nothing shows what the node has received.
   const hasJournal = run.events.some(({ kind }) => kind === "send");
-  const circumstances = hasJournal ? facts.filter(({ id }) => id !== "raised-at") : [];
+  const circumstances =
+    hasJournal && !isUnproven ? facts.flatMap((fact) => restateWithoutTime(node, fact)) : [];
   // Some programs print their error to stdout.
   const lastOutput = isErrorKnown ? [] : quoteLines("stdout", stdout.slice(-1));
   return {
     facts: [...cause, ...circumstances],
     advice: setup.advice.length > 0 ? setup.advice : exit.advice,
     lines: exit.lines,
-    steps: listWitnessSteps(run, { messages: cited }),
+    steps: listWitnessSteps(run, { messages: isUnproven ? [] : suspects }),
     quotes: [...lastOutput, ...(exit.quotes ?? [])],
     details: exit.details ?? [],
   };
+}
+
+/** The request may have arrived after the exit. The place of the error is already part of the cause. */
+function restateWithoutTime(node: string, fact: Phrase): readonly Phrase[] {
+  if (fact.id === "raised-at") return [];
+  if (fact.id !== "request-open-at-exit") return [fact];
+  return [phrase("request-unanswered", { node, type: fact.params.type, client: fact.params.sender })];
+}
+
+/** Whether a message of a peer or a service may have crashed the node after its last answer to a client. */
+function hasHeardFromPeer(run: Run, node: string): boolean {
+  const journal = Journal.of(run);
+  const answer = journal.sentBy(node).findLast(({ dest }) => isClient(dest));
+  const request = answer && journal.requestOf(answer);
+  const answeredAt = answer === undefined ? 0 : journal.sendPosition(answer);
+  // A peer's request may have been queued behind the client's, while a reply was needed for the answer.
+  const askedAt = request === undefined ? answeredAt : journal.arrivalPosition(request);
+  return journal
+    .deliveriesTo(node)
+    .some(
+      ({ message, position }) =>
+        !isClient(message.src) && position > (journal.isReply(message) ? answeredAt : askedAt),
+    );
 }
 
 /** Ends with the arrival of the first request that the node never answered. Later messages went to a dead process. */

@@ -26,7 +26,7 @@ import type { Cause } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { Step } from "../finding/story.ts";
 import { NODE_MISTAKE } from "../finding/traits.ts";
-import { listEntriesWhileOpen } from "../logs/entries.ts";
+import { wasQuietWhileOpen } from "../logs/entries.ts";
 import { quoteLastStderrLines, readStderr } from "../logs/stderr.ts";
 import { explainStop, explainUnanswered } from "../replies/silence.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -131,7 +131,7 @@ export function explainSkip(run: Run, skipped: ClientRequest): FindingCase {
   const client = request.src;
   const pattern = findTypePattern(run, skipped);
   const cause = explainUnanswered(run, request);
-  const isQuiet = cause.cited === undefined && listEntriesWhileOpen(run, skipped).length === 0;
+  const isQuiet = cause.cited === undefined && wasQuietWhileOpen(run, skipped);
   const evidence: Evidence | null =
     findErrorRepeatedSince(run, node, at, at + MAX_ERROR_DELAY_NS) ??
     findError(run, skipped) ??

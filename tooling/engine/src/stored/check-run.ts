@@ -406,7 +406,7 @@ function buildRun({ trace, history, journal, timed }: StoredRun, log: RunLog | n
   // A run without events gets no message counts, which is better than counts of zero.
   if (journal === null)
     return { ...runOfHistory(history), nodeFaults: faults, ...(!timed && { isUntimed: true }) };
-  return runOfEvents(insertFaults(reconstructTrace(history, journal), faults));
+  return { ...runOfEvents(insertFaults(reconstructTrace(history, journal), faults)), isReconstructed: true };
 }
 
 function explainExpectedDifference({ field, ours, stored, reason }: ExpectedDifference): Finding {

@@ -47,6 +47,11 @@ export interface Run {
   readonly machineLoad: MachineLoad | null;
   /** Set if the history has an order but no times. Each `time` is then a position, which no report may show. */
   readonly isUntimed?: true;
+  /**
+   * Set if the events come from Maelstrom's journal. They then lack the nodes' logs and exits, and the writers of
+   * messages, so no report may conclude anything from their absence.
+   */
+  readonly isReconstructed?: true;
   /** Only for explanations, and only if the workload is not one of Maelstrom's. */
   readonly replies?: ReplyContract;
 }

@@ -1,0 +1,63 @@
+/** What Maelstrom does not record is no evidence. */
+import { type Run, runOfEvents } from "@gossip-glomers/history";
+import { expect, test } from "vitest";
+import { RunBuilder } from "../../test/run-builder.ts";
+import { areNodesIsolated } from "../causes/isolated-nodes.ts";
+import { explainLocalAnswer } from "../linearizability/local-answer.ts";
+import { listRegisterCalls } from "../linearizability/operations.ts";
+import { explainMissingReplies } from "../triage/no-reply.ts";
+import { explainMaelstromCrash } from "./maelstrom-crash.ts";
+
+function reconstruct({ events }: RunBuilder): Run {
+  return { ...runOfEvents(events), isReconstructed: true };
+}
+
+test("only a log with timestamps shows that a node wrote nothing", () => {
+  const builder = new RunBuilder();
+  const skipped = builder.callAdd("n0", 1);
+  builder.reply(builder.callAdd("n0", 2), { type: "add_ok" });
+  builder.timeOut(skipped);
+  const explain = (run: Run) => explainMissingReplies(run)[0]?.story.because;
+  expect(explain(runOfEvents(builder.events))).toBe("n0 wrote nothing to stderr then.");
+  expect(explain(reconstruct(builder))).toBe("");
+  builder.wait(1).log("n0", "the tail of a trimmed log");
+  expect(explain(runOfEvents(builder.events))).toBe("");
+});
+
+test.each([
+  { inputs: ["client"], drawnCount: 1 },
+  { inputs: ["peer", "client"], drawnCount: 0 },
+  { inputs: ["peer"], drawnCount: 0 },
+])("a crash after messages from $inputs draws $drawnCount of them", ({ inputs, drawnCount }) => {
+  const builder = new RunBuilder();
+  builder.reply(builder.callBroadcast("n0", 1), { type: "broadcast_ok" });
+  if (inputs.includes("peer")) builder.wait(500).send("n1", "n0", { type: "gossip" });
+  if (inputs.includes("client")) builder.wait(500).callBroadcast("n0", 2);
+  const crash = { kind: "node-exited", node: "n0", status: 1, stdout: [], stderr: ["panic: no"] } as const;
+  const [finding] = explainMaelstromCrash(crash, { run: reconstruct(builder), nodeLogs: new Map() });
+  expect(finding?.story.steps).toHaveLength(drawnCount);
+  expect(finding?.summary.includes("never answered")).toBe(drawnCount > 0);
+  expect(finding?.summary).not.toContain("It had");
+});
+
+test.each([true, false])(
+  "a node answered alone only if no peer knew the client (forwarded: %s)",
+  (isForwarded) => {
+    const builder = new RunBuilder();
+    builder.reply(builder.callRegister("n0", { type: "write", key: 0, value: 1 }), { type: "write_ok" });
+    const call = builder.callRegister("n1", { type: "read", key: 0 });
+    if (isForwarded) builder.send("n1", "n0", { type: "forward", client: call.client, key: 0 });
+    builder.reply(call, { type: "read_ok", value: 2 }, { type: "ok", value: [0, 2] });
+    const run = reconstruct(builder);
+    const [write, read] = listRegisterCalls(run);
+    expect((write && read && explainLocalAnswer(run, read, write)) === undefined).toBe(isForwarded);
+  },
+);
+
+test("nodes that forward requests in a client's name are not isolated", () => {
+  const builder = new RunBuilder();
+  const { client, msgId } = builder.callAdd("n1", 1);
+  expect(areNodesIsolated(reconstruct(builder))).toBe(true);
+  builder.send(client, "n0", { type: "add", delta: 1, msg_id: msgId });
+  expect(areNodesIsolated(reconstruct(builder))).toBe(false);
+});
