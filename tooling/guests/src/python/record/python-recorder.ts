@@ -133,7 +133,13 @@ export class PythonRecorder implements ProcessObserver {
     const exact = message.source && findVisit(strand, message.source);
     const returned = exact && !this.#isPlumbing(exact) ? undefined : this.#findReturn(strand, message);
     const visits = stack.slice(forwarderCount).flatMap((frame) => findVisit(strand, frame) ?? []);
-    const line = returned ?? exact ?? visits.find((visit) => !this.#isPlumbing(visit)) ?? visits[0];
+    // The line `handle(json.loads(line))` begins before its message is known. Its callee is the handler, and no helper.
+    const isInHandler = ({ draft }: DraftLine) => draft.message !== null || draft === visits[0]?.draft;
+    const line =
+      returned ??
+      exact ??
+      visits.find((visit) => isInHandler(visit) && !this.#isPlumbing(visit)) ??
+      visits[0];
     if (line === undefined) return;
     this.#log.noteSend(line, message);
     this.#log.waits.noteSend(line);
