@@ -41,3 +41,15 @@ test("a program without runNode can both log requests and reply with the console
   expect(logged).toEqual([INIT, ECHO]);
   expect(sent).toMatchObject([{ dest: "c0" }, { dest: "c1" }]);
 });
+
+test("the console logs a message that the node has sent to itself through the library", () => {
+  const note = { src: "n0", dest: "n0", body: { type: "note" } };
+  const { logged } = runProgram(`import { echo, message } from "@gossip-glomers/protocol";
+    import { runServer } from "@gossip-glomers/protocol/stdio";
+    runServer((node) => node.on(echo.echo, (request) => {
+      node.send(node.id, message("note"), {});
+      console.log("%j", ${JSON.stringify(note)});
+      return request;
+    }));`);
+  expect(logged).toEqual([note]);
+});

@@ -1,3 +1,4 @@
+import type { Message } from "../message.ts";
 import type { Node } from "../node/node.ts";
 import { isReceivedMessage } from "../received-message.ts";
 
@@ -9,6 +10,8 @@ interface PrintedMessage {
 
 /** The ID of the node that this process runs. It is undefined before `init`. */
 let nodeId: string | undefined;
+
+const loopbackTypes = new Set<string>();
 
 /**
  * Sends the console's output to stderr. Stdout is only for messages: after any other line, Maelstrom ignores the
@@ -29,10 +32,15 @@ export function trackNodeId(node: Node): void {
   });
 }
 
+/** Lets the console recognise a message that the library sends to the node itself. */
+export function trackSentMessage({ src, dest, body }: Message): void {
+  if (src === dest) loopbackTypes.add(body.type);
+}
+
 function writeLines(text: string): void {
   for (const line of text.split(/(?<=\n)/)) {
     const message = parseMessage(line);
-    if (message === null || isReceivedMessage(message, nodeId)) {
+    if (message === null || isReceivedMessage(message, nodeId, loopbackTypes)) {
       process.stderr.write(line);
       continue;
     }

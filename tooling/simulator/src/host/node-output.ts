@@ -38,12 +38,16 @@ export function parseOutputLine(line: string): OutputLine {
 }
 
 /** @param nodeId - the ID of the node that prints the line, or undefined before its `init` */
-export function isOutgoingMessageLine(line: string, nodeId: string | undefined): boolean {
+export function isOutgoingMessageLine(
+  line: string,
+  nodeId: string | undefined,
+  loopbackTypes: ReadonlySet<string>,
+): boolean {
   // Most logs are no JSON, and parsing is slow.
   if (!line.trimStart().startsWith("{")) return false;
   const output = parseOutputLine(line);
   const isMessage = "message" in output && output.message.body !== null && output.trailing === null;
-  return isMessage && !isReceivedMessage(output.message, nodeId);
+  return isMessage && !isReceivedMessage(output.message, nodeId, loopbackTypes);
 }
 
 /** A fault quotes at most this much of a line, or a 10 MB message would make the report unreadable. */

@@ -188,6 +188,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   #timerCount = 0;
   /** Undefined before `init`. */
   #nodeId: string | undefined;
+  /** The types of message that the node has sent to itself through the library. */
+  readonly #loopbackTypes = new Set<string>();
   #isHalted = false;
   #isKilled = false;
 
@@ -304,6 +306,7 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
   send(message: Message): void {
     const { network, faults } = this.#context;
     if (this.#isHalted || faults.isMuted) return;
+    if (message.src === message.dest) this.#loopbackTypes.add(message.body.type);
     const source =
       this.#locator && (this.#throwingLines.get(message.body) ?? this.#locator.locateSender(message));
     // Copy, so that nodes share no memory. On a real network, a sender cannot change a message after sending it.
@@ -328,7 +331,8 @@ class InProcessNode implements HostedNode, Runtime, RunningNode {
     const { network, faults, events } = this.#context;
     if (this.#isHalted) return;
     for (const line of text.split("\n")) {
-      if (stream === "stderr" || !isOutgoingMessageLine(line, this.#nodeId)) events.log(this.name, line);
+      if (stream === "stderr" || !isOutgoingMessageLine(line, this.#nodeId, this.#loopbackTypes))
+        events.log(this.name, line);
       else if (!faults.isMuted) sendOutputLine(line, network, faults);
     }
   }
