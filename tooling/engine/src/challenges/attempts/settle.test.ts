@@ -263,6 +263,7 @@ describe("for any signs", () => {
     mayAwaitRealIo: flag,
     mayHaveMetGap: flag,
     hasUsedDisk: flag,
+    copyGap: rarely(fc.constant("a file was not copied")),
     symptom: rarely(fc.constantFrom("invalid", "too short")),
     hasDelayedMessages: flag,
     mayNeedLongerRecovery: flag,
