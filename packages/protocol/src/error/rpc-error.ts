@@ -1,4 +1,5 @@
 /** Maelstrom's errors. A handler throws one to reply with it, and `node.rpc` rejects with one. */
+import { warnOnce } from "../log/warn-once.ts";
 import type { Json } from "../message.ts";
 import { type ErrorName, errorDefinition } from "./registry.ts";
 
@@ -190,7 +191,13 @@ export class RpcError extends Error {
  * }
  * ```
  */
-export function isRpcError(value: unknown): value is RpcError {
+export function isRpcError(value: unknown): value is RpcError;
+export function isRpcError(value: unknown, code?: unknown, array?: unknown): boolean {
+  // `errors.filter(isRpcError)` passes an index and the array.
+  if (code !== undefined && array === undefined) {
+    // biome-ignore lint/style/noRestrictedGlobals: there is no node to log to.
+    warnOnce(console, "isRpcError ignores its second argument. Compare error.code as well.");
+  }
   try {
     return typeof value === "object" && value !== null && BRAND in value;
   } catch {

@@ -20,7 +20,7 @@ export function createLogger(minLevel: LogLevel, sink: (level: LogLevel, line: s
     return (value, ...ignored: readonly unknown[]) => {
       // JavaScript callers pass errors, as in `catch((error) => node.log.error(error))`. That must not throw.
       const text = typeof value === "string" ? value : describeError(value);
-      if (ignored.length > 0 || text === "[object Object]") {
+      if ((ignored.length > 0 && !isArrayCallback(value, ignored)) || text === "[object Object]") {
         warnOnce(logger, `node.log.${level} takes one string. Use a template string, or JSON.stringify.`);
       }
       // Splitting ensures that every line of the log is labelled with its level.
@@ -34,4 +34,9 @@ export function createLogger(minLevel: LogLevel, sink: (level: LogLevel, line: s
     error: createMethod("error"),
   };
   return logger;
+}
+
+/** `lines.forEach(node.log.info)` also passes an index and the array, which nobody means to log. */
+function isArrayCallback(value: unknown, [index, array]: readonly unknown[]): boolean {
+  return typeof index === "number" && Array.isArray(array) && array[index] === value;
 }

@@ -1,6 +1,8 @@
 /** Warns of arguments that the node accepts, although it drops their content. */
-import { type Contract, type Definition, logOptionWarnings } from "../definition.ts";
+import { type Definition, logOptionWarnings } from "../definition.ts";
 import { type WarningLog, warnOnce } from "../log/warn-once.ts";
+
+const CHAR_CODE_OF_NINE = 57;
 
 export function checkRequestArguments(
   definition: Definition<object, object>,
@@ -25,12 +27,18 @@ export function checkRequestArguments(
   }
 }
 
-export function checkHandlerNames(contract: Contract, handlers: object, log: WarningLog): void {
-  for (const type of Object.keys(handlers)) {
-    if (Object.hasOwn(contract, type)) continue;
-    warnOnce(
-      log,
-      `node.serve ignores ${JSON.stringify(type)}, which is not in the contract. Register it with node.on.`,
-    );
-  }
+/** Catches `for (const peer in node.peers)`, which yields "0", "1" and so on. */
+export function checkDestination(
+  dest: string,
+  node: { readonly nodeIds: readonly string[] },
+  log: WarningLog,
+): void {
+  // Maelstrom's addresses start with a letter, so a correct call ends here.
+  if (dest.charCodeAt(0) > CHAR_CODE_OF_NINE) return;
+  if (!/^\d+$/.test(dest) || node.nodeIds.includes(dest)) return;
+  warnOnce(
+    log,
+    `The destination "${dest}" is not a node ID. To loop over IDs, use for...of, not for...in.`,
+    "index as destination",
+  );
 }

@@ -61,6 +61,7 @@ export class Dispatcher {
   readonly #idleWaiters: (() => void)[] = [];
   /** The checks of large numbers, by request type. */
   readonly #numberChecks = new Map<string, NumberCheck>();
+  readonly #ignoredHandlers = new Set<string>();
 
   constructor(runtime: Runtime, log: Logger, callbacks: DispatcherCallbacks) {
     this.#runtime = runtime;
@@ -86,6 +87,15 @@ export class Dispatcher {
     this.#routes.set(type, { definition, handler });
   }
 
+  /**
+   * Records a key that `serve` got beyond its contract. It may be a helper, or belong to another contract, so it
+   * counts as a mistake only once a message of that type finds no handler. `init` always finds the node's own.
+   */
+  noteIgnoredHandler(type: string): void {
+    if (type === "init") warnOnce(this.#log, 'node.serve ignores "init". Use node.onInit.');
+    else this.#ignoredHandlers.add(type);
+  }
+
   addNumberCheck(type: string, check: NumberCheck): void {
     const earlier = this.#numberChecks.get(type);
     this.#numberChecks.set(type, (body, readJson) => earlier?.(body, readJson) ?? check(body, readJson));
@@ -102,6 +112,7 @@ export class Dispatcher {
     const { src, body } = message;
     const route = this.#routes.get(body.type);
     if (route === undefined) {
+      this.#warnIfHandlerIgnored(body.type);
       const text = `this node does not serve ${JSON.stringify(body.type)}`;
       this.replyWithError(request, RpcError.notSupported(text));
       return;
@@ -151,7 +162,8 @@ export class Dispatcher {
 
   /** Warns if a message that was ignored as a stray reply has a type that this node serves. */
   warnIfHandlerBypassed({ body: { type } }: Incoming): void {
-    if (typeof type !== "string" || !this.#routes.has(type)) return;
+    if (typeof type !== "string") return;
+    if (!this.#routes.has(type) && !this.#ignoredHandlers.has(type)) return;
     warnOnce(
       this.#log,
       `${type} did not reach its handler: the reserved field in_reply_to makes it a reply. ` +
@@ -190,6 +202,14 @@ export class Dispatcher {
     const invalidReply = InvalidReplyError.findReply(error);
     const exception = { origin: "handler", error, request, ...(invalidReply && { invalidReply }) } as const;
     reportException(this.#runtime, this.#log, exception);
+  }
+
+  #warnIfHandlerIgnored(type: string): void {
+    if (!this.#ignoredHandlers.has(type)) return;
+    warnOnce(
+      this.#log,
+      `node.serve ignores ${JSON.stringify(type)}, which is not in the contract. Register it with node.on.`,
+    );
   }
 
   #markFinished(request: ReceivedRequest): void {

@@ -12,7 +12,7 @@ import { init } from "../generated/contracts.ts";
 import { createLogger, LOG_LEVELS, type Logger } from "../log/logger.ts";
 import type { Body } from "../message.ts";
 import type { LogLevel, Runtime, Timer } from "../runtime.ts";
-import { checkHandlerNames, checkRequestArguments } from "./argument-warnings.ts";
+import { checkDestination, checkRequestArguments } from "./argument-warnings.ts";
 import type {
   AnyPayload,
   CheckedHandler,
@@ -193,7 +193,9 @@ export class Node {
       if (handler === undefined) throw new Error(`node.serve: missing a handler for ${JSON.stringify(type)}`);
       this.#dispatcher.register(definition, handler);
     }
-    checkHandlerNames(contract, handlers, this.log);
+    for (const type of Object.keys(handlers)) {
+      if (!Object.hasOwn(contract, type)) this.#dispatcher.noteIgnoredHandler(type);
+    }
   }
 
   /**
@@ -246,7 +248,7 @@ export class Node {
   send(dest: string, definition: Definition<object, object>, payload: object, options?: unknown): void {
     checkOptions("node.send", options, NO_OPTIONS, this.log);
     checkRequestArguments(definition, payload, this.log);
-    this.#transmit(this.id, dest, buildRequestBody(definition, payload));
+    this.#sendRequest(dest, buildRequestBody(definition, payload));
   }
 
   /**
@@ -280,7 +282,7 @@ export class Node {
     checkOptions("node.rpc", options, RPC_OPTION_RULES, this.log);
     checkRequestArguments(definition, payload, this.log);
     const reply = this.#pendingRpcs.start(dest, definition, options ?? {}, (msgId) =>
-      this.#transmit(this.id, dest, buildRequestBody(definition, payload, msgId)),
+      this.#sendRequest(dest, buildRequestBody(definition, payload, msgId)),
     );
     // A missing definition has rejected the promise, and must not throw here.
     this.#unawaited.watch(definition?.type, reply, options?.signal);
@@ -452,6 +454,11 @@ export class Node {
     // A request that arrives during this loop joins the queue, which keeps each sender's messages in order.
     for (const request of this.#preInitQueue) this.#dispatcher.dispatch(request);
     this.#preInitQueue = undefined;
+  }
+
+  #sendRequest(dest: string, body: Body): void {
+    this.#transmit(this.id, dest, body);
+    checkDestination(dest, this, this.log);
   }
 
   #transmit(src: string, dest: string, body: Body): void {

@@ -71,7 +71,11 @@ export function listDroppedFields(handlerResult: unknown, inReplyTo: number): re
 /** Catches a common mistake in JavaScript: passing the type, `"gossip"`, instead of its definition. */
 export function assertDefinition(definition: Definition<object, object>): void {
   if (typeof definition?.type === "string") return;
-  const message = `node: expected a message definition, such as message("gossip"), not ${String(definition)}`;
+  const isContract = Object.values(Object(definition)).some((entry) => "replyType" in Object(entry));
+  const given = isContract
+    ? "a whole contract; pick one of its messages, as in echo.echo"
+    : String(definition);
+  const message = `node: expected a message definition, such as message("gossip"), not ${given}`;
   throw createInvalidArgumentError("definition", definition, message);
 }
 

@@ -1,0 +1,29 @@
+import { type WarningLog, warnOnce } from "../log/warn-once.ts";
+import type { Timer } from "../runtime.ts";
+
+/** The result of `after` and `every`. It warns if it is passed to `clearTimeout` or `clearInterval`, which ignore it. */
+export class TimerHandle implements Timer {
+  readonly cancel: () => void;
+  readonly #log: WarningLog;
+
+  constructor(log: WarningLog, cancel: () => void) {
+    this.#log = log;
+    this.cancel = cancel;
+  }
+
+  /** Node.js reads this property to recognise its own timers. */
+  get _onTimeout(): undefined {
+    this.#warn();
+    return undefined;
+  }
+
+  /** Browsers and the simulator convert the argument to a numeric ID. */
+  [Symbol.toPrimitive](hint: string): string {
+    if (hint === "number") this.#warn();
+    return this.toString();
+  }
+
+  #warn(): void {
+    warnOnce(this.#log, "clearTimeout and clearInterval do not stop a node's timer. Call timer.cancel().");
+  }
+}
