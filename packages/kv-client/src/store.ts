@@ -40,6 +40,9 @@ interface CasMode {
   readonly canRecover?: boolean;
 }
 
+/** The nodes that were warned of a missing `await`. A program may create a new client for each request. */
+const warnedNodes = new WeakSet<Node>();
+
 /** One node's connection to one key-value service, whose values the caller declares to be of type `Value`. */
 export class Store<Value extends Json> {
   readonly node: Node;
@@ -99,6 +102,7 @@ export class Store<Value extends Json> {
   async write(operation: Operation, key: Json, value: Value, { retry = false }: WriteOptions): Promise<void> {
     assertJson(`${operation.label}: the value`, value);
     this.#assertValid(operation, "the new value", value);
+    this.#warnOfMissingAwait(operation, value);
     const send: Send<object> = (rpcOptions) => this.node.rpc(this.name, kv.write, { key, value }, rpcOptions);
     if (!retry) {
       await operation.sendOnce(send);
@@ -126,9 +130,19 @@ export class Store<Value extends Json> {
     assertJson(`${operation.label}: from`, from);
     assertJson(`${operation.label}: to`, to);
     this.#assertValid(operation, "the new value", to);
+    this.#warnOfMissingAwait(operation, to);
     const request = create ? { key, from, to, create_if_not_exists: true } : { key, from, to };
     const send: Send<object> = (rpcOptions) => this.node.rpc(this.name, kv.cas, request, rpcOptions);
     await (canRecover ? operation.sendAttempt(send) : operation.sendOnce(send));
+  }
+
+  /** Without `await`, `kv.read(key) + 1` is the string "[object Promise]1", which is valid JSON. */
+  #warnOfMissingAwait(operation: Operation, value: Json): void {
+    if (typeof value !== "string" || !value.includes("[object Promise]") || warnedNodes.has(this.node))
+      return;
+    warnedNodes.add(this.node);
+    // A test's fake node may have no logger.
+    this.node.log?.warn?.(`${operation.label}: the value contains "[object Promise]". Is an await missing?`);
   }
 
   /** @throws {TypeError} if the value violates the client's schema */
