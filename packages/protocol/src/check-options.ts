@@ -24,7 +24,7 @@ const RULES_BY_KIND: Readonly<Record<OptionKind, ValueRule>> = {
   number: { expected: "a number", accepts: (value) => Number.isFinite(value) },
   function: { expected: "a function", accepts: (value) => typeof value === "function" },
   duration: { expected: "a number of at least 0", accepts: isDuration },
-  signal: { expected: "an AbortSignal", accepts: (value) => "aborted" in Object(value) },
+  signal: { expected: "an AbortSignal", accepts: (value) => value === null || "aborted" in Object(value) },
   unchecked: { expected: "any value", accepts: () => true },
 };
 

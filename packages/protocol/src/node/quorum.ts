@@ -82,7 +82,12 @@ export function collectQuorum<Reply>(
       settleIfDecided();
     }
 
-    const rpcOptions = { ...(timeoutMs !== undefined && { timeoutMs }), signal: outstanding.signal };
+    // A subclass's `rpc` may read options of its own. They are inherited, so that `rpc` does not warn of them again.
+    const rpcOptions = {
+      __proto__: options,
+      ...(timeoutMs !== undefined && { timeoutMs }),
+      signal: outstanding.signal,
+    };
     for (const dest of dests) {
       call(dest, rpcOptions)
         .then(

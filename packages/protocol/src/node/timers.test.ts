@@ -153,3 +153,13 @@ test("an aborted sleep rejects with the signal's reason, and leaves no timer", a
   await world.settle();
   expect(world.clock.nextDue).toBeUndefined();
 });
+
+test.each(["after", "every"] as const)(
+  "%s names a task that was called instead of passed",
+  async (method) => {
+    const { node, world, logged } = await createFixture();
+    Reflect.apply(node[method], node, [10, Promise.resolve()]);
+    await world.advance(10);
+    expect(logged[0]?.line).toContain("not the result of `task()`");
+  },
+);
