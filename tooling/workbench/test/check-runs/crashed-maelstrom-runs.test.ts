@@ -40,8 +40,8 @@ function edit(directory: string, file: string, change: (text: string) => string)
 const ON_EXIT = "maelstrom-crashed-on-exit";
 
 test.each<[name: string, code: number, headline: string | undefined, ...texts: string[]]>([
-  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "not answered an init"],
-  ["exit-after-init", 255, ON_EXIT, "not answered an echo", "run until it is killed"],
+  ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "never answered an init"],
+  ["exit-after-init", 255, ON_EXIT, "never answered an echo", "run until it is killed"],
   ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36", "Please echo 122"],
   ["no-shebang", 255, ON_EXIT, "first line names no interpreter"],
   ["crlf", 255, ON_EXIT, "Unix line endings"],
