@@ -54,9 +54,15 @@ export const SILENCE_PROOFS: Proofs = {
       if (fact.mayIncludeOthers !== undefined && fact.mayIncludeOthers !== hasSeveralRequests(raw, fact.node))
         return false;
       if (hasRival && fact.count < copies.length) {
+        const contradicting = replies.filter(
+          ({ body }) => !fact.isAnswered || (fact.code !== null && body.code !== fact.code),
+        );
+        const fitting = copies.filter((call) => !contradicting.some((reply) => isReplyTo(raw, reply, call)));
         return (
           fact.count > 1 &&
-          copies.some(({ sendPosition }) => raw.timeAt(sendPosition) === fact.lastAt) &&
+          fact.count <= fitting.length &&
+          (!fact.isAnswered || replies.length > 0) &&
+          fitting.some(({ sendPosition }) => raw.timeAt(sendPosition) === fact.lastAt) &&
           (fact.code === null || replies.some(({ body }) => body.code === fact.code))
         );
       }
