@@ -3,10 +3,17 @@ import { Random, SimulatedNetwork, seconds, VirtualClock } from "@gossip-glomers
 import { expect, test } from "vitest";
 import { StormLimit } from "./storm-limit.ts";
 
-const LOOP_COUNT = 8;
+const LOOP_COUNT = 32;
 
 /** n0 resends each of its values as soon as n1 refuses it, which n1 does for some time. */
-async function retry({ refusesForSeconds = 30, code = 13, latencyMs = 1, isPartitioned = false }) {
+async function retry({
+  refusesForSeconds = 30,
+  code = 13,
+  latencyMs = 1,
+  isPartitioned = false,
+  loopCount = LOOP_COUNT,
+  getPause = (_now: number): number => 0,
+}) {
   const clock = new VirtualClock();
   const limit = new StormLimit({ nodeCount: 2, latencyMs, isRealTime: false });
   const latency = { distribution: "constant", mean: latencyMs } as const;
@@ -29,7 +36,7 @@ async function retry({ refusesForSeconds = 30, code = 13, latencyMs = 1, isParti
   }
   network.attach("n0", (reply) => {
     if (bodyField(reply, "type") === "gossip_ok") acknowledgedAt.push(clock.now());
-    else if (!limit.signal.aborted) request();
+    else if (!limit.signal.aborted) clock.schedule(clock.now() + getPause(clock.now()), request);
   });
   network.attach("n1", (message) => {
     const isReady = clock.now() >= seconds(refusesForSeconds);
@@ -40,7 +47,7 @@ async function retry({ refusesForSeconds = 30, code = 13, latencyMs = 1, isParti
       body: { ...reply, in_reply_to: bodyField(message, "msg_id") ?? null },
     });
   });
-  for (let loop = 0; loop < LOOP_COUNT; loop++) request();
+  for (let loop = 0; loop < loopCount; loop++) request();
   await clock.run(new Promise<void>((resolve) => clock.schedule(seconds(40), resolve)));
   return { isStopped: limit.signal.aborted, requestCount, acknowledgedAt };
 }
@@ -50,7 +57,7 @@ test.each([0, 1])(
   async (latencyMs) => {
     const { isStopped, requestCount } = await retry({ latencyMs });
     expect(isStopped).toBe(true);
-    expect(requestCount).toBeLessThan(4_000);
+    expect(requestCount).toBeLessThan(6_000);
   },
 );
 
@@ -63,12 +70,29 @@ test.each([0.1, 2, 4.9])(
   },
 );
 
+test("a loop within the limit on messages may wait for longer than a client", async () => {
+  const { isStopped, acknowledgedAt } = await retry({ loopCount: 1 });
+  expect([isStopped, acknowledgedAt.length]).toEqual([false, 1]);
+});
+
+test("loops that slow down by themselves are counted at their own pace", async () => {
+  const getPause = (now: number) => (now < seconds(1) ? 0 : seconds(0.02));
+  expect((await retry({ getPause })).acknowledgedAt).toHaveLength(LOOP_COUNT);
+});
+
+test("an error long after a loop has ended is not delayed", async () => {
+  const getPause = (now: number) => (now < seconds(1) ? 0 : seconds(15));
+  const { acknowledgedAt } = await retry({ getPause });
+  expect(acknowledgedAt).toHaveLength(LOOP_COUNT);
+  expect(Math.max(...acknowledgedAt)).toBeLessThan(seconds(31.2));
+});
+
 test("a handler may throw for as long as a fault lasts", async () => {
   expect((await retry({ isPartitioned: true })).acknowledgedAt).toHaveLength(LOOP_COUNT);
 });
 
 test("any other error is neither delayed nor limited to a client's timeout", async () => {
-  const { isStopped, acknowledgedAt } = await retry({ code: 11, refusesForSeconds: 6 });
+  const { isStopped, acknowledgedAt } = await retry({ code: 11, loopCount: 8, refusesForSeconds: 6 });
   expect(isStopped).toBe(false);
   expect(Math.max(...acknowledgedAt)).toBeLessThan(seconds(6.01));
 });

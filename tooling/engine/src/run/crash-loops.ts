@@ -3,10 +3,19 @@
  * (polls.ts), but it may run in the background, where no client's timeout shows that it is futile.
  *
  * The error `crash` alone proves nothing. A handler may throw until its node is ready, and Go's library sends that
- * code for any plain error, such as "locked". So the handler gets as much time as a client would give it. At full speed,
- * that wait would cost hundreds of thousands of exceptions, so the error replies are delayed with exponential backoff.
+ * code for any plain error, such as "locked". So the loop gets as many messages as any other wait. Sending them would
+ * cost hundreds of thousands of exceptions, so the errors are delayed with exponential backoff, and the messages
+ * that this saves count towards the limit.
  */
-import { bodyField, type Nanoseconds, NS_PER_MS, type SendEvent, typeOf } from "@gossip-glomers/history";
+import {
+  bodyField,
+  getOrAdd,
+  type Nanoseconds,
+  NS_PER_MS,
+  type SendEvent,
+  typeOf,
+} from "@gossip-glomers/history";
+import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { CLIENT_TIMEOUT_MS } from "../challenges/machine-load.ts";
 
 const CRASH_CODE = 13;
@@ -19,11 +28,30 @@ interface Outage {
   readonly since: Nanoseconds;
   /** The repeated requests and their replies. */
   repeats: number;
+  /** When the latest error was sent, plus its delay. */
+  lastErrorAt: Nanoseconds;
+  /** An estimate of the messages that the loops would have sent during the delays. */
+  savedMessages: number;
+  /** The delayed errors that each node has received and not yet retried, oldest first. */
+  readonly errorsByNode: Map<string, DelayedError[]>;
+}
+
+interface DelayedError {
+  readonly delay: Nanoseconds;
+  readonly deliveredAt: Nanoseconds;
+}
+
+interface Hold {
+  readonly delay: Nanoseconds;
+  /** The receiver's list in `errorsByNode`. */
+  readonly errors: DelayedError[];
 }
 
 interface Host {
+  readonly roundTrip: Nanoseconds;
   getMaxRepeats(): number;
-  onEndlessLoop(): void;
+  /** Ends the run if it would be too large with the saved messages. */
+  limitSize(reply: SendEvent, savedMessages: number): void;
 }
 
 export class CrashLoops {
@@ -32,7 +60,7 @@ export class CrashLoops {
   readonly #openTypes = new Map<string, string>();
   readonly #outagesByType = new Map<string, Outage>();
   readonly #slowedTypes = new Set<string>();
-  readonly #delaysByMessage = new Map<number, Nanoseconds>();
+  readonly #holdsByMessage = new Map<number, Hold>();
   #lastFaultAt: Nanoseconds = 0;
 
   constructor(host: Host) {
@@ -60,7 +88,7 @@ export class CrashLoops {
     const requestId = bodyField(message, "in_reply_to");
     const id = bodyField(message, "msg_id");
     if (typeof requestId === "number") this.#noteReply(message, `${message.dest} ${requestId}`);
-    else if (typeof id === "number") this.#openTypes.set(`${message.src} ${id}`, typeOf(message));
+    else if (typeof id === "number") this.#noteRequest(message, `${message.src} ${id}`);
   }
 
   noteRepeatedRequest(request: SendEvent): void {
@@ -71,11 +99,31 @@ export class CrashLoops {
     if (outage.repeats > this.#host.getMaxRepeats()) this.#slowedTypes.add(type);
   }
 
-  /** Returns how long to hold a message back before its delivery, if at all. */
-  takeDelay(messageId: number): Nanoseconds | undefined {
-    const delay = this.#delaysByMessage.get(messageId);
-    this.#delaysByMessage.delete(messageId);
-    return delay;
+  /** Lets the backoff delay deliveries. */
+  attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
+    network.gateDeliveries(({ id }, deliver) => {
+      const hold = this.#holdsByMessage.get(id);
+      if (hold === undefined) {
+        deliver();
+        return;
+      }
+      this.#holdsByMessage.delete(id);
+      clock.schedule(clock.now() + hold.delay, () => {
+        hold.errors.push({ delay: hold.delay, deliveredAt: clock.now() });
+        deliver();
+      });
+    });
+  }
+
+  #noteRequest(request: SendEvent, requestKey: string): void {
+    const type = typeOf(request);
+    this.#openTypes.set(requestKey, type);
+    const outage = this.#outagesByType.get(type);
+    const error = outage?.errorsByNode.get(request.src)?.shift();
+    if (outage === undefined || error === undefined) return;
+    // Each turn of the loop has two messages, and takes a round trip plus the node's own pause.
+    const period = this.#host.roundTrip + request.at - error.deliveredAt;
+    outage.savedMessages += (2 * error.delay) / period;
   }
 
   #noteReply(reply: SendEvent, requestKey: string): void {
@@ -84,19 +132,40 @@ export class CrashLoops {
     this.#openTypes.delete(requestKey);
     const outage = this.#outagesByType.get(type);
     if (bodyField(reply, "code") !== CRASH_CODE) {
-      this.#outagesByType.delete(type);
-      this.#slowedTypes.delete(type);
+      this.#forget(type);
     } else if (outage === undefined) {
-      this.#outagesByType.set(type, { since: reply.at, repeats: 0 });
+      this.#outagesByType.set(type, {
+        since: reply.at,
+        repeats: 0,
+        lastErrorAt: reply.at,
+        savedMessages: 0,
+        errorsByNode: new Map(),
+      });
     } else if (this.#slowedTypes.has(type)) {
-      this.#backOff(reply, outage);
+      this.#backOff(reply, type, outage);
+    } else {
+      outage.lastErrorAt = reply.at;
     }
   }
 
-  #backOff({ id, at }: SendEvent, { since }: Outage): void {
+  #forget(type: string): void {
+    this.#outagesByType.delete(type);
+    this.#slowedTypes.delete(type);
+  }
+
+  #backOff(reply: SendEvent, type: string, outage: Outage): void {
+    const { id, at, dest } = reply;
     // Without latency, no time may have passed yet.
-    this.#delaysByMessage.set(id, NS_PER_MS + Math.round((at - since) * BACKOFF_SHARE));
-    const timeWithoutFault = at - Math.max(since, this.#lastFaultAt);
-    if (timeWithoutFault > CLIENT_TIMEOUT_MS * NS_PER_MS) this.#host.onEndlessLoop();
+    const delay = NS_PER_MS + Math.round((at - outage.since) * BACKOFF_SHARE);
+    const hasLoopEnded = at - outage.lastErrorAt > this.#host.roundTrip + delay;
+    if (hasLoopEnded) {
+      this.#forget(type);
+      return;
+    }
+    outage.lastErrorAt = at + delay;
+    const errors = getOrAdd(outage.errorsByNode, dest, (): DelayedError[] => []);
+    this.#holdsByMessage.set(id, { delay, errors });
+    const timeWithoutFault = at - Math.max(outage.since, this.#lastFaultAt);
+    if (timeWithoutFault > CLIENT_TIMEOUT_MS * NS_PER_MS) this.#host.limitSize(reply, outage.savedMessages);
   }
 }

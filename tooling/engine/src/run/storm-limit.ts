@@ -86,10 +86,7 @@ export class StormLimit implements TraceSink {
    */
   #postponed: SendEvent[] = [];
   readonly #polls = new Polls();
-  readonly #crashLoops = new CrashLoops({
-    getMaxRepeats: () => this.#getMaxRepeats(),
-    onEndlessLoop: () => this.stop(`stopped by a storm of ${this.#messages} messages`),
-  });
+  readonly #crashLoops: CrashLoops;
   readonly #fingerprintsInBurst = new Set<string>();
   #repeats = new Repeats();
   /** The same among the nodes alone. A node that stores each repeat sends its service new values all the time. */
@@ -102,6 +99,11 @@ export class StormLimit implements TraceSink {
     // On a slow network, the periodic gossip of a large cluster can arrive without a pause, too.
     const isFastNetwork = latencyMs > 0 && latencyMs <= HARD_LATENCY_MS;
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
+    this.#crashLoops = new CrashLoops({
+      roundTrip: 2 * Math.max(HOP_NS, latencyMs * 1e6),
+      getMaxRepeats: () => this.#getMaxRepeats(),
+      limitSize: (reply, savedMessages) => this.#limitSize(reply, savedMessages),
+    });
   }
 
   get signal(): AbortSignal {
@@ -130,11 +132,7 @@ export class StormLimit implements TraceSink {
   /** Lets the limit hold messages back. Call `close` when the run has ended. */
   attach({ clock, network, nodes }: Pick<SimulationConfig, "clock" | "network" | "nodes">): void {
     if (!this.#isRealTime) {
-      network.gateDeliveries(({ id }, deliver) => {
-        const delay = this.#crashLoops.takeDelay(id);
-        if (delay === undefined) deliver();
-        else clock.schedule(clock.now() + delay, deliver);
-      });
+      this.#crashLoops.attach({ clock, network });
       return;
     }
     // On a slow network, every hop is a pause, as in virtual time.
@@ -166,13 +164,13 @@ export class StormLimit implements TraceSink {
     else this.#limitRepeats(event);
   }
 
-  #limitSize({ at }: SendEvent): void {
+  #limitSize({ at }: SendEvent, savedMessages = 0): void {
     const limit = Math.max(
       MAX_MESSAGES,
       this.#operations * MAX_MESSAGES_PER_OPERATION,
       (at / 1e9) * MAX_MESSAGES_PER_SECOND,
     );
-    if (this.#messages > limit) this.stop(`stopped by a storm of ${this.#messages} messages`);
+    if (this.#messages + savedMessages > limit) this.stop(`stopped by a storm of ${this.#messages} messages`);
   }
 
   #limitRepeats(event: SendEvent): void {
