@@ -55,7 +55,7 @@ async function retry({
 test.each([0, 1])(
   "retries against a handler that always throws end the run early, with latency %i",
   async (latencyMs) => {
-    const { isStopped, requestCount } = await retry({ latencyMs });
+    const { isStopped, requestCount } = await retry({ latencyMs, refusesForSeconds: 10 });
     expect(isStopped).toBe(true);
     expect(requestCount).toBeLessThan(6_000);
   },

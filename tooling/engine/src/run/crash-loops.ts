@@ -3,7 +3,7 @@
  * (polls.ts), but it may run in the background, where no client's timeout shows that it is futile.
  *
  * The error `crash` alone proves nothing. A handler may throw until its node is ready, and Go's library sends that
- * code for any plain error, such as "locked". So the loop gets as many messages as any other wait. Sending them would
+ * code for any plain error, such as "locked". So the limit on messages decides, as for any wait. Reaching it would
  * cost hundreds of thousands of exceptions, so the errors are delayed with exponential backoff, and the messages
  * that this saves count towards the limit.
  */
@@ -22,6 +22,9 @@ const CRASH_CODE = 13;
 
 /** A delay is this share of the time since the first error, so a loop notices a recovery at most 10 % late. */
 const BACKOFF_SHARE = 0.1;
+
+/** The length of a typical official run, with its recovery. A hard run may end before its loops reach the limit. */
+const OFFICIAL_RUN_NS: Nanoseconds = 30_000 * NS_PER_MS;
 
 /** The requests of one type have got nothing but crashes since some time. */
 interface Outage {
@@ -166,6 +169,8 @@ export class CrashLoops {
     const errors = getOrAdd(outage.errorsByNode, dest, (): DelayedError[] => []);
     this.#holdsByMessage.set(id, { delay, errors });
     const timeWithoutFault = at - Math.max(outage.since, this.#lastFaultAt);
-    if (timeWithoutFault > CLIENT_TIMEOUT_MS * NS_PER_MS) this.#host.limitSize(reply, outage.savedMessages);
+    if (timeWithoutFault <= CLIENT_TIMEOUT_MS * NS_PER_MS) return;
+    const extrapolation = Math.max(1, OFFICIAL_RUN_NS / (at - outage.since));
+    this.#host.limitSize(reply, outage.savedMessages * extrapolation);
   }
 }
