@@ -4,6 +4,8 @@ import { defineConfig } from "tsup";
 export default defineConfig({
   ...library({
     index: "src/index.ts",
+    // Node 20 cannot run the example's TypeScript, and Maelstrom needs an executable.
+    "examples/raft": "examples/raft/main.ts",
     "gossip/index": "src/gossip/index.ts",
     "reference/index": "src/reference/index.ts",
     "services/index": "src/services/index.ts",
@@ -12,6 +14,8 @@ export default defineConfig({
     "testing/index": "src/testing/index.ts",
     "topology/index": "src/topology/index.ts",
   }),
+  // The example imports this package by name, as a user's program does.
+  external: ["@gossip-glomers/protocol"],
   // scripts/generate.ts runs first, and has already cleaned and filled dist/schema.
   clean: ["!schema/**"],
 });

@@ -2,27 +2,45 @@
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { linKvWorkload } from "@gossip-glomers/protocol";
+import { kafka, linKvWorkload, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
 import { expect, onTestFinished, test } from "vitest";
 import { openFileStorage } from "../examples/raft/file-storage.ts";
+import { serveKafka } from "../examples/raft/kafka.ts";
 import { serveLinKv } from "../examples/raft/lin-kv.ts";
 import { appendEntries, requestVote } from "../examples/raft/messages.ts";
 import { startRaft } from "../examples/raft/raft.ts";
+import { Replica } from "../examples/raft/replica.ts";
 import type { Change, Storage } from "../examples/raft/state.ts";
+import { serveTxn } from "../examples/raft/txn.ts";
 
 const { read, write, cas } = linKvWorkload;
+
+/** Longer than a batch waits, and much shorter than the time between heartbeats. */
+const AFTER_BATCH_MS = 10;
 
 function createStorage(disk: Change[] = []): Storage {
   return { recovered: [...disk], save: (change) => disk.push(change) };
 }
 
-/** Starts n0 of three nodes. The test plays n1 and n2. */
-async function startNode(disk: Change[] = []) {
+function serve(node: Node, disk: Change[] = []): void {
+  const replica = new Replica(node, createStorage(disk));
+  for (const serveWorkload of [serveLinKv, serveKafka, serveTxn]) serveWorkload(node, replica);
+}
+
+/** Starts a cluster of one node, and waits until that leads. */
+async function startAlone(disk: Change[] = []) {
+  const node = await probe((self) => serve(self, disk));
+  await node.world.advance(1000);
+  return node;
+}
+
+/** Starts n0. The test plays the other nodes. */
+async function startNode(disk: Change[] = [], nodeCount = 3) {
   const applied: string[] = [];
   const node = await probe(
     (self) => void startRaft(self, createStorage(disk), (command) => applied.push(command)),
-    { nodeIds: ["n0", "n1", "n2"] },
+    { nodeIds: Array.from({ length: nodeCount }, (_, index) => `n${index}`) },
   );
   const findLast = (type: string, term: number) =>
     node.sent.findLast(({ dest, body }) => dest === "n1" && body.type === type && body.term === term);
@@ -34,7 +52,23 @@ async function startNode(disk: Change[] = []) {
     node.deliver("n1", { type: `${type}_ok`, in_reply_to: msgId, term, ...fields });
     await node.world.advance(1);
   };
-  return { node, applied, findLast, waitFor, answer };
+  const forward = (...commands: readonly string[]): void => {
+    for (const command of commands) node.deliver("n1", { type: "forward", command });
+  };
+  return { node, applied, findLast, waitFor, answer, forward };
+}
+
+/** Starts n0 as the leader of term 1. `listSent` leaves out the election and the first heartbeat. */
+async function startLeader(disk: Change[] = []) {
+  const leader = await startNode(disk);
+  await leader.answer("request_vote", 1, { voteGranted: true });
+  const start = leader.node.sent.length;
+  const listSent = (peer: string) =>
+    leader.node.sent
+      .slice(start)
+      .filter(({ dest }) => dest === peer)
+      .map(({ body }) => body);
+  return { ...leader, listSent };
 }
 
 function buildAppend(...commands: readonly string[]) {
@@ -61,7 +95,7 @@ test("a vote counts only in its own term", async () => {
 });
 
 test("a request neither removes nor commits the entries beyond its own", async () => {
-  const { node, applied } = await startNode();
+  const { node, applied } = await startNode([], 5);
   await node.request("n1", appendEntries, buildAppend("a", "b"));
   await node.request("n1", appendEntries, { ...buildAppend("a"), leaderCommit: 2 });
   expect(applied).toEqual(["a"]);
@@ -75,19 +109,146 @@ test("a request neither removes nor commits the entries beyond its own", async (
 });
 
 test("a leader commits an entry of an earlier term only along with one of its own", async () => {
-  const { node, applied, answer } = await startNode();
-  await node.request("n2", appendEntries, buildAppend("old"));
+  const { node, applied, answer, forward } = await startNode([
+    { kind: "term", term: 1, votedFor: "n0" },
+    { kind: "entries", index: 1, entries: buildAppend("old").entries },
+  ]);
   await answer("request_vote", 2, { voteGranted: true });
   await answer("append_entries", 2, { success: true });
   expect(applied).toEqual([]);
-  node.deliver("n1", { type: "forward", command: "new" });
+  forward("new");
+  await node.world.advance(AFTER_BATCH_MS);
   await answer("append_entries", 2, { success: true });
   expect(applied).toEqual(["old", "new"]);
 });
 
+test("commands that arrive together share one sync, and one request per follower", async () => {
+  const disk: Change[] = [];
+  const { node, forward, listSent } = await startLeader(disk);
+  forward("a", "b", "c");
+  await node.world.advance(AFTER_BATCH_MS);
+  const { entries } = buildAppend("a", "b", "c");
+  expect(disk.filter(({ kind }) => kind === "entries")).toEqual([{ kind: "entries", index: 1, entries }]);
+  expect(listSent("n2")).toMatchObject([{ entries }]);
+});
+
+test("a leader counts itself only for entries that it has synced", async () => {
+  const disk: Change[] = [];
+  const savedAtCommit: unknown[] = [];
+  const node = await probe(
+    (self) => void startRaft(self, createStorage(disk), () => savedAtCommit.push(disk.at(-1))),
+  );
+  await node.world.advance(1000);
+  node.deliver("n1", { type: "forward", command: "a" });
+  await node.world.advance(AFTER_BATCH_MS);
+  expect(savedAtCommit).toMatchObject([{ entries: [{ command: "a" }] }]);
+});
+
+test("a deposed leader drops its batch", async () => {
+  const disk: Change[] = [];
+  const { node, forward } = await startLeader(disk);
+  forward("a");
+  await node.request("n2", appendEntries, { ...buildAppend(), term: 2 });
+  await node.world.advance(AFTER_BATCH_MS);
+  expect(disk.filter(({ kind }) => kind === "entries")).toEqual([]);
+});
+
+test.each([
+  { nodeCount: 3, term: 1, committed: ["a"] },
+  { nodeCount: 3, term: 2, committed: [] },
+  { nodeCount: 4, term: 1, committed: [] },
+])(
+  "a follower among $nodeCount nodes that accepts an entry of term 1 in term $term commits $committed",
+  async ({ nodeCount, term, committed }) => {
+    const { node, applied } = await startNode([], nodeCount);
+    await node.request("n1", appendEntries, { ...buildAppend("a"), term });
+    expect(applied).toEqual(committed);
+  },
+);
+
+test("a follower that is far behind gets one request per reply, and none per batch", async () => {
+  const { node, applied, answer, forward, listSent } = await startLeader();
+  const commands = Array.from({ length: 100 }, (_, index) => String(index));
+  forward(...commands);
+  await node.world.advance(AFTER_BATCH_MS);
+  forward("last");
+  await node.world.advance(AFTER_BATCH_MS);
+  await answer("append_entries", 1, { success: true });
+  await answer("append_entries", 1, { success: true });
+  expect(applied).toEqual([...commands, "last"]);
+  expect(listSent("n2")).toHaveLength(1);
+});
+
+test("a send that is forwarded twice is appended once", async () => {
+  const node = await startAlone();
+  const command = JSON.stringify({ client: "c1", serial: 1, operation: { kind: "send", key: "k", msg: 1 } });
+  node.deliver("n1", { type: "forward", command });
+  node.deliver("n1", { type: "forward", command });
+  expect(await node.request("c2", kafka.send, { key: "k", msg: 2 })).toEqual({ offset: 1 });
+});
+
+test("the first poll of a term commits the earlier sends, and later polls bypass the log", async () => {
+  const disk: Change[] = [];
+  const before = await startAlone(disk);
+  await before.request("c1", kafka.send, { key: "k", msg: 7 });
+  const after = await startAlone(disk);
+  const poll = () => after.request("c2", kafka.poll, { offsets: { k: 0 } });
+  expect(await poll()).toEqual({ msgs: { k: [[0, 7]] } });
+  const syncCount = disk.length;
+  expect(await poll()).toEqual({ msgs: { k: [[0, 7]] } });
+  expect(disk).toHaveLength(syncCount);
+});
+
+test("without a leader, a send fails definitely, but a consumer's commit does not", async () => {
+  const node = await probe((self) => serve(self));
+  await expect(node.request("c1", kafka.send, { key: "k", msg: 1 })).rejects.toMatchObject({
+    definite: true,
+  });
+  const commit = node.request("c1", kafka.commit_offsets, { offsets: { k: 0 } });
+  await expect(commit).rejects.toMatchObject({ definite: false });
+});
+
+test("a committed offset never decreases", async () => {
+  const node = await startAlone();
+  await node.request("c1", kafka.commit_offsets, { offsets: { k: 5 } });
+  await node.request("c2", kafka.commit_offsets, { offsets: { k: 3 } });
+  const listed = await node.request("c2", kafka.list_committed_offsets, { keys: ["k", "other"] });
+  expect(listed).toEqual({ offsets: { k: 5 } });
+});
+
+test("a transaction sees the one that another node has just acknowledged", async () => {
+  const { nodes, advance } = await cluster((self) => serve(self), { latencyMs: 5 });
+  await advance(2000);
+  let previous: string | null = null;
+  for (const node of nodes) {
+    const { txn } = await node.request(`c-${node.id}`, txnRwRegister.txn, {
+      txn: [
+        ["r", 1, null],
+        ["w", 1, node.id],
+      ],
+    });
+    expect(txn?.[0]).toEqual(["r", 1, previous]);
+    previous = node.id;
+  }
+});
+
+test("a stored log of lin-kv is replayed, past its failed operations", async () => {
+  const { entries } = buildAppend(
+    '{"client":"c1","serial":1,"operation":{"kind":"read","key":"x"}}',
+    '{"client":"c1","serial":2,"operation":{"kind":"write","key":"x","to":1}}',
+    '{"client":"c1","serial":3,"operation":{"kind":"cas","key":"x","from":0,"to":9}}',
+    '{"client":"c1","serial":4,"operation":{"kind":"cas","key":"x","from":1,"to":2}}',
+  );
+  const node = await startAlone([
+    { kind: "term", term: 1, votedFor: "n0" },
+    { kind: "entries", index: 1, entries },
+  ]);
+  expect(await node.request("c2", read, { key: "x" })).toEqual({ value: 2 });
+});
+
 test("any two of three nodes serve, and the third refuses until it has caught up", async () => {
   let cutOff = "";
-  const { node, advance } = await cluster((self) => serveLinKv(self, createStorage()), {
+  const { node, advance } = await cluster((self) => serve(self), {
     latencyMs: 5,
     loses: ({ src, dest }) => src === cutOff || dest === cutOff,
   });

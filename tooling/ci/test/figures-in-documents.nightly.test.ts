@@ -4,8 +4,9 @@ import { join } from "node:path";
 import type { SimulatedRun } from "@gossip-glomers/workbench/simulate";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
-import { BROADCAST, COMPARISONS, formatRow } from "./figures/designs.ts";
+import { BROADCAST, COMPARISONS, formatRow, KAFKA_LOAD } from "./figures/designs.ts";
 import { drawFailover } from "./figures/failover.ts";
+import { raftServer } from "./figures/raft.ts";
 import { runOnce } from "./figures/run.ts";
 import { drawStaleRead, drawWatermark } from "./figures/stories.ts";
 import { drawTradeOff } from "./figures/trade-off.ts";
@@ -31,6 +32,19 @@ test.each(COMPARISONS)(
     await expect(lines.join("\n")).toMatchFileSnapshot(file);
     if (comparison !== BROADCAST) return;
     await expect(await drawTradeOff(runs)).toMatchFileSnapshot(locate("broadcast/docs/designs.svg"));
+  },
+  TABLE_TIMEOUT_MS,
+);
+
+test(
+  "Raft serves the load of 5c on three nodes, at the cost that the write-up of kafka states",
+  async () => {
+    const { operations, messagesPerOperation } = await runOnce(raftServer, { ...KAFKA_LOAD, nodes: 3 });
+    expect(operations.filter(({ outcome }) => outcome === "ok").length).toBeGreaterThan(18_000);
+    const [, stated] =
+      /(\S+) messages per operation on three nodes/.exec(readFileSync(locate("kafka/README.md"), "utf8")) ??
+      [];
+    expect(stated).toBe(messagesPerOperation.toPrecision(3));
   },
   TABLE_TIMEOUT_MS,
 );

@@ -1,4 +1,4 @@
-/** Runs the Maelstrom commands of the README and the write-ups as written, with a fake launcher. */
+/** Runs the Maelstrom commands of the README, the Raft guide and the write-ups as written, with a fake launcher. */
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,20 +24,22 @@ symlinkSync(process.execPath, join(PATH, "node"));
 
 const SOLUTIONS = ["echo", "unique-ids", "broadcast", "g-counter", "kafka", "txn"];
 
-test.each(["README.md", ...SOLUTIONS.map((name) => `packages/${name}/README.md`)])(
-  "the Maelstrom section of %s opens with commands that start a node in a built clone",
-  async (path) => {
-    const page = documents.find((document) => document.path === path)?.text ?? "";
-    const [, section = ""] = page.split(/^#+ Run .* on Maelstrom$/m);
-    const [commands = ""] = listShellBlocks(section);
-    const runCount = commands.split("maelstrom test").length - 1;
-    expect(runCount).toBeGreaterThan(0);
+test.each([
+  "README.md",
+  "docs/guides/replicated-system.md",
+  ...SOLUTIONS.map((name) => `packages/${name}/README.md`),
+])("the Maelstrom section of %s opens with commands that start a node in a built clone", async (path) => {
+  const page = documents.find((document) => document.path === path)?.text ?? "";
+  const [, section = ""] = page.split(/^#+ Run .* on Maelstrom$/m);
+  const [commands = ""] = listShellBlocks(section);
+  const runCount = commands.split("maelstrom test").length - 1;
+  expect(runCount).toBeGreaterThan(0);
 
-    const { code, stdout, output } = await runProgram("/bin/sh", ["-ec", commands], {
-      cwd: root,
-      env: { PATH },
-    });
-    expect(code, output).toBe(0);
-    expect(stdout.match(/"init_ok"/g)).toHaveLength(runCount);
-  },
-);
+  const { code, stdout, output } = await runProgram("/bin/sh", ["-ec", commands], {
+    cwd: root,
+    // The Raft creates a temporary folder, which is then removed with the launcher.
+    env: { PATH, TMPDIR: PATH },
+  });
+  expect(code, output).toBe(0);
+  expect(stdout.match(/"init_ok"/g)).toHaveLength(runCount);
+});

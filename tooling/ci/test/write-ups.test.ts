@@ -41,6 +41,7 @@ test.each([
   { choice: "`--strategy lin-kv`", design: "final, `--strategy lin-kv`" },
   { choice: "`--acks 1 --eager`", design: "final, `--acks 1 --eager`" },
   { choice: "the default", design: "final" },
+  { choice: "the Raft example", design: "Raft" },
 ])("the top of kafka's write-up gives $choice the figure of its design", ({ choice, design }) => {
   const lines = readFileSync(join(root, "packages/kafka/README.md"), "utf8").split("\n");
   const readFigure = (row: string): string | undefined =>

@@ -38,13 +38,9 @@ export const RAFT_BUGS = {
   ],
   // §8
   "leader-reads-locally": [
-    ["raft.ts", "return { propose };", 'return { propose, isLeader: () => state.role.name === "leader" };'],
-    [
-      "lin-kv.ts",
-      "waiting.set(command, resolve);",
-      `if (operation.kind === "read" && raft.isLeader()) return resolve(store.execute(operation));
-      waiting.set(command, resolve);`,
-    ],
+    ["raft.ts", "return { propose,", 'return { isLeader: () => state.role.name === "leader", propose,'],
+    ["replica.ts", "this.#raft.hasCommittedInTerm()", "this.#raft.isLeader()"],
+    ["lin-kv.ts", 'replica.replicate("read"', 'replica.readLocally("read"'],
   ],
   // Figure 2, "Persistent state"
   "forgets-vote": [

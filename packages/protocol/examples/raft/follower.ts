@@ -5,7 +5,7 @@
  * by induction, because a follower takes entries only if it has the one before them.
  */
 import type { AppendReply, AppendRequest } from "./messages.ts";
-import type { State } from "./state.ts";
+import { countMajority, type State } from "./state.ts";
 
 export function handleAppendEntries(state: State, request: AppendRequest, leader: string): AppendReply {
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
@@ -29,6 +29,17 @@ export function handleAppendEntries(state: State, request: AppendRequest, leader
   // 5. Beyond this request's entries, the log may still differ from the leader's.
   state.commitUpTo(Math.min(leaderCommit, prevLogIndex + entries.length));
   return { term, success: true };
+}
+
+/**
+ * A shortcut that Figure 2 lacks. The leader syncs its entries before it sends them, so those that a follower has
+ * accepted are on two disks. If two nodes are a majority, the follower can apply the leader's commit rule itself,
+ * and answer its clients a round trip sooner. In a larger cluster, it waits for the next `leaderCommit`.
+ */
+export function commitIfOnMajority(state: State, accepted: AppendRequest, nodeIds: readonly string[]): void {
+  const sharedIndex = accepted.prevLogIndex + accepted.entries.length;
+  const isOnMajority = countMajority(nodeIds) <= 2;
+  if (isOnMajority && state.getTerm(sharedIndex) === state.currentTerm) state.commitUpTo(sharedIndex);
 }
 
 /** Skips the whole conflicting term, so that a repair takes one round trip per term instead of per entry. */

@@ -3,58 +3,81 @@
  *
  * A request starts at the first entry that its follower has not confirmed, so each heartbeat is also a retry.
  * Several requests may be in flight, and their replies may arrive in any order.
+ *
+ * Group commit: the commands that arrive close together form a batch, which costs one sync on each node and one
+ * request to each follower. A batch enters the log only by being synced, so the leader never sends, or counts
+ * itself for, an entry that a power loss could take from it.
  */
 import { isRpcError, type Node } from "@gossip-glomers/protocol";
 import { type AppendReply, type AppendRequest, appendEntries, type Command } from "./messages.ts";
 import { countMajority, type Leadership, type Progress, type State } from "./state.ts";
 
 const HEARTBEAT_INTERVAL_MS = 100;
+/** How long the first command of a batch waits for others. A longer delay trades latency for fewer messages. */
+const BATCH_DELAY_MS = 3;
 const MAX_ENTRIES_PER_REQUEST = 64;
 
 export function lead(node: Node, state: State): void {
   const followers = new Map<string, Progress>();
   for (const peer of node.peers) followers.set(peer, { nextIndex: state.lastIndex + 1, matchIndex: 0 });
-  const leadership: Leadership = { name: "leader", followers };
+  const leadership: Leadership = { name: "leader", followers, batch: [] };
   state.role = leadership;
   node.log.info(`Leading term ${state.currentTerm}.`);
 
   const sendHeartbeats = (): void => {
     if (state.role !== leadership) return;
-    replicateToAll(node, state, leadership);
+    for (const [peer, progress] of followers) void replicate(node, state, leadership, peer, progress);
     node.after(HEARTBEAT_INTERVAL_MS, sendHeartbeats);
   };
   sendHeartbeats();
 }
 
-export function appendCommand(node: Node, state: State, leadership: Leadership, command: Command): void {
-  state.writeEntries(state.lastIndex + 1, [{ term: state.currentTerm, command }]);
-  replicateToAll(node, state, leadership);
+export function addToBatch(node: Node, state: State, leadership: Leadership, command: Command): void {
+  if (leadership.batch.length === 0) node.after(BATCH_DELAY_MS, () => appendBatch(node, state, leadership));
+  leadership.batch.push({ term: state.currentTerm, command });
+}
+
+function appendBatch(node: Node, state: State, leadership: Leadership): void {
+  if (state.role !== leadership) return;
+  const firstIndex = state.lastIndex + 1;
+  state.writeEntries(firstIndex, leadership.batch.splice(0));
+  for (const [peer, progress] of leadership.followers) {
+    // A follower that is down or far behind would only be sent the same old entries again.
+    const reachesBatch = progress.nextIndex + MAX_ENTRIES_PER_REQUEST > firstIndex;
+    if (reachesBatch) void replicate(node, state, leadership, peer, progress);
+  }
   // A single node is its own majority, and no reply will come.
   advanceCommitIndex(node, state, leadership);
 }
 
-function replicateToAll(node: Node, state: State, leadership: Leadership): void {
-  for (const [peer, progress] of leadership.followers) void replicate(peer, progress);
+async function replicate(
+  node: Node,
+  state: State,
+  leadership: Leadership,
+  peer: string,
+  progress: Progress,
+): Promise<void> {
+  const request = buildRequest(state, progress);
+  const reply = await sendRequest(node, peer, request);
+  if (reply === null) return;
+  state.observeTerm(reply.term);
+  // Even if this node leads again by now, the reply is about a log that may have been overwritten since.
+  if (state.role !== leadership) return;
 
-  async function replicate(peer: string, progress: Progress): Promise<void> {
-    const request = buildRequest(state, progress);
-    const reply = await sendRequest(node, peer, request);
-    if (reply === null) return;
-    state.observeTerm(reply.term);
-    // Even if this node leads again by now, the reply is about a log that may have been overwritten since.
-    if (state.role !== leadership) return;
-
-    if (reply.success) {
-      // The reply confirms what was sent. The log may have grown since.
-      const confirmedIndex = request.prevLogIndex + request.entries.length;
-      progress.matchIndex = Math.max(progress.matchIndex, confirmedIndex);
-      progress.nextIndex = progress.matchIndex + 1;
-      advanceCommitIndex(node, state, leadership);
-    } else if (progress.matchIndex < reply.retryIndex && reply.retryIndex < progress.nextIndex) {
-      // Any other refusal is out of date.
-      progress.nextIndex = reply.retryIndex;
-      await replicate(peer, progress);
-    }
+  if (reply.success) {
+    // The reply confirms what was sent. The log may have grown since.
+    const confirmedIndex = request.prevLogIndex + request.entries.length;
+    if (confirmedIndex <= progress.matchIndex) return;
+    progress.matchIndex = confirmedIndex;
+    progress.nextIndex = confirmedIndex + 1;
+    advanceCommitIndex(node, state, leadership);
+    // At one request per heartbeat, a follower might never catch up.
+    const wasFull = request.entries.length === MAX_ENTRIES_PER_REQUEST;
+    if (wasFull) await replicate(node, state, leadership, peer, progress);
+  } else if (progress.matchIndex < reply.retryIndex && reply.retryIndex < progress.nextIndex) {
+    // Any other refusal is out of date.
+    progress.nextIndex = reply.retryIndex;
+    await replicate(node, state, leadership, peer, progress);
   }
 }
 

@@ -6,7 +6,10 @@ import { join } from "node:path";
 import type { Node } from "@gossip-glomers/protocol";
 import { runNode } from "@gossip-glomers/protocol/stdio";
 import { openFileStorage } from "./file-storage.ts";
+import { serveKafka } from "./kafka.ts";
 import { serveLinKv } from "./lin-kv.ts";
+import { Replica } from "./replica.ts";
+import { serveTxn } from "./txn.ts";
 
 function setUp(node: Node): void {
   let directory = process.env.GLOMERS_DATA_DIR;
@@ -19,7 +22,11 @@ function setUp(node: Node): void {
     node.log.error(`Cannot save the log: ${error}`);
     process.exit(1);
   });
-  serveLinKv(node, storage);
+  // The workloads have no message type in common, so one log serves all three.
+  const replica = new Replica(node, storage);
+  serveLinKv(node, replica);
+  serveKafka(node, replica);
+  serveTxn(node, replica);
 }
 
-runNode(setUp, { name: "raft", version: "1.0.0", description: "A linearizable key-value store on Raft." });
+runNode(setUp, { name: "raft", version: "1.0.0", description: "Serves lin-kv, kafka and txn-rw-register." });

@@ -11,8 +11,8 @@
  */
 import type { Node, Timer } from "@gossip-glomers/protocol";
 import { campaign, handleRequestVote } from "./election.ts";
-import { handleAppendEntries } from "./follower.ts";
-import { appendCommand } from "./leader.ts";
+import { commitIfOnMajority, handleAppendEntries } from "./follower.ts";
+import { addToBatch } from "./leader.ts";
 import { appendEntries, type Command, forward, requestVote } from "./messages.ts";
 import { State, type Storage } from "./state.ts";
 
@@ -22,9 +22,11 @@ const MIN_ELECTION_TIMEOUT_MS = 300;
 export interface Raft {
   /**
    * Returns false if no leader is known, and the command has gone nowhere. Otherwise it may be committed once,
-   * never, or several times, as the network loses or repeats it.
+   * never, or several times, as the network loses or repeats it. It is never applied during this call.
    */
   propose(command: Command): boolean;
+  /** Whether this node has applied an entry of its current term, and so all that earlier terms have committed. */
+  hasCommittedInTerm(): boolean;
 }
 
 /** @param apply Gets each committed command, in order. After a restart, it gets them all again. */
@@ -42,10 +44,14 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
 
   function propose(command: Command): boolean {
     const { role } = state;
-    if (role.name === "leader") appendCommand(node, state, role, command);
+    if (role.name === "leader") addToBatch(node, state, role, command);
     else if (role.name === "follower" && role.leader !== null) node.send(role.leader, forward, { command });
     else return false;
     return true;
+  }
+
+  function hasCommittedInTerm(): boolean {
+    return state.commitIndex > 0 && state.getTerm(state.commitIndex) === state.currentTerm;
   }
 
   node.onInit(resetElectionTimer);
@@ -59,6 +65,7 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
 
   node.on(appendEntries, (request, { src }) => {
     const reply = handleAppendEntries(state, request, src);
+    if (reply.success) commitIfOnMajority(state, request, node.nodeIds);
     // The current leader is alive, whether or not the logs match.
     if (request.term === state.currentTerm) resetElectionTimer();
     return reply;
@@ -68,5 +75,5 @@ export function startRaft(node: Node, storage: Storage, apply: (command: Command
     propose(command);
   });
 
-  return { propose };
+  return { propose, hasCommittedInTerm };
 }

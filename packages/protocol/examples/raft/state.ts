@@ -24,6 +24,8 @@ export interface Progress {
 export interface Leadership {
   readonly name: "leader";
   readonly followers: ReadonlyMap<string, Progress>;
+  /** The entries that will be appended next. They are lost if the leadership ends first. */
+  readonly batch: Entry[];
 }
 
 export type Role =
@@ -108,7 +110,8 @@ export class State {
       this.#currentTerm = change.term;
       this.#votedFor = change.votedFor;
     } else {
-      this.#log.splice(change.index - 1, this.#log.length, ...change.entries);
+      this.#log.splice(change.index - 1);
+      for (const entry of change.entries) this.#log.push(entry);
     }
   }
 }

@@ -52,7 +52,7 @@ export interface GossipLogOptions {
   readonly fullMesh?: boolean | undefined;
   /**
    * Makes a node send its own entries, and acknowledge those of others, without waiting for a round or a batch.
-   * With `fullMesh`, `waitForAcks` then takes one round trip, and an entry costs two messages per peer.
+   * With `fullMesh`, `waitForAcks` then takes one round trip, and an entry costs at least two messages per peer.
    */
   readonly eager?: boolean | undefined;
 }

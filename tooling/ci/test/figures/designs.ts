@@ -5,6 +5,7 @@ import { createServer as createKafka } from "@gossip-glomers/kafka";
 import { createServer as createTxn } from "@gossip-glomers/txn";
 import type { Server, SimulatedRun, SimulateOptions } from "@gossip-glomers/workbench/simulate";
 import { countServerBytes, findBackwardShare, findCounterLagMs, findRegisterLagMs } from "./measures.ts";
+import { raftServer } from "./raft.ts";
 import { runOnce } from "./run.ts";
 
 export interface Design {
@@ -60,6 +61,12 @@ async function describeUnderLoss(server: Server): Promise<string> {
 // The latencies below are the defaults of `glomers test` at these rates.
 const TWO_BUSY_NODES = { nodes: 2, latency: 0.2, rate: 1_000 } as const;
 
+export const KAFKA_LOAD: SimulateOptions = {
+  ...TWO_BUSY_NODES,
+  workload: "kafka",
+  options: "--concurrency 2n --key-count 10",
+};
+
 export const COMPARISONS: readonly Comparison[] = [
   BROADCAST,
   {
@@ -80,7 +87,7 @@ export const COMPARISONS: readonly Comparison[] = [
   },
   {
     packageName: "kafka",
-    load: { ...TWO_BUSY_NODES, workload: "kafka", options: "--concurrency 2n --key-count 10" },
+    load: KAFKA_LOAD,
     designs: [
       { name: "compare-and-set, `--part 5b`", server: createKafka({ part: "5b" }) },
       { name: "a leader, `--part 5c`", server: createKafka({ part: "5c" }) },
@@ -88,6 +95,7 @@ export const COMPARISONS: readonly Comparison[] = [
       { name: "final, `--acks 1`", server: createKafka({ acks: 1 }) },
       { name: "final, `--acks 1 --eager`", server: createKafka({ acks: 1, eager: true }) },
       { name: "final", server: createKafka() },
+      { name: "Raft", server: raftServer },
     ],
     listOwnCells: (run) => [
       formatCount(run.worstLag),
@@ -107,6 +115,7 @@ export const COMPARISONS: readonly Comparison[] = [
       { name: "each commit, `--part 6c`", server: createTxn({ part: "6c" }) },
       { name: "final, `--interval 10`", server: createTxn({ interval: 10 }) },
       { name: "final", server: createTxn() },
+      { name: "Raft", server: raftServer },
     ],
     listOwnCells: (run) => [formatCount(findRegisterLagMs(run))],
   },

@@ -8,9 +8,13 @@ import { glomers, useTempDirectories } from "../utils/glomers.ts";
 
 const createDirectory = useTempDirectories();
 
-test("the Raft passes a sweep with all faults", async () => {
-  const program = ["-w", "lin-kv", "--module", join(RAFT_FOLDER, "main.ts")];
-  const range = ["--faults", SWEEP_FAULTS.join(), "--seeds", "20", "--jobs", "1"];
-  const { code, out } = await glomers(createDirectory().path, "sweep", ...program, ...range);
-  expect(code, out).toBe(exitCode.valid);
-});
+// Transactions are checked for strict serializability by default.
+test.each(["lin-kv", "kafka", "txn-rw-register"])(
+  "the Raft passes a sweep of %s with all faults",
+  async (workload) => {
+    const program = ["-w", workload, "--module", join(RAFT_FOLDER, "main.ts")];
+    const range = ["--faults", SWEEP_FAULTS.join(), "--seeds", "20", "--jobs", "1"];
+    const { code, out } = await glomers(createDirectory().path, "sweep", ...program, ...range);
+    expect(code, out).toBe(exitCode.valid);
+  },
+);
