@@ -24,7 +24,7 @@ test("a moving cut shows Figure 8, and so does the script of its run", async () 
   const faults = "--nemesis partition --nemesis-interval 1 --moving-cut";
   const options = parseTestArguments(["--module", program, ...`${load} ${faults}`.split(" ")]);
   const subject = await resolveSubject(options.subject, path);
-  const found = await runTest(createBuiltInTest(subject, options, 1));
+  const found = await runTest(createBuiltInTest(subject, options, 5));
   expect(found.outcome.results.workload).toMatchObject({ "valid?": false });
 
   const scripted = withScript(options, extractScript(getRun(found.outcome), options));
