@@ -20,6 +20,7 @@ const DEFAULT_DURATION_MS = 4_500;
  *   return { value: await store.readOr("total", 0, deadline.asOption()) };
  * });
  * ```
+ * @category Options and deadlines
  */
 export class Deadline {
   readonly #runtime: Pick<Runtime, "now">;

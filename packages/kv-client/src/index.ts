@@ -1,3 +1,8 @@
+/**
+ * Call Maelstrom's key-value stores and timestamp oracle, with retries and deadlines.
+ * @module
+ */
+
 export { type InvalidJsonError, isInvalidJsonError } from "./assert-json.ts";
 export { Deadline } from "./deadline.ts";
 export { type LinKv, linKv } from "./lin-kv.ts";

@@ -16,7 +16,10 @@ import {
 import { Store } from "./store.ts";
 import { type Change, update } from "./update.ts";
 
-/** A key-value store with an atomic compare-and-set. */
+/**
+ * A key-value store with an atomic compare-and-set.
+ * @category Reading and writing
+ */
 export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
   /**
    * Sets `key` to `to` if it holds `from`. With `createIfNotExists`, it also sets a missing key, and success does not
@@ -65,6 +68,7 @@ export interface LinKv<Value extends Json = Json> extends LwwKv<Value> {
  * const isLeader = await store.createIfAbsent("leader", node.id);
  * const leader = await store.read("leader");
  * ```
+ * @category Creating a client
  */
 export function linKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LinKv<Value> {
   const noBarrier: ReadBarrier = async () => {};

@@ -12,6 +12,10 @@ import {
   validateOptions,
 } from "./options.ts";
 
+/**
+ * A source of strictly increasing timestamps.
+ * @category Reading and writing
+ */
 export interface LinTso {
   /**
    * Returns a unique timestamp that is greater than all those issued before this call. A retry uses up a
@@ -30,6 +34,7 @@ export interface LinTso {
  * const oracle = linTso(node);
  * node.serve(uniqueIds, { generate: async () => ({ id: await oracle.timestamp() }) });
  * ```
+ * @category Creating a client
  */
 export function linTso(node: Node, options: ClientOptions = {}): LinTso {
   validateOptions("lin-tso", options);

@@ -21,6 +21,7 @@ import { Store } from "./store.ts";
 /**
  * The methods that all three key-value clients have. `Value` is the type of the stored values. Only a
  * `schema` checks it at run time, and all clients that write these keys must agree on it.
+ * @category Reading and writing
  */
 export interface LwwKv<Value extends Json = Json> {
   /**
@@ -86,6 +87,7 @@ type KeysOf<T> = T extends unknown ? keyof T : never;
  * // Another replica may serve the read, so even this node's write can be missing.
  * const colour = await store.readOr("colour", "unknown");
  * ```
+ * @category Creating a client
  */
 export function lwwKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): LwwKv<Value> {
   const store = new Store<Value>(node, "lww-kv", options);

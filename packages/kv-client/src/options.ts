@@ -1,6 +1,9 @@
 import type { Json, Node, OptionRules, StandardSchema } from "@gossip-glomers/protocol";
 
-/** Timeouts and retry settings for all calls of a client. */
+/**
+ * Timeouts and retry settings for all calls of a client.
+ * @category Options and deadlines
+ */
 export interface ClientOptions {
   /**
    * Time limit for a whole operation, including retries and pauses. With less than 1 ms, nothing is sent.
@@ -19,7 +22,10 @@ export interface ClientOptions {
   readonly longestPauseMs?: number;
 }
 
-/** The options of a key-value client that validates its values. */
+/**
+ * The options of a key-value client that validates its values.
+ * @category Options and deadlines
+ */
 export interface SchemaOptions<Value> extends ClientOptions {
   /**
    * A synchronous Standard Schema for each value that is read or written. Its defaults and transformations are
@@ -31,6 +37,7 @@ export interface SchemaOptions<Value> extends ClientOptions {
 /**
  * The options of a key-value client. A union would be simpler, but an interface cannot extend one. The options of
  * an untyped client, such as `Parameters<typeof linKv>[1]`, name no type of values, so that they fit every client.
+ * @category Options and deadlines
  */
 export type KvOptions<Value> = Json extends Value
   ? ClientOptions & {
@@ -38,7 +45,10 @@ export type KvOptions<Value> = Json extends Value
     }
   : ClientOptions & { readonly schema?: SchemaOptions<Value>["schema"] | undefined };
 
-/** Options of a single call. */
+/**
+ * Options of a single call.
+ * @category Options and deadlines
+ */
 export interface CallOptions {
   /** Overrides the client's `deadlineMs`. */
   readonly deadlineMs?: number;
@@ -46,6 +56,10 @@ export interface CallOptions {
   readonly signal?: AbortSignal;
 }
 
+/**
+ * Options for `write`.
+ * @category Options and deadlines
+ */
 export interface WriteOptions extends CallOptions {
   /**
    * Whether to resend the write after a timeout or another indefinite error. Default: false.
@@ -56,6 +70,10 @@ export interface WriteOptions extends CallOptions {
   readonly retry?: boolean;
 }
 
+/**
+ * Options for the methods that use compare-and-set.
+ * @category Options and deadlines
+ */
 export interface CasOptions extends CallOptions {
   /**
    * Allows the client to recover from a lost reply by reading the key and, if necessary, resending the
@@ -73,10 +91,16 @@ export interface CasOptions extends CallOptions {
   readonly distinct?: boolean;
 }
 
-/** The options of `cas` on lin-kv and seq-kv. */
+/**
+ * The options of `cas` on lin-kv and seq-kv.
+ * @category Options and deadlines
+ */
 export interface CompareAndSetOptions extends CasOptions, LwwCasOptions {}
 
-/** The options of `cas` on every store. */
+/**
+ * The options of `cas` on every store.
+ * @category Options and deadlines
+ */
 export interface LwwCasOptions extends CallOptions {
   /**
    * Sets a missing key to `to`, instead of failing with error 20. Default: false.

@@ -24,6 +24,7 @@ import { Store } from "./store.ts";
  * Like `LinKv`, except that `read` and `readOr` may be stale, and `cas` may fail on a stale value. A `cas`,
  * `createIfAbsent` or `update` that changes a value always acts on the latest state. One that leaves the
  * value as it is amounts to a read, and may succeed on a stale state.
+ * @category Reading and writing
  */
 export interface SeqKv<Value extends Json = Json> extends LinKv<Value> {
   /**
@@ -45,6 +46,7 @@ export interface SeqKv<Value extends Json = Json> extends LinKv<Value> {
  * await store.sync();
  * const total = await store.readOr("total", 0);
  * ```
+ * @category Creating a client
  */
 export function seqKv<Value extends Json = Json>(node: Node, options: KvOptions<Value> = {}): SeqKv<Value> {
   const store = new Store<Value>(node, "seq-kv", options);

@@ -8,7 +8,10 @@ import { compareAndSet, type ReadBarrier } from "./compare-and-set.ts";
 import { isIndefinite, type Operation } from "./operation.ts";
 import type { Store } from "./store.ts";
 
-/** Computes the next value from the current one, which is undefined for a missing key. May run repeatedly. */
+/**
+ * Computes the next value from the current one, which is undefined for a missing key. May run repeatedly.
+ * @category Reading and writing
+ */
 export type Change<Value extends Json = Json> = (current: Value | undefined) => Value;
 
 interface UpdateRequest<Value extends Json> {

@@ -41,6 +41,7 @@ function renderContract(protocol: Protocol, catalogue: readonly Protocol[]): str
  * ${describeUse(protocol)}
  *
  * ${protocol.description}${renderUsage(protocol)}
+ * @category Workloads and services
  */
 export const ${protocol.exportName}: {
 ${members.join("\n")}

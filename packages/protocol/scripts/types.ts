@@ -72,5 +72,6 @@ function postProcess(code: string): string {
       .replace(/^( +)(\w+\??:|\[k: string\]:)/gm, "$1readonly $2")
       .replace(/(\w+|\([^()]*\))\[\]/g, "readonly $1[]")
       .replace(/= \[/g, "= readonly [")
+      .replace(/^ \*\/\nexport /gm, " * @category Generated message types\n$&")
   );
 }

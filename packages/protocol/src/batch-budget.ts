@@ -1,9 +1,3 @@
-/**
- * Limits a batch of values both by count and by size.
- *
- * A count alone is not enough. Three hundred values of a megabyte each would exceed the longest line that a
- * node accepts, so the batch would be dropped and resent forever.
- */
 import type { Json } from "./message.ts";
 
 /** The approximate size limit of a batch as JSON: a sixteenth of the longest line that a node accepts. */
@@ -12,6 +6,12 @@ const MAX_BATCH_CHARS = 2 ** 24;
 /** The size assumed for a number, a boolean or null. */
 const SCALAR_CHARS = 8;
 
+/**
+ * Limits a batch of values both by count and by size.
+ *
+ * A count alone is not enough. Three hundred values of a megabyte each would exceed the longest line that a
+ * node accepts, so the batch would be dropped and resent forever.
+ */
 export class BatchBudget {
   #remainingValues: number;
   #remainingChars: number = MAX_BATCH_CHARS;

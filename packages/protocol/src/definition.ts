@@ -18,6 +18,7 @@ type PayloadSchema = StandardSchema<object, object>;
  * One type of request and its reply.
  *
  * `Request` and `Reply` are payloads: bodies without `type`, `msg_id` and `in_reply_to`.
+ * @category Defining messages
  */
 export interface Definition<Request extends object, Reply extends object> {
   readonly type: string;
@@ -35,14 +36,20 @@ export interface Definition<Request extends object, Reply extends object> {
   readonly "~types"?: { readonly request: Request; readonly reply: Reply };
 }
 
-/** A definition of one of Maelstrom's own messages, whose reply must have no field beyond those of `Reply`. */
+/**
+ * A definition of one of Maelstrom's own messages, whose reply must have no field beyond those of `Reply`.
+ * @category Defining messages
+ */
 export interface MaelstromDefinition<Request extends object, Reply extends object, ReplyType extends string>
   extends Definition<Request, Reply> {
   /** A phantom field that carries the type of the reply. It never exists at run time. */
   readonly "~replyType"?: ReplyType;
 }
 
-/** A definition whose reply has the default `type`: that of the request, followed by `_ok`. */
+/**
+ * A definition whose reply has the default `type`: that of the request, followed by `_ok`.
+ * @category Defining messages
+ */
 export interface DefaultDefinition<Request extends object, Reply extends object>
   extends Definition<Request, Reply> {
   /** The pattern informs `compile-errors.ts`. Any string fits, so that any `Definition` can stand in for this one. */
@@ -52,6 +59,7 @@ export interface DefaultDefinition<Request extends object, Reply extends object>
 /**
  * A definition whose types come from schemas. The sender of a payload has its schema's input type, and the
  * receiver the output type. The two differ if the schema has defaults or transformations.
+ * @category Defining messages
  */
 export interface SchemaDefinition<
   RequestInput extends object,
@@ -65,15 +73,28 @@ export interface SchemaDefinition<
   };
 }
 
-/** The payload of a definition's request. */
+/**
+ * The payload of a definition's request.
+ * @category Defining messages
+ */
 export type RequestOf<D> = D extends Definition<infer Request, infer _> ? Request : never;
 
-/** The payload of a definition's reply. */
+/**
+ * The payload of a definition's reply.
+ * @category Defining messages
+ */
 export type ReplyOf<D> = D extends Definition<infer _, infer Reply> ? Reply : never;
 
-/** The definitions of a workload or service, by request type. */
+/**
+ * The definitions of a workload or service, by request type.
+ * @category Defining messages
+ */
 export type Contract = { readonly [type: string]: Definition<object, object> };
 
+/**
+ * Options for `message`.
+ * @category Defining messages
+ */
 export interface MessageOptions {
   /** The `type` of the reply. Default: the request's type followed by `_ok`. */
   readonly replyType?: string;
@@ -115,6 +136,7 @@ interface DefinitionWithWarnings extends Definition<object, object> {
  * // With types alone, which are not checked at run time:
  * const gossip = message<{ values: number[] }>("gossip");
  * ```
+ * @category Defining messages
  */
 export function message<
   RequestInput extends object,

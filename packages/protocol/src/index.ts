@@ -1,3 +1,8 @@
+/**
+ * Write a node: handle requests, send RPCs, set timers and define typed messages.
+ * @module
+ */
+
 export { BatchBudget } from "./batch-budget.ts";
 export { checkOptions, type OptionRule, type OptionRules } from "./check-options.ts";
 export { checkEnvelope, checkError } from "./contract/check.ts";

@@ -4,10 +4,16 @@
  * The envelope allows no other keys: Maelstrom stops reading from a node that adds one.
  */
 
-/** A JSON value, as returned by `JSON.parse`. */
+/**
+ * A JSON value, as returned by `JSON.parse`.
+ * @category Defining messages
+ */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** The fields common to all bodies. The others depend on `type`. */
+/**
+ * The fields common to all bodies. The others depend on `type`.
+ * @category Defining messages
+ */
 export interface Body {
   readonly type: string;
   /** Unique per sender. A request without it expects no reply. */
@@ -16,7 +22,10 @@ export interface Body {
   readonly in_reply_to?: number;
 }
 
-/** A message between nodes (`n0`), clients (`c0`) or services (`seq-kv`). */
+/**
+ * A message between nodes (`n0`), clients (`c0`) or services (`seq-kv`).
+ * @category Defining messages
+ */
 export interface Message<B extends Body = Body> {
   /** Assigned by the network. Maelstrom ignores a value that a node sets. */
   readonly id?: number;

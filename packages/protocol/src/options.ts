@@ -12,11 +12,19 @@ interface BaseOption {
   readonly deprecated?: boolean;
 }
 
+/**
+ * An option that takes any text.
+ * @category Declaring options
+ */
 export interface StringOption extends BaseOption {
   readonly type: "string";
   readonly default: string;
 }
 
+/**
+ * An option that takes a number.
+ * @category Declaring options
+ */
 export interface NumberOption extends BaseOption {
   readonly type: "number";
   readonly default: number;
@@ -27,27 +35,47 @@ export interface NumberOption extends BaseOption {
   readonly integer?: boolean;
 }
 
-/** Set with `--name` or `--no-name`, or in the environment with `true`, `1`, `false` or `0`. */
+/**
+ * Set with `--name` or `--no-name`, or in the environment with `true`, `1`, `false` or `0`.
+ * @category Declaring options
+ */
 export interface BooleanOption extends BaseOption {
   readonly type: "boolean";
   readonly default: boolean;
 }
 
+/**
+ * An option that takes one value from a list.
+ * @category Declaring options
+ */
 export interface ChoiceOption<Choice extends string = string> extends BaseOption {
   readonly type: "choice";
   readonly choices: readonly Choice[];
   readonly default: NoInfer<Choice>;
 }
 
+/**
+ * The declaration of one command-line option.
+ * @category Declaring options
+ */
 export type Option = StringOption | NumberOption | BooleanOption | ChoiceOption;
 
-/** Option declarations, by camel-case name. */
+/**
+ * Option declarations, by camel-case name.
+ * @category Declaring options
+ */
 export type Options = { readonly [name: string]: Option };
 
-/** A value for every option. */
+/**
+ * A value for every option.
+ * @category Declaring options
+ */
 export type ValuesOf<O extends Options> = { readonly [Name in keyof O]: ValueOf<O[Name]> };
 
-/** Values for some options, which override their defaults. */
+/**
+ * Values for some options, which override their defaults.
+ * @category Declaring options
+ */
 export type OptionOverrides<O extends Options> = {
   readonly [Name in keyof O]?: ValuesOf<O>[Name] | undefined;
 };
@@ -66,6 +94,7 @@ type ValueOf<O extends Option> = O extends NumberOption
  *
  * @param caller The name of the calling function, which prefixes error messages.
  * @throws {RangeError} naming the first unknown option or invalid value.
+ * @category Declaring options
  */
 export function completeOptions<O extends Options>(
   caller: string,

@@ -7,14 +7,24 @@
 import type { NodeException } from "./exception.ts";
 import type { Body, Message } from "./message.ts";
 
-/** A pending timer. Cancelling it twice, or after it has fired, does nothing. */
+/**
+ * A pending timer. Cancelling it twice, or after it has fired, does nothing.
+ * @category Timers, logging and the runtime
+ */
 export interface Timer {
   cancel(): void;
 }
 
-/** Log levels, least severe first. */
+/**
+ * Log levels, least severe first.
+ * @category Timers, logging and the runtime
+ */
 export type LogLevel = "debug" | "info" | "warn" | "error";
 
+/**
+ * A node's access to the outside world: clocks, timers, randomness and output.
+ * @category Timers, logging and the runtime
+ */
 export interface Runtime {
   /**
    * Whether no node with this ID has run before, if the environment knows. Maelstrom does not say: a

@@ -1,3 +1,8 @@
+/**
+ * Add in-memory stores to a unit test.
+ * @module
+ */
+
 export type { Draw } from "@gossip-glomers/protocol/services";
 export { attachService, attachServices, type ServicesOptions } from "./attach-services.ts";
 export {

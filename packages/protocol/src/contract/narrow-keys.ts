@@ -38,6 +38,7 @@ type MicroOpWithKey<MicroOp, Key> = MicroOp extends readonly [infer F, Json, inf
  *   values.set(key, value);
  * });
  * ```
+ * @category Workloads and services
  */
 export function narrowKeys<C extends KeyedContract, Key extends Json>(
   contract: C,

@@ -70,6 +70,7 @@ type IsValue = (value: Json) => boolean;
  *   read: () => ({ messages: [...seen] }),
  * });
  * ```
+ * @category Workloads and services
  */
 export function narrowValues<C extends ValuedContract, Value extends Json>(
   contract: C,

@@ -5,7 +5,10 @@
  * outcome is unknown, and a checker must allow for both possibilities.
  */
 
-/** Names of the codes, and `unknown` for every other code. */
+/**
+ * Names of the codes, and `unknown` for every other code.
+ * @category Handling errors
+ */
 export type ErrorName =
   | "timeout"
   | "node-not-found"
@@ -20,6 +23,10 @@ export type ErrorName =
   | "txn-conflict"
   | "unknown";
 
+/**
+ * One of Maelstrom's error codes.
+ * @category Handling errors
+ */
 export interface ErrorDefinition {
   readonly code: number;
   readonly name: ErrorName;
@@ -32,7 +39,10 @@ function defineError(code: number, name: ErrorName, definite: boolean, descripti
   return { code, name, definite, description };
 }
 
-/** All codes with a name, in ascending order. */
+/**
+ * All codes with a name, in ascending order.
+ * @category Handling errors
+ */
 export const errorRegistry: readonly ErrorDefinition[] = [
   defineError(0, "timeout", false, "No reply arrived in time."),
   defineError(1, "node-not-found", true, "The receiver does not exist."),
@@ -74,6 +84,7 @@ const byCode: ReadonlyMap<unknown, ErrorDefinition> = new Map(
 /**
  * Looks up a code. As in Maelstrom, an unregistered code is `unknown` and indefinite. That includes custom
  * codes, which start at 1000.
+ * @category Handling errors
  */
 export function errorDefinition(code: number): ErrorDefinition {
   return (

@@ -3,7 +3,10 @@ import { warnOnce } from "../log/warn-once.ts";
 import type { Json } from "../message.ts";
 import { type ErrorName, errorDefinition } from "./registry.ts";
 
-/** The body of an error reply (MAELSTROM.md 7.3). */
+/**
+ * The body of an error reply (MAELSTROM.md 7.3).
+ * @category Handling errors
+ */
 export interface ErrorBody {
   readonly type: "error";
   readonly in_reply_to: number;
@@ -13,10 +16,16 @@ export interface ErrorBody {
   readonly [field: string]: Json | undefined;
 }
 
-/** Additional, application-defined fields of an error body. */
+/**
+ * Additional, application-defined fields of an error body.
+ * @category Handling errors
+ */
 export type ErrorFields = { readonly [field: string]: Json };
 
-/** Why a call of `node.rpc` ended without a reply, and which call it was. */
+/**
+ * Why a call of `node.rpc` ended without a reply, and which call it was.
+ * @category Handling errors
+ */
 export interface NoReply {
   /**
    * - `timeout`: no reply arrived within `timeoutMs`. A retry may succeed.
@@ -44,6 +53,7 @@ const BRAND: symbol = Symbol.for("@gossip-glomers/protocol/RpcError");
  *   if (delta < 0) throw RpcError.malformedRequest("this counter only grows");
  * });
  * ```
+ * @category Handling errors
  */
 export class RpcError extends Error {
   override readonly name: string = "RpcError";
@@ -190,6 +200,7 @@ export class RpcError extends Error {
  *   await node.rpc("n2", gCounter.add, { delta: 1 });
  * }
  * ```
+ * @category Handling errors
  */
 export function isRpcError(value: unknown): value is RpcError;
 export function isRpcError(value: unknown, code?: unknown, array?: unknown): boolean {

@@ -1,3 +1,8 @@
+/**
+ * Replicate a log between nodes by gossip.
+ * @module
+ */
+
 export type { StateMachine } from "./anti-entropy.ts";
 export {
   ReplicatedLog,

@@ -2,7 +2,10 @@ import type { LogLevel } from "../runtime.ts";
 import { describeError } from "./describe-error.ts";
 import { warnOnce } from "./warn-once.ts";
 
-/** Logs text at a level. Multi-line text, such as a stack trace, becomes one log entry per line. */
+/**
+ * Logs text at a level. Multi-line text, such as a stack trace, becomes one log entry per line.
+ * @category Timers, logging and the runtime
+ */
 export interface Logger {
   debug(text: string): void;
   info(text: string): void;

@@ -4,7 +4,10 @@ import type { DeepReadonly } from "../deep-readonly.ts";
 import type { Contract, Definition, MaelstromDefinition, SchemaDefinition } from "../definition.ts";
 import type { Message } from "../message.ts";
 
-/** A request's metadata. */
+/**
+ * A request's metadata.
+ * @category Handling requests
+ */
 export interface RequestContext {
   /** The sender: a client (`c3`) or a node (`n1`). */
   readonly src: string;
@@ -23,6 +26,7 @@ export type IncidentalResult = ReadonlySet<unknown> | ReadonlyMap<unknown, unkno
 
 /**
  * The reply's payload. A handler need not return one if the reply has no required fields (`broadcast_ok`).
+ * @category Handling requests
  */
 export type HandlerResult<Reply> =
   // biome-ignore lint/suspicious/noConfusingVoidType: a handler without `return` has the type void.
@@ -54,6 +58,7 @@ interface TypeField {
  * That includes an uncaught `RpcError` from `rpc` or a key-value client. A definite one tells the client that
  * its request had no effect, even if an earlier write of the handler succeeded. So after a write, catch it and
  * throw `RpcError.crash`.
+ * @category Handling requests
  */
 export type Handler<D> =
   D extends SchemaDefinition<infer _RequestInput, infer Request, infer Reply, infer _ReplyOutput>
@@ -75,5 +80,8 @@ type HandlerFunction<Request, Reply> = (
   context: RequestContext,
 ) => HandlerResult<Reply> | Promise<HandlerResult<Reply>>;
 
-/** One handler for each request type of a contract. A missing handler is a compile error. */
+/**
+ * One handler for each request type of a contract. A missing handler is a compile error.
+ * @category Handling requests
+ */
 export type Handlers<C extends Contract> = { readonly [Type in keyof C]: Handler<C[Type]> };

@@ -9,7 +9,10 @@ import type { InitRequest } from "../generated/payloads.ts";
 import type { Logger } from "../log/logger.ts";
 import { isThenable } from "./thenable.ts";
 
-/** Runs once a node knows its ID, before it sends `init_ok`. */
+/**
+ * Runs once a node knows its ID, before it sends `init_ok`.
+ * @category Handling requests
+ */
 export type InitHook = () => void | Promise<void>;
 
 interface Identity {

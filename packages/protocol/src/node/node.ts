@@ -44,6 +44,10 @@ import { UnawaitedCalls } from "./unawaited-calls.ts";
  */
 export const MAX_PRE_INIT_REQUESTS = 10_000;
 
+/**
+ * Options for the `Node` constructor.
+ * @category Timers, logging and the runtime
+ */
 export interface NodeOptions {
   /** The minimum level to log. Default: `info`. */
   readonly logLevel?: LogLevel;
@@ -68,6 +72,7 @@ const NO_OPTIONS = {};
  *   node.serve(echo, { echo: (request) => ({ echo: request.echo }) });
  * }
  * ```
+ * @category none
  */
 export class Node {
   readonly runtime: Runtime;
@@ -164,6 +169,7 @@ export class Node {
    *   isLeader = node.id === node.nodeIds[0];
    * });
    * ```
+   * @group none
    */
   onInit(hook: InitHook | (() => void)): void {
     this.#initialisation.addHook(hook);
@@ -183,6 +189,7 @@ export class Node {
    *   read: () => ({ value: total }),
    * });
    * ```
+   * @group none
    */
   serve<C extends Contract, Actual = unknown>(contract: C, handlers: CheckedHandlers<C, Actual>): void;
   serve(contract: Contract, handlers: { readonly [type: string]: AnyHandler | undefined }): void {
@@ -210,6 +217,7 @@ export class Node {
    *   return { granted: true };
    * });
    * ```
+   * @group none
    */
   on<D extends Definition<object, object>, Actual = unknown>(
     definition: D,
@@ -220,12 +228,18 @@ export class Node {
     this.#dispatcher.register(definition, handler);
   }
 
-  /** Answers a contract's requests with error 12 if they have a large number that would come back changed. */
+  /**
+   * Answers a contract's requests with error 12 if they have a large number that would come back changed.
+   * @group Validating numbers
+   */
   refuseRoundedNumbers(contract: Contract): void {
     for (const { type } of Object.values(contract)) this.#dispatcher.addNumberCheck(type, findRoundedNumber);
   }
 
-  /** Answers a contract's requests with error 12 if they have a number beyond ±(2⁵³ − 1), where sums are inexact. */
+  /**
+   * Answers a contract's requests with error 12 if they have a number beyond ±(2⁵³ − 1), where sums are inexact.
+   * @group Validating numbers
+   */
   refuseUnsafeIntegers(contract: Contract): void {
     for (const { type } of Object.values(contract)) this.#dispatcher.addNumberCheck(type, findUnsafeInteger);
   }
@@ -239,6 +253,7 @@ export class Node {
    * const gossip = message<{ values: number[] }>("gossip");
    * for (const peer of node.peers) node.send(peer, gossip, { values: [7] });
    * ```
+   * @group none
    */
   send<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     dest: string,
@@ -266,6 +281,7 @@ export class Node {
    * const getTotal = message<{ key: string }, { total: number }>("get_total");
    * const { total } = await node.rpc("n1", getTotal, { key: "a" }, { timeoutMs: 500 });
    * ```
+   * @group none
    */
   rpc<Request extends object, Reply extends object, Actual extends AnyPayload = unknown>(
     dest: string,
@@ -303,6 +319,7 @@ export class Node {
    * const count = Math.floor(node.nodeIds.length / 2);
    * await node.quorum(node.peers, vote, { term: 1 }, { count, accept: (reply) => reply.granted });
    * ```
+   * @group none
    */
   quorum<Request extends object, Reply extends object, Accepted extends Reply = Reply, Actual = unknown>(
     dests: readonly string[],
@@ -330,6 +347,7 @@ export class Node {
    * const timer = node.after(1_000, () => node.log.warn("the leader is silent"));
    * node.on(message("heartbeat"), () => timer.cancel());
    * ```
+   * @group none
    */
   after(ms: number, task: Task | (() => void)): Timer;
   after(ms: number, task: Task, options?: unknown): Timer {
@@ -349,6 +367,7 @@ export class Node {
    *   });
    * });
    * ```
+   * @group none
    */
   every(ms: number, task: Task | (() => void), options?: EveryOptions): Timer {
     checkOptions("node.every", options, EVERY_OPTION_RULES, this.log);
@@ -363,6 +382,7 @@ export class Node {
    * // A random backoff, so that nodes do not retry in lockstep.
    * await node.sleep(100 * node.runtime.random());
    * ```
+   * @group none
    */
   sleep(ms: number, options?: SleepOptions): Promise<void> {
     checkOptions("node.sleep", options, SLEEP_OPTION_RULES, this.log);
@@ -372,6 +392,7 @@ export class Node {
   /**
    * Calls `receive`, which a subclass may override, for a message whose JSON is at hand.
    * @param readJson Returns the text of the message or its body, which shows whether a number was rounded.
+   * @group Hosting a node
    */
   receiveWithJson(message: unknown, receivedAt: number, readJson: () => string): void {
     this.#source = { message, readJson };
@@ -382,6 +403,7 @@ export class Node {
   /**
    * Processes a parsed message from the network. Accepts any value, and never throws.
    * @param receivedAt The arrival time, by `runtime.now()`. The client's timeout is measured from it.
+   * @group Hosting a node
    */
   receive(message: unknown, receivedAt: number = this.runtime.now()): void {
     if (this.#stopped) return;
@@ -404,7 +426,10 @@ export class Node {
     }
   }
 
-  /** Resolves when no handler is running. */
+  /**
+   * Resolves when no handler is running.
+   * @group Hosting a node
+   */
   settled(): Promise<void> {
     return this.#dispatcher.settled();
   }
@@ -412,12 +437,16 @@ export class Node {
   /**
    * Signals that no more messages will arrive. Pending and future RPCs fail without waiting for their
    * timeouts, so that running handlers can finish. Timers keep running.
+   * @group Hosting a node
    */
   endInput(): void {
     this.#pendingRpcs.close("input-ended");
   }
 
-  /** Cancels all timers and rejects all RPCs. A stopped node neither receives nor sends messages. */
+  /**
+   * Cancels all timers and rejects all RPCs. A stopped node neither receives nor sends messages.
+   * @group Hosting a node
+   */
   stop(): void {
     if (this.#stopped) return;
     this.#stopped = true;

@@ -14,6 +14,10 @@ import type { IncomingBody } from "./incoming.ts";
 import { assertDelay } from "./timers.ts";
 import { whenAborted } from "./when-aborted.ts";
 
+/**
+ * Options for `node.rpc`.
+ * @category Sending requests
+ */
 export interface RpcOptions {
   /**
    * How long to wait for the reply. Default: 1000. It must exceed the round-trip time, which is 200 ms with

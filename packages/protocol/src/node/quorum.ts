@@ -6,6 +6,10 @@ import type { RpcOptions } from "./pending-rpcs.ts";
 import type { UnawaitedCalls } from "./unawaited-calls.ts";
 import { whenAborted } from "./when-aborted.ts";
 
+/**
+ * Options for `node.quorum`.
+ * @category Sending requests
+ */
 export interface QuorumOptions<Reply, Accepted extends Reply = Reply> extends RpcOptions {
   /** How many nodes must send a reply that is accepted. */
   readonly count: number;

@@ -1,7 +1,10 @@
 import type { Node } from "./node.ts";
 import { isThenable } from "./thenable.ts";
 
-/** Registers a node's handlers and hooks, synchronously, before the first message arrives. */
+/**
+ * Registers a node's handlers and hooks, synchronously, before the first message arrives.
+ * @category Handling requests
+ */
 export type NodeSetup = (node: Node) => void;
 
 /**

@@ -1,2 +1,7 @@
+/**
+ * Read the documentation of Maelstrom's messages as data.
+ * @module
+ */
+
 export { serviceReferences, workloadReferences } from "../generated/references.ts";
 export { type FieldReference, formatExamples, type Reference, type RpcReference } from "./reference.ts";

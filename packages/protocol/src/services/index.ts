@@ -1,3 +1,8 @@
+/**
+ * Simulate Maelstrom's key-value stores and timestamp oracle in memory.
+ * @module
+ */
+
 export { createLinKv, createLinTso } from "./linearizable.ts";
 export { createLwwKv } from "./lww-kv.ts";
 export { createSeqKv, type SeqKvPolicy } from "./seq-kv.ts";

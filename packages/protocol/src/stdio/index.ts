@@ -1,3 +1,8 @@
+/**
+ * Run a node as a program on stdin and stdout, and parse its command line.
+ * @module
+ */
+
 export type * from "./deprecated.ts";
 export type { ProgramInfo } from "./help.ts";
 export { type ParsedArguments, readArguments } from "./read-arguments.ts";

@@ -1,3 +1,8 @@
+/**
+ * Unit-test a node or a cluster in virtual time.
+ * @module
+ */
+
 export type { NodeSetup } from "../node/setup.ts";
 export { type Cluster, type ClusterOptions, cluster } from "./cluster.ts";
 export type * from "./deprecated.ts";

@@ -1,2 +1,7 @@
+/**
+ * Compute Maelstrom's network topologies, such as grids and trees.
+ * @module
+ */
+
 export { type SpanningTree, spanningTree } from "./deprecated.ts";
 export { type Layout, layOut, layouts, neighbours, type Topology } from "./layout.ts";
