@@ -799,6 +799,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 20.19.43
+      axe-core:
+        specifier: ^4.14.1
+        version: 4.14.1
       playwright-core:
         specifier: 'catalog:'
         version: 1.66.1
@@ -820,6 +823,9 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.2(@types/node@20.19.43)(@vitest/coverage-v8@5.1.2)(vite@8.3.8(@types/node@20.19.43)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1))
+      vue:
+        specifier: ^3.5.48
+        version: 3.5.48(@typescript/typescript6@6.0.2)
 
   tooling/solution-tests:
     devDependencies:

@@ -90,6 +90,7 @@ function createContentSecurityPolicy(allowedScripts: readonly string[]): string 
     "worker-src data:",
     "style-src 'unsafe-inline'",
     "font-src data:",
+    "img-src data:",
     "base-uri 'none'",
     "form-action 'none'",
   ].join("; ");
@@ -112,6 +113,7 @@ const [fontLoader, app, editor, worker, projectFiles, { precomputeRuns }] = awai
   import("./precompute-runs.ts"),
 ]);
 const fontFaces = readFontFaces();
+const favicon = readFileSync(join(PACKAGE_DIRECTORY, "src/favicon.svg"), "base64");
 const projectJson = toEmbeddableJson(projectFiles);
 const precomputedJson = toEmbeddableJson(await precomputeRuns());
 
@@ -122,6 +124,7 @@ const page = [
   `<meta http-equiv="Content-Security-Policy" content="${policy}">`,
   '<meta name="description" content="Write a node, watch the network break it, and see which line caused it. Nothing to install.">',
   '<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="light dark">',
+  `<link rel="icon" href="data:image/svg+xml;base64,${favicon}">`,
   `<style>${fontFaces}${app.css}</style>`,
   `<script>${escapeScript(fontLoader.js)}</script></head>`,
   '<body><div id="app"><noscript>This page runs your code, for which it needs JavaScript.</noscript></div>',

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { posix } from "node:path";
 import { type DefaultTheme, defineConfig } from "vitepress";
-import { findPage } from "../scripts/pages.ts";
+import { findEditUrl, findPage, repositoryUrl } from "../scripts/pages.ts";
 import { markdown } from "./markdown.ts";
 import { search } from "./search.ts";
 
@@ -27,6 +27,8 @@ const manualSidebar = manualSections.map((section) => ({
 }));
 const apiEntries = listEntries(readFileSync("pages/api/README.md", "utf8"), (target) => `api/${target}`);
 
+const favicon = `data:image/svg+xml;base64,${readFileSync("../playground/src/favicon.svg", "base64")}`;
+
 export default defineConfig({
   title: "Gossip Glomers",
   description: "Six solutions to the Gossip Glomers in TypeScript, and a tester for your own.",
@@ -34,6 +36,10 @@ export default defineConfig({
   outDir: "dist/manual",
   // All addresses are relative, so that one build works under any path.
   base: "./",
+  head: [["link", { rel: "icon", href: favicon }]],
+  transformPageData({ relativePath, frontmatter }) {
+    frontmatter.editLink = findEditUrl(relativePath) ?? false;
+  },
   markdown,
   // The one large chunk is the search index, which is loaded only for a search.
   vite: { build: { chunkSizeWarningLimit: 2000 } },
@@ -45,6 +51,8 @@ export default defineConfig({
       // The playground is one folder above the manual. With `target`, the browser opens it, and not VitePress's router.
       { text: "Playground", link: "/../", target: "_self" },
     ],
+    socialLinks: repositoryUrl === undefined ? [] : [{ icon: "github", link: repositoryUrl }],
+    editLink: { pattern: ({ frontmatter }) => frontmatter.editLink },
     sidebar: { "/": manualSidebar, "/api/": [{ text: "API", items: apiEntries }] },
     outline: [2, 3],
     search: { provider: "local", options: search },

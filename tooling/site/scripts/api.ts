@@ -5,6 +5,21 @@ import { Application, Converter, ReflectionKind, type TypeDocOptions } from "typ
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { root } from "../../ci/test/documents.ts";
 
+/** The order of the `@category` tags in the libraries' doc comments. */
+const CATEGORIES = [
+  "Defining messages",
+  "Handling requests",
+  "Sending requests",
+  "Handling errors",
+  "Timers, logging and the runtime",
+  "Workloads and services",
+  "Creating a client",
+  "Reading and writing",
+  "*",
+  "Generated message types",
+  "Utilities",
+];
+
 interface Manifest {
   readonly exports: Readonly<Record<string, { readonly types?: string }>>;
 }
@@ -39,6 +54,16 @@ export async function writeApi(folder: string): Promise<void> {
     classPropertiesFormat: "table",
     typeDeclarationFormat: "table",
     tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
+    indexFormat: "table",
+    // TypeDoc and VitePress number colliding names, such as `message` and `Message`, differently.
+    useHTMLAnchors: true,
+    blockTagsPreserveOrder: ["@example"],
+    // `Node` has `@category none` and its methods `@group none`, which puts them first, and into the page's outline.
+    categoryOrder: CATEGORIES,
+    defaultCategory: "Utilities",
+    groupOrder: ["Functions", "Classes", "Accessors", "Properties", "Constructors", "Methods", "*"],
+    sort: ["kind", "source-order", "alphabetical-ignoring-documents"],
+    kindSortOrder: ["Class", "Function", "Variable", "Interface", "TypeAlias"],
     sortEntryPoints: false,
     logLevel: "Warn",
   };
@@ -58,6 +83,6 @@ export async function writeApi(folder: string): Promise<void> {
     await app.generateOutputs(project);
   }
   if (app.logger.hasErrors() || app.logger.hasWarnings()) {
-    throw new Error("The API's pages are incomplete. Mend the doc comments that TypeDoc names above.");
+    throw new Error("The API reference is incomplete. Fix the doc comments that TypeDoc names above.");
   }
 }

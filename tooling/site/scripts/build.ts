@@ -1,5 +1,5 @@
 /** Builds what GitHub Pages serves: the playground as `dist/index.html`, and the manual in `dist/manual`. */
-import { cpSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { build } from "vitepress";
 import { root } from "../../ci/test/documents.ts";
@@ -24,10 +24,16 @@ for (const { path, text } of pages) {
   writeFileSync(join("pages", path), text);
 }
 cpSync("index.md", "pages/index.md");
+cpSync(join(root, "docs/pictures/failure.svg"), "pages/public/failure.svg");
 await writeApi("pages/api");
 
 await build();
-cpSync("../playground/dist/index.html", "dist/index.html");
+// The playground links to the manual only here. `glomers play` serves the same page without a manual.
+const playground = readFileSync("../playground/dist/index.html", "utf8");
+writeFileSync(
+  "dist/index.html",
+  playground.replace("<title>", '<link rel="help" href="manual/index.html">$&'),
+);
 
 const deadLinks = listDeadLinks("dist");
 if (deadLinks.length > 0) throw new Error(`These links lead nowhere:\n${deadLinks.join("\n")}`);

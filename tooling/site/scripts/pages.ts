@@ -3,10 +3,12 @@ import { posix } from "node:path";
 import { relink } from "@gossip-glomers/config/relink";
 import { type Document, documents } from "../../ci/test/documents.ts";
 
-const { GITHUB_SERVER_URL, GITHUB_REPOSITORY } = process.env;
+const { GITHUB_SERVER_URL = "https://github.com", GITHUB_REPOSITORY } = process.env;
 
 /** Only a workflow knows the repository's address. Without it, a link to a source file becomes its path. */
-const baseUrl = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/blob/main` : undefined;
+export const repositoryUrl = GITHUB_REPOSITORY ? `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}` : undefined;
+
+const baseUrl = repositoryUrl && `${repositoryUrl}/blob/main`;
 
 /** GitHub Pages leaves out hidden folders. */
 const toSitePath = (path: string): string => path.replace(/^\.github\//, "github/");
@@ -17,6 +19,12 @@ const sitePaths = new Set(documents.map(({ path }) => toSitePath(path)));
 export function findPage(path: string): string | undefined {
   const candidates = [path, posix.join(path, "README.md")].map(toSitePath);
   return candidates.find((candidate) => sitePaths.has(candidate));
+}
+
+/** Returns the address at which GitHub edits a page's source. Generated pages, such as the API's, have none. */
+export function findEditUrl(sitePath: string): string | undefined {
+  const source = documents.find(({ path }) => toSitePath(path) === sitePath);
+  return repositoryUrl && source && `${repositoryUrl}/edit/main/${source.path}`;
 }
 
 const isPicture = (path: string): boolean => /\.(png|svg)$/.test(path);

@@ -1,9 +1,14 @@
 /** The built site in Chromium, on a phone, and under a path as on GitHub Pages. */
 import { dirname } from "node:path";
 import { createBrowserContext, hasBrowser } from "@gossip-glomers/config/browser";
+import axe from "axe-core";
 import type { Page } from "playwright-core";
 import { preview } from "vite";
 import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+
+const PHONE = { width: 390, height: 800 };
+/** A screen of 1366 × 768, without the browser's toolbars. */
+const LAPTOP = { width: 1366, height: 650 };
 
 const server = await preview({
   root: dirname(import.meta.dirname),
@@ -16,7 +21,7 @@ const address = server.resolvedUrls?.local[0] ?? "";
 
 /** Opens a page of the manual. The test fails if the page throws, lacks a file, or loads one from elsewhere. */
 async function open(path: string): Promise<Page> {
-  const context = await createBrowserContext({ viewport: { width: 390, height: 800 } });
+  const context = await createBrowserContext({ viewport: PHONE });
   const page = await context.newPage();
   const problems: string[] = [];
   page.on("pageerror", (error) => problems.push(error.message));
@@ -86,9 +91,49 @@ describe.runIf(hasBrowser)("the site", () => {
     expect(text).not.toContain("BatchRoom");
   });
 
+  test("leads from its root to an example of rpc in four clicks", async () => {
+    const page = await open("../");
+    await page.setViewportSize(LAPTOP);
+    for (const name of ["Manual", "API", "protocol", "rpc()"]) {
+      await page.getByRole("link", { name, exact: true }).first().click();
+    }
+    expect(await page.locator("main h2").first().getAttribute("id")).toBe("node");
+    expect(await page.locator("h3#rpc ~ h4").first().textContent()).toContain("Example");
+  });
+
+  test("describes every entry point of the API", async () => {
+    const page = await open("api/README.html");
+    const descriptions = await page.locator("main td:last-child").allTextContents();
+    expect(new Set(descriptions.map((text) => text.at(-1)))).toEqual(new Set(["."]));
+  });
+
+  test("shows the whole report on a laptop's first screen", async () => {
+    const page = await open("");
+    await page.setViewportSize(LAPTOP);
+    const box = await page
+      .getByAltText("A failure report")
+      .evaluate((image) => image.getBoundingClientRect());
+    expect(box.width).toBeGreaterThan(500);
+    expect(box.bottom).toBeLessThan(LAPTOP.height);
+  });
+
+  test.each(["light", "dark"] as const)(
+    "has a front page that passes axe in %s mode",
+    async (colorScheme) => {
+      const page = await open("");
+      await page.emulateMedia({ colorScheme });
+      for (const viewport of [PHONE, LAPTOP]) {
+        await page.setViewportSize(viewport);
+        await page.reload({ waitUntil: "networkidle" });
+        const { violations } = await page.evaluate<axe.AxeResults>(`${axe.source}; axe.run()`);
+        expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target)}`)).toEqual([]);
+      }
+    },
+  );
+
   test("links from a nested page to the playground, which is at the root", async () => {
     const page = await open("docs/guides/playground.html");
-    await page.setViewportSize({ width: 1366, height: 768 });
+    await page.setViewportSize(LAPTOP);
     await page.getByRole("link", { name: "Playground", exact: true }).click();
     await page.locator(".cm-editor").waitFor();
     expect(page.url()).toContain(`${address}index.html`);

@@ -34,9 +34,12 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
     const zip = zipProject(workspace.code, step, JSON.parse(readEmbedded("project")));
     downloadZip(zip, `${getProjectName(step)}.zip`);
   };
+  // The site's build adds this element. Elsewhere, there is no manual to link to.
+  const manualUrl = document.querySelector<HTMLLinkElement>('link[rel="help"]')?.href;
   return (
     <span class="actions">
       <i role="status">{status}</i>
+      {manualUrl !== undefined && <a href={manualUrl}>Manual</a>}
       <OpenRun onUpload={onUpload} />
       <button type="button" onClick={share}>
         Share
