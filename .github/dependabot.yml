@@ -15,7 +15,7 @@ updates:
         patterns: ["*"]
         update-types: [minor, patch]
     ignore:
-      # It is raised together with `packageManager`.
+      # It is bumped together with `packageManager`.
       - dependency-name: pnpm
       # The toolchain's Node is bumped by hand, to a version that exists for all four platforms.
       - dependency-name: node-bin-darwin-*

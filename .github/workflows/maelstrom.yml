@@ -53,13 +53,13 @@ jobs:
         with:
           distribution: temurin
           java-version: "21.0.12"
-      - name: Turborepo's cache
+      - name: Restore the Turborepo cache
         uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: .turbo/cache
           key: maelstrom-task-${{ matrix.package }}-${{ github.sha }}
           restore-keys: maelstrom-task-${{ matrix.package }}-
-      - name: Maelstrom's release
+      - name: Cache the Maelstrom download
         uses: actions/cache@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
         with:
           path: ~/.cache/glomers/maelstrom
@@ -80,7 +80,7 @@ jobs:
         run: |
           summary=packages/$PACKAGE/maelstrom/summary.md
           if [ -f "$summary" ]; then cat "$summary" >>"$GITHUB_STEP_SUMMARY"; fi
-      - name: Keep the runs of a failed job
+      - name: Upload the runs on failure
         if: failure()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:

@@ -1,4 +1,4 @@
-# Runs the gate and the long comparisons on the newest release of each toolchain. Nothing depends on this workflow. Its
+# Runs `.ci/run` and `.ci/nightly` on the newest release of each toolchain. Nothing depends on this workflow. Its
 # failure says what users will meet, and what must be fixed before `.github/actions/toolchains` can be updated.
 name: Newest toolchains
 
@@ -30,7 +30,7 @@ jobs:
         with:
           tests: nightly
           versions: newest
-      - name: The README's first command
+      - name: Run the README's start command
         run: npx -y pnpm@12 start
       - env:
           SCRIPT: ${{ matrix.script }}

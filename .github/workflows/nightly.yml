@@ -1,4 +1,4 @@
-# Runs the long comparisons of `.ci/nightly`: each night, by hand, and before a release.
+# Runs `.ci/nightly` every night, on demand, and before a release.
 name: Nightly
 
 on:

@@ -34,7 +34,7 @@ jobs:
       - uses: ./.github/actions/toolchains
       - run: pnpm install --frozen-lockfile
       - run: pnpm exec turbo run build --filter=glomers
-      - name: Sweep
+      - name: Run the sweep
         env:
           CHALLENGE: ${{ matrix.challenge }}
           PART: ${{ matrix.part }}
@@ -46,7 +46,7 @@ jobs:
           # Each night gets a different range of seeds.
           pnpm glomers sweep -w "${workload[@]}" --module "packages/$CHALLENGE" \
             --seeds "$SEEDS" --from "$((NIGHT * SEEDS))" --shard "$PART/2"
-      - name: Keep what failed
+      - name: Upload the failed runs
         if: failure()
         uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
         with:
@@ -77,5 +77,5 @@ jobs:
         with:
           pattern: sweep-*
           path: found
-      - name: Tell them
+      - name: Summarise the failures
         run: pnpm --silent glomers failures found | tee -a "$GITHUB_STEP_SUMMARY"

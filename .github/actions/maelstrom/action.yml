@@ -51,7 +51,7 @@ outputs:
 runs:
   using: composite
   steps:
-    - name: See what is there
+    - name: Check the inputs and installed tools
       id: prepare
       shell: bash
       env:
@@ -63,16 +63,16 @@ runs:
         INPUT_WORKBENCH: ${{ inputs.workbench }}
         INPUT_DIRECTORY: ${{ inputs.working-directory }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" prepare
-    - name: Java
+    - name: Install Java
       if: steps.prepare.outputs.java == 'missing'
       uses: actions/setup-java@0f481fcb613427c0f801b606911222b5b6f3083a # v5.5.0
       with:
         distribution: temurin
         java-version: ${{ inputs.java-version }}
-    - name: gnuplot and graphviz
+    - name: Install gnuplot and Graphviz
       shell: bash
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" packages
-    - name: Maelstrom's release, by its checksum
+    - name: Restore Maelstrom from the cache
       id: cache
       if: steps.prepare.outputs.cache-key != ''
       uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
@@ -89,13 +89,13 @@ runs:
         WORKBENCH: ${{ steps.prepare.outputs.workbench }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" install
     # Saved now, because the usual save at the end of the job is skipped when the test fails.
-    - name: Keep Maelstrom's release
+    - name: Save Maelstrom to the cache
       if: steps.prepare.outputs.cache-key != '' && steps.cache.outputs.cache-hit != 'true'
       uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ steps.prepare.outputs.cache-path }}
         key: ${{ steps.prepare.outputs.cache-key }}
-    - name: Run
+    - name: Run Maelstrom
       id: run
       shell: bash
       env:
@@ -107,7 +107,7 @@ runs:
         WORKBENCH: ${{ steps.prepare.outputs.workbench }}
         STORE: ${{ steps.prepare.outputs.store }}
       run: bash "$GITHUB_ACTION_PATH/maelstrom.sh" run
-    - name: Keep the store
+    - name: Upload the stored runs
       if: always() && inputs.artifact != '' && steps.prepare.outputs.store != ''
       uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
       with:

@@ -22,13 +22,13 @@ inputs:
 runs:
   using: composite
   steps:
-    - name: Sweep
+    - name: Run the sweep
       shell: bash
       env:
         ARGS: ${{ inputs.args }}
         SHARD: ${{ inputs.shard }}
       run: bash "$GITHUB_ACTION_PATH/sweep.sh"
-    - name: Keep what failed
+    - name: Upload the failed runs
       if: failure()
       uses: actions/upload-artifact@043fb46d1a93c77aae656e7c1c64a875d1fc6a0a # v7.0.1
       with:

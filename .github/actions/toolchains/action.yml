@@ -22,7 +22,7 @@ runs:
       if: inputs.versions == 'newest'
       shell: bash
       run: npm pkg set packageManager="pnpm@$(npm view pnpm version)"
-    - name: pnpm
+    - name: Install pnpm
       shell: bash
       run: npm install --global "pnpm@$(.ci/pnpm --version)"
 
@@ -41,7 +41,7 @@ runs:
       with:
         ruby-version: ${{ inputs.versions == 'newest' && 'ruby' || '3.4.10' }}
         bundler: none
-    - name: Rust
+    - name: Install Rust
       if: inputs.tests != 'none'
       shell: bash
       env:
@@ -56,21 +56,21 @@ runs:
       uses: browser-actions/setup-chrome@48ad923757ca74d66703209fe939badbdf80f2f4 # v2.2.0
       with:
         chrome-version: ${{ inputs.versions == 'newest' && 'stable' || '151.0.7922.138' }}
-    - name: Prefer that Chrome to the image's
+    - name: Use the installed Chrome instead of the runner's default
       if: inputs.tests != 'none'
       shell: bash
       env:
         CHROME: ${{ steps.chrome.outputs.chrome-path }}
       run: echo "GLOMERS_CHROMIUM=$CHROME" >>"$GITHUB_ENV"
     # A release of Ubuntu keeps the versions of these packages.
-    - name: zsh for the docs' commands, and the crates with which the tests build offline
+    - name: Install zsh and the Rust crates for offline tests
       if: inputs.tests != 'none' && runner.os == 'Linux'
       shell: bash
       run: |
         sudo apt-get update -qq
         sudo apt-get install -y -qq zsh librust-{serde-json,tokio,crossbeam-channel,parking-lot,rand,uuid}-dev
 
-    - name: Deno and Bun
+    - name: Install Deno and Bun
       if: inputs.tests == 'nightly'
       shell: bash
       env:
@@ -93,7 +93,7 @@ runs:
           sudo tee /etc/apt/preferences.d/webkit
         sudo apt-get update -qq
     # From Ubuntu 26.04 on, its package is webkitgtk-webdriver.
-    - name: WebKit
+    - name: Install WebKit
       if: inputs.tests == 'nightly' && runner.os == 'Linux'
       shell: bash
       run: sudo apt-get install -y -qq webkit2gtk-driver xvfb xauth
@@ -111,7 +111,7 @@ runs:
         python-version: ${{ inputs.versions == 'newest' && '3.x' || '3.15.0' }}
         check-latest: true
         update-environment: false
-    - name: Name both Pythons for the tests
+    - name: Pass both Python versions to the tests
       if: inputs.tests == 'nightly'
       shell: bash
       env:

@@ -1,4 +1,4 @@
-/** The gate runs the bare machine in the background, which must neither hide a failure nor outlive the gate. */
+/** A background step of `.ci/run` must neither hide a failure nor outlive the script. */
 import { spawnSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { root } from "./documents.ts";
