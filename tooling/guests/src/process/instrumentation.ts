@@ -12,8 +12,8 @@ export interface PlannedPause {
 }
 
 /**
- * The simulator's half of what a runner knows about its language: source lines, pauses and records. There is one for
- * each process. A method may throw a `ProtocolError`.
+ * Plans thread pauses for an instrumented node, and decodes the source locations and recordings that it reports.
+ * Each language implements this interface, with one instance per process. A method may throw a `ProtocolError`.
  */
 export interface ProcessInstrumentation {
   /** @param input - what the turn puts on stdin */

@@ -37,28 +37,28 @@ export const LAST_HEADING = "More:";
 
 export const commands: readonly CommandEntry[] = [
   ...underHeading("Solve the challenges:", [
-    entry("new", "create a node, in the language of your choice", "create"),
-    entry("challenges", "run a challenge on it, and learn which is next", "challenges"),
+    entry("new", "create a node in the language of your choice", "create"),
+    entry("challenges", "test your node against a challenge", "challenges"),
     entry("part", "", "part"),
-    entry("open", "show the page of a run", "open"),
-    entry("play", "solve the challenges in a browser, there or with your own program", "play"),
+    entry("open", "open a run's HTML report in a browser", "open"),
+    entry("play", "open the browser playground, or watch your own program in it", "play"),
   ]),
   ...underHeading("Search for bugs:", [
     entry("test", "test your nodes with one workload", "test"),
     entry("sweep", "search for bugs in many runs with random faults", "sweep"),
     entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
     entry("shrink", "find a smaller run that fails in the same way", "shrink"),
-    entry("failures", "summarise the failures of sweeps by cause", "failures"),
+    entry("failures", "group the failures that sweeps found by cause", "failures"),
     entry("debug", "run one node of a stored run under a debugger", "debug"),
   ]),
   ...underHeading("Work with stored runs:", [
-    { name: "check", summary: "check stored runs again, or Jepsen histories", load: () => check },
+    { name: "check", summary: "check stored runs or Jepsen histories", load: () => check },
     { name: "check-large", summary: "", load: async () => (await import("./check-large.ts")).checkLarge },
     entry("serve", "list stored runs in a browser", "serve"),
     entry("clean", "show the size of old runs, and delete them", "clean"),
   ]),
   ...underHeading(LAST_HEADING, [
-    entry("workloads", "list the workloads and services, or print the JSON of one", "workloads"),
+    entry("workloads", "list workloads and services, or show their JSON messages", "workloads"),
     entry("demo", "run three short examples and open their reports", "demo"),
     entry("doctor", "find missing dependencies", "doctor"),
     {
@@ -94,7 +94,7 @@ Fly.io, in any language. You write a node, a program that exchanges JSON
 messages. glomers runs a cluster of your nodes, cuts its network, and shows
 the message and the line of code that caused a failure.
 
-Start here. Each pass names the next command.
+Start here. When you pass a challenge, glomers tells you what to do next.
   glomers new echo --library --empty
   cd echo
   glomers challenges 1 --watch`;
@@ -105,7 +105,7 @@ Examples:
   glomers test -w echo --bin ./echo.py --time-limit 5     test a program in any language
   glomers challenges 3d --bin ./my-node                   run an official challenge on it
   glomers play --bin ./my-node                            watch it in a browser, and cut its network
-  glomers check store/latest                              judge a stored run again
+  glomers check store/latest                              check a stored run again
   glomers sweep -w echo --module ./server.js --seeds 500  500 runs in virtual time, with random faults
   glomers explore -w broadcast --module ./server.js       try every message order of a small run
   glomers shrink store/latest                             find a smaller run that fails too
@@ -116,10 +116,10 @@ Examples:
 Terms:
   part           a challenge, or one step of it; for example 1 or 3c
   workload       what clients request, and the rules for the replies; for example echo or broadcast
-  run            one test of your nodes; it is valid if they kept the workload's rules
-  seed           the number from which a run draws its random choices
+  run            one test of your nodes; it is valid if they followed the workload's rules
+  seed           the number that determines a run's random choices
   real time      the nodes are ordinary processes (--bin)
-  virtual time   the clock is simulated and skips waits; a seed repeats a run exactly (--module)
+  virtual time   the clock is simulated and skips waits; runs are reproducible (--module)
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`;

@@ -47,7 +47,7 @@ test("a reply waits for its request, and gets the request's new msg_id", () => {
   emit(peers, "n0 > seq-kv", { ...request, msg_id: 40 });
   expect(sendInputs(peers)).toEqual([{ ...reply, in_reply_to: 40 }]);
   emit(peers, "n0 > c1", { type: "add_ok", in_reply_to: 1 });
-  expect([peers.next(), peers.repeatedCount, peers.differences]).toEqual([null, 2, []]);
+  expect([peers.next(), peers.differences]).toEqual([null, []]);
 });
 
 test("a changed request gets the recorded reply, and counts as a difference", () => {

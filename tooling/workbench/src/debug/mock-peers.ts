@@ -103,11 +103,6 @@ export class MockPeers {
     this.#position += 1;
   }
 
-  /** The number of recorded outputs that were repeated exactly. */
-  get repeatedCount(): number {
-    return [...this.#ranks.keys()].filter((output) => this.#findExact(output) !== undefined).length;
-  }
-
   /** The recorded outputs that were not repeated exactly, in order. */
   get differences(): readonly Difference[] {
     return [...this.#ranks.keys()]

@@ -1,13 +1,14 @@
 import { expect, test } from "vitest";
 import { describeRegressionTest, regressionTestSource } from "./regression-test.ts";
 
-test.each([false, true])(
-  "a test promises to fail until the fix unless it needs preemption: %s",
-  (isPreempted) => {
-    expect(describeRegressionTest("bug.mjs", isPreempted).includes("until the bug is fixed")).toBe(
-      !isPreempted,
-    );
-    const source = regressionTestSource("glomers test", "title", "..", 1, isPreempted);
-    expect(source.includes("Confirm a fix with a sweep")).toBe(isPreempted);
-  },
-);
+test("a regression test promises to fail until the bug is fixed", () => {
+  expect(describeRegressionTest("bug.mjs", false)).toContain("until the bug is fixed");
+  const source = regressionTestSource("glomers test", "title", "..", 1, false);
+  expect(source).not.toContain("Confirm a fix with a sweep");
+});
+
+test("a regression test that needs preemption recommends a sweep instead", () => {
+  expect(describeRegressionTest("bug.mjs", true)).not.toContain("until the bug is fixed");
+  const source = regressionTestSource("glomers test", "title", "..", 1, true);
+  expect(source).toContain("Confirm a fix with a sweep");
+});

@@ -1,4 +1,4 @@
-/** The simulator's half of the runner's instrumentation. It passes each effect to the part that knows it. */
+/** Dispatches each effect that an instrumented Python node reports to its handler in the simulator. */
 import {
   CONCURRENCY_UNITS,
   type LockCall,

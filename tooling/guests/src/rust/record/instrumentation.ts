@@ -1,5 +1,5 @@
 /**
- * The simulator's half of the shim's instrumentation. It passes each effect to the part that knows it:
+ * Dispatches each effect that an instrumented Rust node reports to its handler in the simulator:
  *
  *     stack ID OFFSETS             names a stack: its return addresses in the executable, innermost first
  *     out BYTES [STACK]            has a stack only in the repeat of a failure, and only if it begins a line
