@@ -22,13 +22,16 @@ export function withExecutedLines(
   ];
 }
 
-/** A reply that was not recorded loses its line, if that has turned out to be a guess for another reply. */
+/**
+ * Replaces the guessed source line of each reply with the line that the recording shows. If a reply was not recorded
+ * and cites one of those guessed lines, its line is removed, because it is probably a guess too.
+ */
 export function citeExecutedLines(
   told: readonly StoryStep[],
   code: RunCode | null,
   run: Run,
 ): readonly StoryStep[] {
-  const steps = withdrawGuess(showEraser(told, code, run), code);
+  const steps = correctStallBlame(keepErasingStep(told, code, run), code);
   const corrected = new Map<StoryStep, StoryStep>();
   const guesses = new Set<string>();
   for (const step of steps) {
@@ -46,16 +49,22 @@ export function citeExecutedLines(
   });
 }
 
-/** Only the recording knows which message has erased a value. It replaces those that might have. */
-function showEraser(steps: readonly StoryStep[], code: RunCode | null, run: Run): readonly StoryStep[] {
+/**
+ * Diagnostics can only list the messages that may have erased a value. If the recording shows which one did, this
+ * keeps that message's step and drops the other candidates.
+ */
+function keepErasingStep(steps: readonly StoryStep[], code: RunCode | null, run: Run): readonly StoryStep[] {
   const eraser = findErasure(code?.executions ?? [])?.execution.message;
   if (eraser === undefined) return steps;
   const kept = steps.filter(({ mayHaveErased, message }) => mayHaveErased !== true || message === eraser);
   return eraser === null ? kept : addMessageStep(run, kept, eraser);
 }
 
-/** The last message before a silence is a bystander if the node stalled in the work for another. The silence is then marked. */
-function withdrawGuess(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
+/**
+ * When a node stops replying, diagnostics blames the last message before the silence. If the recording shows that the
+ * node stalled while handling a different message, this marks the step with the wrong result instead.
+ */
+function correctStallBlame(steps: readonly StoryStep[], code: RunCode | null): readonly StoryStep[] {
   const stalled = code?.executions.find(({ lines }) => lines.some(isStalled));
   const marked = steps.find(({ precedesSilence }) => precedesSilence);
   if (stalled === undefined || marked === undefined || stalled.message === marked.message) return steps;
