@@ -12,7 +12,7 @@ permissions:
 
 jobs:
   nightly:
-    name: Clocks, languages, browsers and versions (${{ matrix.os }})
+    name: Nightly tests (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 120
     strategy:

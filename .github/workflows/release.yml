@@ -17,7 +17,7 @@ concurrency:
 
 jobs:
   mode:
-    name: What is there to do?
+    name: Select mode
     # A new repository may not open pull requests, and npm does not trust it yet. See docs/internals/releasing.md.
     if: vars.RELEASES == 'true'
     runs-on: ubuntu-24.04
@@ -60,7 +60,7 @@ jobs:
           pr-title: Release
 
   nightly:
-    name: The long comparisons
+    name: Nightly tests
     needs: mode
     if: needs.mode.outputs.mode == 'publish'
     permissions:
