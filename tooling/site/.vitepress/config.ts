@@ -51,7 +51,7 @@ export default defineConfig({
       // The playground is one folder above the manual. With `target`, the browser opens it, and not VitePress's router.
       { text: "Playground", link: "/../", target: "_self" },
     ],
-    socialLinks: repositoryUrl === undefined ? [] : [{ icon: "github", link: repositoryUrl }],
+    ...(repositoryUrl !== undefined && { socialLinks: [{ icon: "github", link: repositoryUrl }] }),
     editLink: { pattern: ({ frontmatter }) => frontmatter.editLink },
     sidebar: { "/": manualSidebar, "/api/": [{ text: "API", items: apiEntries }] },
     outline: [2, 3],

@@ -1,7 +1,7 @@
 /** Writes the libraries' API as Markdown, from their built declarations. Each entry point gets one page. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { Application, Converter, ReflectionKind, type TypeDocOptions } from "typedoc";
+import { Application, Converter, PageEvent, ReflectionKind, type TypeDocOptions } from "typedoc";
 import type { PluginOptions } from "typedoc-plugin-markdown";
 import { root } from "../../ci/test/documents.ts";
 
@@ -76,6 +76,10 @@ export async function writeApi(folder: string): Promise<void> {
     for (const module of project.getChildrenByKind(ReflectionKind.Module)) {
       module.name = module.name.replace("/dist", "");
     }
+  });
+  // An anchor without a number would duplicate its heading's id.
+  app.renderer.on(PageEvent.END, (page) => {
+    page.contents = page.contents?.replace(/^<a id="\w+"><\/a>$/gm, "") ?? "";
   });
   const project = await app.convert();
   if (project !== undefined) {
