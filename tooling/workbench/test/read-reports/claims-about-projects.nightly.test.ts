@@ -173,13 +173,13 @@ describe("all claims hold in JavaScript", () => {
   test.each([
     ["votes-twice", 27],
     ["longest-log-wins", 55],
-    ["ignores-previous-term", 19],
+    ["ignores-previous-term", 31],
     ["always-truncates", 5],
-    ["commits-old-terms", 86],
+    ["commits-old-terms", 93],
     ["confirms-unsent-entries", 5],
     ["leader-reads-locally", 2],
     ["forgets-vote", 19],
-    ["never-syncs", 22],
+    ["never-syncs", 19],
   ] as const)("about the Raft with %s", (bug, seed) => {
     const program = plantBug(RAFT_BUGS[bug], join(createDirectory().path, "raft"));
     return verifySweep({ kind: "module", file: program, args: [] }, {}, seed);
