@@ -48,7 +48,7 @@ export const commands: readonly CommandEntry[] = [
     entry("sweep", "search for bugs in many runs with random faults", "sweep"),
     entry("explore", "try every order of messages, losses and timers in a small run", "explore"),
     entry("shrink", "find a smaller run that fails in the same way", "shrink"),
-    entry("failures", "group the failures that sweeps found by cause", "failures"),
+    entry("failures", "list sweep failures, grouped by cause", "failures"),
     entry("debug", "run one node of a stored run under a debugger", "debug"),
   ]),
   ...underHeading("Work with stored runs:", [
