@@ -29,6 +29,7 @@ const SCOPES_BY_FLAG: { readonly [flag: string]: Scope } = {
   "--key-count": KEY_POOLS,
   "--max-writes-per-key": KEY_POOLS,
   "--assign-share": { appliesTo: (workload) => workload === "kafka", description: "kafka" },
+  "--own-keys": { appliesTo: (workload) => workload === "lin-kv", description: "lin-kv" },
 };
 
 /** Returns a note for each given option that only other workloads read. */

@@ -373,6 +373,12 @@ export const runOptions = {
     description:
       "share of kafka's operations that are assigns: one in 64 by default, as in Maelstrom 0.2.4; 0.125 in 0.2.3",
   }),
+  ownKeys: flag({
+    ...OWN_GROUP,
+    flags: "--own-keys",
+    alsoIn: ["sweep"],
+    description: "in lin-kv, each client updates its own key with unique values, and reads any key",
+  }),
   seqKv: option({
     ...OWN_GROUP,
     flags: "--seq-kv <states>",

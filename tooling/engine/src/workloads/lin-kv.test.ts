@@ -147,3 +147,52 @@ test("threads that cannot be divided into groups of 2n are refused", async () =>
     "lin-kv: With 3 worker threads, 3 nodes cannot run keys with 6 threads each. Use --concurrency 2n",
   );
 });
+
+describe("with own keys", () => {
+  const ownKeysWorkload = createLinKvWorkload({ latencyMs: 0, ownKeys: true });
+  const options = { server: proxy, nodes: 2, concurrency: 3, rate: 50, latency: 5 };
+
+  test("each client updates only its own key, and reads all keys", async () => {
+    const { history } = await runWorkload(ownKeysWorkload, options);
+    expect(history.filter((op) => op.f !== "read" && getKey(op) !== op.process)).toEqual([]);
+    const reads = findInvocations(history, "read").filter(({ process }) => process === 0);
+    expect(new Set(reads.map(getKey))).toEqual(new Set([0, 1, 2]));
+  });
+
+  test("a healthy store accepts every cas, and no value is written twice", async () => {
+    const { history } = await runWorkload(ownKeysWorkload, options);
+    const updates = history.filter(({ type, f }) => type !== "invoke" && f !== "read");
+    expect(new Set(updates.map(({ type, f }) => `${type} ${f}`))).toEqual(new Set(["ok write", "ok cas"]));
+    const written = updates.map(({ value }) => [value].flat(2).at(-1));
+    expect(new Set(written).size).toBe(updates.length);
+  });
+
+  test("a key is read as soon as an update succeeds after an indeterminate one", async () => {
+    const failEveryCas = (node: Node): void =>
+      node.serve(linKvWorkload, {
+        read: () => ({ value: 0 }),
+        write: () => {},
+        cas: () => {
+          throw RpcError.crash("the outcome is unknown");
+        },
+      });
+    const { history } = await runWorkload(ownKeysWorkload, { ...options, server: failEveryCas });
+    const updates = history.filter((op) => op.type !== "invoke" && op.f !== "read" && getKey(op) === 0);
+    const recoveries = updates.filter(({ type }, i) => type === "ok" && updates[i - 1]?.type === "info");
+    expect(recoveries.length).toBeGreaterThan(5);
+    for (const { index } of recoveries.slice(0, 5)) {
+      const next = history
+        .slice(index)
+        .find(({ type, process }) => type === "invoke" && Number(process) % options.concurrency !== 0);
+      expect(next).toMatchObject({ f: "read", value: [0, null] });
+    }
+  });
+
+  test.each([
+    ["lin-kv", true],
+    ["seq-kv", false],
+  ])("the verdict on a proxy of %s is %s", async (service, valid) => {
+    const { history } = await runWorkload(ownKeysWorkload, { ...options, server: createProxy(service) });
+    expect(checkLinearizableByKey(runOfHistory(history)).valid).toBe(valid);
+  });
+});

@@ -14,6 +14,7 @@ import {
   processLimit,
   repeat,
   reserve,
+  unfold,
   type Workload,
 } from "@gossip-glomers/simulator/workloads";
 import { createStage, type FinalPhase, findUnusedKey, mapNodes } from "./final-phase.ts";
@@ -23,8 +24,13 @@ import type { WorkloadOptions } from "./workload-options.ts";
 const MAX_PROCESSES_PER_KEY = 20;
 /** Values are 0 … 4, few enough for a cas to succeed now and then. */
 const VALUE_COUNT = 5;
+/** With `--own-keys`, reads are rare, because a read through another node may take the key from its owner's node. */
+const OWN_KEYS_READ_SHARE = 0.2;
 
-export function createLinKvWorkload({ latencyMs }: Pick<WorkloadOptions, "latencyMs">): Workload {
+export function createLinKvWorkload({
+  latencyMs,
+  ownKeys,
+}: Pick<WorkloadOptions, "latencyMs" | "ownKeys">): Workload {
   return {
     name: "lin-kv",
     reusableClients: true,
@@ -49,7 +55,7 @@ export function createLinKvWorkload({ latencyMs }: Pick<WorkloadOptions, "latenc
         }
       },
     }),
-    generator: generatePerKey,
+    generator: ownKeys === true ? generateOwnKeys : generatePerKey,
   };
 }
 
@@ -127,6 +133,62 @@ function generateUpdates(key: number): Generator {
   });
   const write = repeat(({ random }) => ({ f: "write", value: [key, random.integer(VALUE_COUNT)] }));
   return mix(write, cas, cas);
+}
+
+interface OwnKeysState {
+  readonly unusedValue: number;
+  /** The value of each key's latest acknowledged update. */
+  readonly values: ReadonlyMap<Json, Json>;
+  /** The keys that have had an indeterminate update since then. */
+  readonly uncertainKeys: readonly Json[];
+  /** The keys that were uncertain until a recent update, and that another thread should now read. */
+  readonly keysToVerify: readonly Json[];
+}
+
+/**
+ * Each thread updates the key with its own number, and reads any key. Without contention, a store stays on its fast
+ * path, such as a Paxos that skips the prepare phase. No value is written twice, so a stale read cannot pass by luck.
+ *
+ * An indeterminate update may have reached only some replicas. Once a later update succeeds, another thread reads
+ * the key, because further updates would overwrite any disagreement between the replicas.
+ */
+function generateOwnKeys({ concurrency }: GeneratorOptions): Generator {
+  return unfold<OwnKeysState>(
+    { unusedValue: 0, values: new Map(), uncertainKeys: [], keysToVerify: [] },
+    (state, { random }, ownKey) => {
+      const keyToVerify = state.keysToVerify.find((key) => key !== ownKey);
+      if (keyToVerify !== undefined) {
+        const keysToVerify = state.keysToVerify.filter((key) => key !== keyToVerify);
+        return [
+          { f: "read", value: [keyToVerify, null] },
+          { ...state, keysToVerify },
+        ];
+      }
+      if (random.float() < OWN_KEYS_READ_SHARE)
+        return [{ f: "read", value: [random.integer(concurrency), null] }, state];
+      const from = state.values.get(ownKey);
+      const to = state.unusedValue;
+      const next = { ...state, unusedValue: to + 1 };
+      // As in Maelstrom's mix, a third of the updates are writes.
+      if (from === undefined || random.integer(3) === 0) return [{ f: "write", value: [ownKey, to] }, next];
+      return [{ f: "cas", value: [ownKey, [from, to]] }, next];
+    },
+    (state, { operation }) => observeUpdate(state, operation),
+  );
+}
+
+function observeUpdate(state: OwnKeysState, { type, f, value }: Operation): OwnKeysState {
+  if (f !== "write" && f !== "cas") return state;
+  const [key, argument] = asPair(value);
+  const wasUncertain = state.uncertainKeys.includes(key);
+  if (type === "info" && !wasUncertain) return { ...state, uncertainKeys: [...state.uncertainKeys, key] };
+  if (type !== "ok") return state;
+  return {
+    unusedValue: state.unusedValue,
+    values: new Map(state.values).set(key, f === "cas" ? asPair(argument)[1] : argument),
+    uncertainKeys: state.uncertainKeys.filter((other) => other !== key),
+    keysToVerify: wasUncertain ? [...state.keysToVerify, key] : state.keysToVerify,
+  };
 }
 
 function asPair(value: Datum): readonly [Json, Json] {

@@ -17,4 +17,6 @@ export interface WorkloadOptions {
   readonly maxWritesPerKey: number;
   /** The share of assigns among kafka's operations, if it is not that of the latest Maelstrom. */
   readonly assignShare?: number | null;
+  /** Whether each client of lin-kv updates a key of its own. */
+  readonly ownKeys?: boolean;
 }

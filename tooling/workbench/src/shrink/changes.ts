@@ -34,6 +34,7 @@ export function withScript(options: TestOptions, script: Script): TestOptions {
     maxTxnLength: 4,
     maxWritesPerKey: 16,
     assignShare: null,
+    ownKeys: false,
     evenTurns: false,
     // A script without operations gets random ones, unless the rate is 0.
     rate: hasOperations ? 5 : 0,

@@ -198,3 +198,25 @@ test.each<Partial<SweepRange>>([
 ])("no cut moves in a sweep with %j", (changes) => {
   expect(listMovingCuts(changes)).toEqual([]);
 });
+
+const listOwnKeysRuns = (changes: Partial<SweepRange>) =>
+  SEEDS.map((seed) => draw(seed, { workload: "lin-kv", isTargeted: true, ...changes })).filter(
+    ({ ownKeys }) => ownKeys,
+  );
+
+test("some runs of lin-kv give each client its own key, and their commands say so", () => {
+  const runs = listOwnKeysRuns({});
+  expect(runs.length / SEEDS.length).toBeCloseTo(0.3, 1);
+  for (const run of runs) expect(toTestArguments(run)).toContain("--own-keys");
+});
+
+test("--own-keys applies to every run of a sweep", () => {
+  expect(listOwnKeysRuns({ testArguments: ["--own-keys"] })).toHaveLength(SEEDS.length);
+});
+
+test.each<Partial<SweepRange>>([{ workload: "kafka" }, { isTargeted: false }])(
+  "a sweep with %j keeps Maelstrom's clients",
+  (changes) => {
+    expect(listOwnKeysRuns(changes)).toEqual([]);
+  },
+);
