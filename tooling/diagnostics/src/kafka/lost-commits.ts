@@ -71,10 +71,13 @@ function findLostCommits(run: Run, key: string, isDue: IsDue): readonly LostComm
       ?.filter(({ type }) => type === "commit_offsets") ?? [];
   const lost: LostCommit[] = [];
   for (const listing of listAcknowledged(run, "list_committed_offsets", key)) {
+    // The first commit usually justifies a correct listing, so this check comes before the longer search.
+    const isJustified = commits.some(
+      (commit) => commit.request.id < listing.reply.id && !listsLessThan(listing, commit),
+    );
+    if (isJustified) continue;
     const lowest = lowestFirst.find((commit) => isDue(commit, listing));
-    const earlier = commits.filter(({ request }) => request.id < listing.reply.id);
-    const isBelowAll = earlier.every((commit) => listsLessThan(listing, commit));
-    if (lowest !== undefined && isBelowAll) lost.push({ commit: lowest, listing });
+    if (lowest !== undefined) lost.push({ commit: lowest, listing });
   }
   return lost;
 }
