@@ -52,3 +52,7 @@ it.each([
 it("does not count the lines of an omitted body as shown", () => {
   expect(read("ts", "every(\n() => {\nrun();\n},\n100);").laterLines).toEqual([2, 4, 5]);
 });
+
+it("quotes a line of a file that embeds a huge string", () => {
+  expect(read("js", `reply();\nconst data = "${"a".repeat(1e7)}";`).text).toBe("reply();");
+});

@@ -56,7 +56,14 @@ export function readStatement({ sources }: RunCode, { file, line }: SourceLocati
 
 function parseFile({ file, text }: SourceFile): ParsedFile {
   const language = detectLanguage(file);
-  return { language, lines: text.split("\n"), tokens: tokenize(text, language) };
+  const lines = text.split("\n");
+  try {
+    return { language, lines, tokens: tokenize(text, language) };
+  } catch (error) {
+    // A literal of several megabytes overflows the regex engine's stack. Without tokens, each line is quoted alone.
+    if (error instanceof RangeError) return { language, lines, tokens: [] };
+    throw error;
+  }
 }
 
 function collectTokens(file: ParsedFile, start: number): readonly Token[] {

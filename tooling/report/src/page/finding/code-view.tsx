@@ -116,6 +116,9 @@ function ExecutionView({ execution, code, run }: Props & { readonly execution: E
   );
 }
 
+/** A table of data would otherwise fill the page. */
+const MAX_LATER_LINES = 50;
+
 function StatementView({
   code,
   location,
@@ -124,11 +127,13 @@ function StatementView({
   readonly location: SourceLocation;
 }): JSX.Element {
   const { file } = location;
-  const measure = (line: number): number => measureIndent(listSourceLines(code, file)[line - 1] ?? "");
+  const lines = listSourceLines(code, file);
+  const { laterLines } = readStatement(code, location);
+  const measure = (line: number): number => measureIndent(lines[line - 1] ?? "");
   return (
     <>
       <SourceLine code={code} location={location} indent={0} />
-      {readStatement(code, location).laterLines.map((line) => (
+      {laterLines.slice(0, MAX_LATER_LINES).map((line) => (
         <div key={line}>
           <SourceLine
             code={code}
@@ -137,6 +142,9 @@ function StatementView({
           />
         </div>
       ))}
+      {laterLines.length > MAX_LATER_LINES && (
+        <div>… {pluralize(laterLines.length - MAX_LATER_LINES, "more line")}</div>
+      )}
     </>
   );
 }
