@@ -23,6 +23,7 @@ import {
   printExactJson,
   type Run,
   type SendEvent,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 
@@ -78,7 +79,7 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
   const possibleAcks = new Set<Counts>();
   for (const message of messages) {
     const type = typeOf(message);
-    const from = nameParty(message.src);
+    const from = nameParty(senderOf(message));
     const to = nameParty(message.dest);
     const row = getOrAdd(rows, `${from} ${to} ${type}`, (): Counts => {
       return {

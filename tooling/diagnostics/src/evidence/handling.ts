@@ -7,6 +7,7 @@
 
 import {
   exchangeOf,
+  isClient,
   isNode,
   Journal,
   type Operation,
@@ -75,4 +76,18 @@ export function mayHaveUnknownReplier(
       message.dest !== node &&
       journal.arrivalPosition(message) < handlerReplyPosition,
   );
+}
+
+/** Whether the run leaves open which node wrote a reply to a client. */
+export function isReplierUnproven(run: Run, reply: SendEvent | undefined): boolean {
+  if (!run.isReconstructed || reply === undefined || !isClient(reply.dest)) return false;
+  const journal = Journal.of(run);
+  const request = journal.requestOf(reply);
+  if (request === undefined || request.dest !== reply.src) return false;
+  return mayHaveUnknownReplier(run, {
+    node: reply.src,
+    request,
+    forwards: getForwards(run).chainFor(request),
+    handlerReplyPosition: journal.sendPosition(reply),
+  });
 }

@@ -8,7 +8,7 @@
  * waits.
  */
 
-import type { Nanoseconds, Run, SendEvent } from "@gossip-glomers/history";
+import { type Nanoseconds, type Run, type SendEvent, senderOf } from "@gossip-glomers/history";
 import { type Arrival, traceValueRoutes, type ValueRoutes } from "../evidence/value-routes.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
 import { countByLink } from "./links.ts";
@@ -120,7 +120,7 @@ function countHopsToLast(arrivals: readonly Arrival[]): number {
   let hops = 0;
   let arrival = arrivals.at(-1);
   while (arrival !== undefined && arrival !== arrivals[0]) {
-    const sender = arrival.message.src;
+    const sender = senderOf(arrival.message);
     arrival = arrivals.find(({ node }) => node === sender);
     hops++;
   }
@@ -137,7 +137,7 @@ function explainDrops(dropped: readonly SendEvent[]): Phrase | null {
 function explainLongestWait(arrivals: readonly Arrival[], latency: Nanoseconds): Phrase | null {
   const waits: { node: string; duration: Nanoseconds; receivers: readonly string[] }[] = [];
   for (const { node, at } of arrivals) {
-    const forwarded = arrivals.filter(({ message }) => message.src === node);
+    const forwarded = arrivals.filter(({ message }) => senderOf(message) === node);
     if (forwarded.length === 0) continue;
     const duration = Math.min(...forwarded.map(({ message }) => message.at)) - at;
     if (duration < latency * MIN_WAIT_FRACTION) continue;

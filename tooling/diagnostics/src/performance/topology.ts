@@ -13,6 +13,7 @@ import {
   isExactRecord,
   type Nanoseconds,
   type Run,
+  senderOf,
   typeOf,
 } from "@gossip-glomers/history";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -30,7 +31,7 @@ export function explainTopology(run: Run, maxLatency?: Nanoseconds): readonly Ph
   let hopDuration = Number.POSITIVE_INFINITY;
   for (const message of run.messages.values()) {
     if (involvesClient(message)) continue;
-    if (topology.get(message.src)?.has(message.dest) !== true) return [];
+    if (topology.get(senderOf(message))?.has(message.dest) !== true) return [];
     const deliveredAt = run.deliveries.get(message.id) ?? Number.POSITIVE_INFINITY;
     hopDuration = Math.min(hopDuration, deliveredAt - message.at);
   }

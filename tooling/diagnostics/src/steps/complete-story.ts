@@ -17,6 +17,7 @@ import { clientRequests, Journal, type Run, type SendEvent, senderOf } from "@go
 import { findOddOutcome, listMixedRows } from "../conversation/conversation.ts";
 import { mayCarry } from "../evidence/carriers.ts";
 import { findTrigger } from "../evidence/handler-exchanges.ts";
+import { isReplierUnproven } from "../evidence/handling.ts";
 import type { Quote, Step } from "../finding/story.ts";
 import type { Subject } from "../finding/subject.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -66,7 +67,16 @@ export function completeStory(
     ...quoteUndrawnChanges(run, steps),
     ...faults.quoteOmissions(steps),
   ];
-  return { steps, quotes: omissions.map((quote) => ({ ...quote, repeats: "run" })) };
+  const quotes = omissions.map((quote): Quote => ({ ...quote, repeats: "run" }));
+  return { steps, quotes: [...quotes, ...warnOfUnprovenReplier(run, steps)] };
+}
+
+/** A headline names the `src` of the wrong reply, which need not be the node whose code is wrong. */
+function warnOfUnprovenReplier(run: Run, steps: readonly Step[]): readonly Phrase[] {
+  const id = steps.find(({ isWrong }) => isWrong)?.message;
+  const reply = id === undefined ? undefined : run.messages.get(id);
+  if (reply === undefined || !isReplierUnproven(run, reply)) return [];
+  return [phrase("detail-unproven-replier", { node: reply.src, message: reply.id })];
 }
 
 /** Quotes the last such request that the node with the wrong reply had received or, failing that, sent. */

@@ -28,6 +28,7 @@ import {
   toName,
   typeOf,
 } from "@gossip-glomers/history";
+import { isReplierUnproven } from "../evidence/handling.ts";
 import { findInvocation, nameClient } from "../evidence/operations.ts";
 import { classifyFailure, findErrorReply, isTimeout } from "../exceptions/client-failure.ts";
 import type { Step, StepFields } from "../finding/story.ts";
@@ -43,6 +44,8 @@ const QUOTED_LOG_FUNCTIONS: ReadonlySet<string> = new Set([
   "list-committed-offsets",
   ASK_AGAIN,
 ]);
+
+const UNKNOWN_NODE = "a node";
 
 type Mark = "gives" | "takes" | "isWrong" | "isGuilty";
 
@@ -120,7 +123,7 @@ export function replyStep(run: Run, completion: Operation, marks: StepMarks = {}
     role: isUnanswered ? "silence" : "answer",
     phrase: isUnanswered
       ? describeSilence(replier, followUp?.request, mayBeAnsweredLate(run, completion))
-      : describeOutcome(run, completion, replier),
+      : describeOutcome(run, completion, isReplierUnproven(run, reply) ? UNKNOWN_NODE : replier),
     // The send time matters: by the time the client has the reply, the node may have learned more.
     at: reply?.at ?? completion.time,
     ...(node === undefined ? {} : { node }),
@@ -214,7 +217,7 @@ function clientMessageStep(run: Run, message: SendEvent, marks: StepMarks): Step
   return cite({
     role: isRequest ? "request" : "answer",
     phrase: phrase(isRequest ? "step-client-message" : "step-message-to-client", {
-      from: src,
+      from: isReplierUnproven(run, message) ? UNKNOWN_NODE : src,
       to: dest,
       body: summary,
     }),

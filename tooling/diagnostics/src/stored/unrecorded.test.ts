@@ -3,9 +3,14 @@ import { type Run, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
 import { areNodesIsolated } from "../causes/isolated-nodes.ts";
+import { findSubject } from "../finding/subject.ts";
 import { explainLocalAnswer } from "../linearizability/local-answer.ts";
 import { listRegisterCalls } from "../linearizability/operations.ts";
+import { completeStory } from "../steps/complete-story.ts";
+import { replyStep } from "../steps/steps.ts";
 import { explainMissingReplies } from "../triage/no-reply.ts";
+import { phrase } from "../wording/phrase.ts";
+import { render } from "../wording/render.ts";
 import { explainMaelstromCrash } from "./maelstrom-crash.ts";
 
 function reconstruct({ events }: RunBuilder): Run {
@@ -60,4 +65,20 @@ test("nodes that forward requests in a client's name are not isolated", () => {
   expect(areNodesIsolated(reconstruct(builder))).toBe(true);
   builder.send(client, "n0", { type: "add", delta: 1, msg_id: msgId });
   expect(areNodesIsolated(reconstruct(builder))).toBe(false);
+});
+
+test.each([
+  { isForwarded: true, isFromMaelstrom: true, replier: "a node" },
+  { isForwarded: true, isFromMaelstrom: false, replier: "n1" },
+  { isForwarded: false, isFromMaelstrom: true, replier: "n1" },
+])("a step names the replier only if the run proves it: %o", ({ isForwarded, isFromMaelstrom, replier }) => {
+  const builder = new RunBuilder();
+  const call = builder.callRegister("n1", { type: "read", key: 0 });
+  if (isForwarded) builder.send("n1", "n0", { type: "forward", client: call.client, key: 0 });
+  builder.reply(call, { type: "read_ok", value: 2 }, { type: "ok", value: [0, 2] });
+  const run = isFromMaelstrom ? reconstruct(builder) : runOfEvents(builder.events);
+  const steps = listRegisterCalls(run).map(({ end }) => replyStep(run, end, { isWrong: true }));
+  expect(steps.map((step) => render(step.phrase))).toEqual([`${replier} answers 2`]);
+  const { quotes } = completeStory(run, steps, findSubject(run, phrase("case-unexplained"), steps), false);
+  expect(quotes.some(({ id }) => id === "detail-unproven-replier")).toBe(replier !== "n1");
 });

@@ -57,17 +57,23 @@ export function explainStorm(run: Run): readonly Finding[] {
 /** These have a kind of their own, because they are too light to delay a reply or to be why a run was stopped. */
 function explainEndlessRetries(run: Run, storm: Storm, retries: EndlessRetries): readonly Finding[] {
   const { first, second, requestCount } = retries;
+  const resending = phrase("still-resending", { from: first.src, to: first.dest, count: requestCount });
   return buildFindings(run, "endless-retries", "warning", [
     buildCase({
       headline: describeVolume(storm),
       facts: [
         phrase("retries-never-answered", { type: typeOf(first) }),
-        phrase("still-resending", { from: first.src, to: first.dest, count: requestCount }),
+        ...(hasOtherWriter(Journal.of(run).sentOnLink(first.src, first.dest)) ? [] : [resending]),
       ],
       steps: listWitnessSteps(run, { messages: [first, second], rootCause: first }),
       node: null,
     }),
   ]);
+}
+
+/** Storms are counted by `src`, so a count says nothing about a node if others wrote in its name. */
+function hasOtherWriter(messages: readonly SendEvent[]): boolean {
+  return messages.some(({ writer }) => writer !== undefined);
 }
 
 function findReach({ repetition, timeouts }: Storm): FindingTraits["reach"] {
@@ -99,7 +105,9 @@ function explainTraffic(run: Run, { replyChain, repetition }: Storm): TrafficCau
     const link = { from: first.src, to: first.dest };
     const origin = Journal.of(run).requestOf(first);
     return {
-      facts: [phrase("replies-to-replies", { ...link, count: replyChain.length })],
+      facts: hasOtherWriter(replyChain)
+        ? []
+        : [phrase("replies-to-replies", { ...link, count: replyChain.length })],
       advice: phrase("advice-do-not-reply-to-replies"),
       shown: [...(origin === undefined ? [] : [origin]), ...replyChain.slice(0, 2)],
     };
@@ -148,10 +156,11 @@ function listTurnOfLoop(run: Run, repetition: Repetition, failed: SendEvent): re
 
 function describeRepetition(run: Run, repetition: Repetition): readonly Phrase[] {
   const { first, copies, received, comesBack } = repetition;
+  if (hasOtherWriter(copies)) return [];
   const duration = (copies.at(-1) ?? first).at - first.at;
   const sent = phrase("sent-repeatedly", { from: first.src, to: first.dest, count: copies.length, duration });
   if (!isCirculating(repetition)) return [sent, ...describeResending(run, repetition)];
-  if (!comesBack) return [sent];
+  if (!comesBack || hasOtherWriter(received)) return [sent];
   return [sent, phrase("received-repeatedly", { node: first.src, count: received.length })];
 }
 

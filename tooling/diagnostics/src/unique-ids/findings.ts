@@ -1,10 +1,11 @@
 /** Explains duplicate ids, and ids that Maelstrom cannot compare. */
 import type { UniqueIdsAnalysis, Validity } from "@gossip-glomers/checkers";
-import type { Datum, Operation, Run } from "@gossip-glomers/history";
+import { type Datum, exchangeOf, type Operation, type Run } from "@gossip-glomers/history";
 import { buildCase } from "../cases/build-case.ts";
 import { buildFindings, type FindingCase } from "../cases/build-findings.ts";
 import { explainRestart } from "../causes/restart.ts";
-import { operationMessageIds } from "../evidence/operations.ts";
+import { isReplierUnproven } from "../evidence/handling.ts";
+import { findReplyingNode, operationMessageIds } from "../evidence/operations.ts";
 import type { CauseWithFaults } from "../finding/cause.ts";
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
@@ -28,16 +29,22 @@ function explainDuplicates(run: Run, { duplicates, acknowledged }: UniqueIdsAnal
   return buildFindings(run, "duplicate-id", "error", cases);
 }
 
+/** Returns the nodes that wrote the replies, or none if the run leaves any of them open. */
+function listIssuers(run: Run, operations: readonly Operation[]): readonly string[] {
+  if (operations.some(({ index }) => isReplierUnproven(run, exchangeOf(run, index).reply))) return [];
+  return [...new Set(operations.flatMap((operation) => findReplyingNode(run, operation) ?? []))].sort();
+}
+
 /** Ids are made inside a node, so the trace shows only who issued the first two, and whether a kill came between. */
 function findCause(
   run: Run,
   [first, second]: readonly Operation[],
   mayBeRounded: boolean,
 ): CauseWithFaults | undefined {
-  const node = first && run.operationEvents.get(first.index)?.node;
-  if (first === undefined || second === undefined || node === undefined) return undefined;
+  if (first === undefined || second === undefined) return undefined;
+  const [node, otherNode] = listIssuers(run, [first, second]);
   // The ids of two nodes may be equal before any rounding, because nothing in them tells the nodes apart.
-  if (run.operationEvents.get(second.index)?.node !== node) return undefined;
+  if (node === undefined || otherNode !== undefined) return undefined;
   if (mayBeRounded) return { facts: [phrase("ids-are-large-floats")] };
   return explainRestart(run, node, first.time, second.time);
 }
@@ -55,8 +62,7 @@ function isLargeFloat(id: Datum): boolean {
 function buildDuplicateCase(run: Run, operations: readonly Operation[], mayBeRounded: boolean): FindingCase {
   const cause = findCause(run, operations, mayBeRounded);
   const shown = operations.slice(0, MAX_SHOWN_OPERATIONS);
-  const issuers = operations.flatMap(({ index }) => run.operationEvents.get(index)?.node ?? []);
-  const nodes = [...new Set(issuers)].sort();
+  const nodes = listIssuers(run, operations);
   const value = nodeValue(run, operations[0]?.value ?? null);
   return buildCase({
     headline: phrase("duplicate-id", { nodes, value, count: operations.length }),

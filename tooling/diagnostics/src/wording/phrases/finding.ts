@@ -15,6 +15,8 @@ export const FINDING_WORDING = {
   "detail-error-message": (p: { text: string }): string => p.text,
   "detail-other-requests": (p: { node: string; messages: readonly number[] }): string =>
     `${p.messages.length === 1 ? "Message" : "Messages"} ${joinWithAnd(p.messages.map(String))} may belong to another request that ${p.node} was handling.`,
+  "detail-unproven-replier": (p: { node: string; message: number }): string =>
+    `Another node may have sent message ${p.message} in ${p.node}'s name. Maelstrom records only its src.`,
   "detail-stderr": (p: { node: string; at: Nanoseconds; line: string }): string =>
     `stderr of ${p.node} at ${formatTime(p.at)}: ${p.line}`,
   // The trace may lack some of the lines, because a long log is cut.
