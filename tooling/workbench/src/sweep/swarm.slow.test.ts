@@ -199,24 +199,9 @@ test.each<Partial<SweepRange>>([
   expect(listMovingCuts(changes)).toEqual([]);
 });
 
-const listOwnKeysRuns = (changes: Partial<SweepRange>) =>
-  SEEDS.map((seed) => draw(seed, { workload: "lin-kv", isTargeted: true, ...changes })).filter(
-    ({ ownKeys }) => ownKeys,
-  );
-
-test("some runs of lin-kv give each client its own key, and their commands say so", () => {
-  const runs = listOwnKeysRuns({});
-  expect(runs.length / SEEDS.length).toBeCloseTo(0.3, 1);
-  for (const run of runs) expect(toTestArguments(run)).toContain("--own-keys");
+test("--own-keys applies to every run of a sweep, and each run's command says so", () => {
+  for (const seed of SEEDS) {
+    const run = draw(seed, { workload: "lin-kv", isTargeted: true, testArguments: ["--own-keys"] });
+    expect(toTestArguments(run)).toContain("--own-keys");
+  }
 });
-
-test("--own-keys applies to every run of a sweep", () => {
-  expect(listOwnKeysRuns({ testArguments: ["--own-keys"] })).toHaveLength(SEEDS.length);
-});
-
-test.each<Partial<SweepRange>>([{ workload: "kafka" }, { isTargeted: false }])(
-  "a sweep with %j keeps Maelstrom's clients",
-  (changes) => {
-    expect(listOwnKeysRuns(changes)).toEqual([]);
-  },
-);

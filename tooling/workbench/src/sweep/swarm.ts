@@ -112,9 +112,6 @@ const MOVING_CUT_SHARE = 0.4;
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
-/** The share of lin-kv's runs without a moving cut in which each client updates its own key. */
-const OWN_KEYS_SHARE = 0.5;
-
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
 /** Few keys cause more contention; many keys test that nodes keep them apart. */
 const KEY_COUNTS = [2, 10];
@@ -173,7 +170,6 @@ export class Swarm {
     const changes = {
       ...drawLoad(this.#range, cluster, movingCut, random),
       ...this.#drawFaultOptions(seed, cluster.nodes, movingCut, random),
-      ownKeys: !movingCut && this.#drawOwnKeys(seed),
     };
     for (const name of this.#givenOptions) Reflect.deleteProperty(changes, name);
     return {
@@ -191,13 +187,6 @@ export class Swarm {
     if (isTargeted !== true || subject.kind !== "module" || !faults.includes("partition")) return false;
     if (LEADERLESS_WORKLOADS.has(workload) || !this.#clusters.some(canSpareNode)) return false;
     return seed > LAST_EARLY_SEED && Random.fromSeed(seed).split("moving cut").float() < MOVING_CUT_SHARE;
-  }
-
-  /** Early seeds keep Maelstrom's clients, so that a short sweep tests what Maelstrom does. */
-  #drawOwnKeys(seed: number): boolean {
-    const { isTargeted, workload } = this.#range;
-    if (isTargeted !== true || workload !== "lin-kv") return false;
-    return seed > LAST_EARLY_SEED && Random.fromSeed(seed).split("own keys").float() < OWN_KEYS_SHARE;
   }
 
   #drawCluster(seed: number, movingCut: boolean, random: Random): TestOptions {
