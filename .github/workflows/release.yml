@@ -37,7 +37,7 @@ jobs:
         uses: changesets/action/select-mode@ae32849d5ba541f9ae29e40e22a623bc13562f51 # v2.1.2
 
   version:
-    name: Version pull request
+    name: Open the release pull request
     needs: mode
     if: needs.mode.outputs.mode == 'version'
     runs-on: ubuntu-24.04
