@@ -18,7 +18,6 @@ import { measure, sizesUpTo } from "./measure.ts";
 const CLIENTS = 10;
 const KEYS = 10;
 const MESSAGES_PER_KEY = 16;
-const GOAL_ENTRIES_PER_SECOND = 60_000;
 const SEND = keyword("send");
 const POLL = keyword("poll");
 
@@ -107,12 +106,7 @@ function duplicateMessage([offset, message]: readonly [number, number]): readonl
 export function benchLogs(maxSize: number): void {
   for (const lines of sizesUpTo(maxSize)) {
     const operations = generateHistory(lines);
-    measure(
-      "kafka",
-      operations.length,
-      () => checkKafka(runOfHistory(operations)).valid,
-      GOAL_ENTRIES_PER_SECOND,
-    );
+    measure("kafka", operations.length, () => checkKafka(runOfHistory(operations)).valid);
   }
   for (const lines of sizesUpTo(maxSize)) {
     const operations = storedTwice(generateHistory(lines));

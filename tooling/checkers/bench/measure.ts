@@ -11,9 +11,8 @@ export function sizesUpTo(maxSize: number): readonly number[] {
  * Prints the best of three rounds. It measures CPU time, which other processes affect less than wall time.
  *
  * @param size the number of items that `work` processes
- * @param goal a target in items per second, to print beside the measured rate
  */
-export function measure(name: string, size: number, work: () => unknown, goal?: number): void {
+export function measure(name: string, size: number, work: () => unknown): void {
   let bestMs = Number.POSITIVE_INFINITY;
   let outcome: unknown;
   for (let round = 0; round < 3; round++) {
@@ -23,11 +22,9 @@ export function measure(name: string, size: number, work: () => unknown, goal?: 
     bestMs = Math.min(bestMs, (user + system) / 1_000);
   }
   const rate = (size / bestMs) * 1_000;
-  const ratio =
-    goal === undefined ? "" : ` = ${(rate / goal).toFixed(1)} × the goal of ${formatThousands(goal)}/s`;
   const residentMiB = Math.round(process.memoryUsage().rss / 2 ** 20);
   process.stdout.write(
-    `${name}: ${size} in ${bestMs.toFixed(1)} ms, ${formatThousands(rate)}/s${ratio}; valid: ${String(outcome)}; ${residentMiB} MiB resident\n`,
+    `${name}: ${size} in ${bestMs.toFixed(1)} ms, ${formatThousands(rate)}/s; valid: ${String(outcome)}; ${residentMiB} MiB resident\n`,
   );
 }
 

@@ -47,9 +47,7 @@ function generateCounterHistory(adds: number): readonly Operation[] {
 
 export function benchSets(maxSize: number): void {
   const challenge = generateSetHistory(1_000, 1_000);
-  // The whole history in 0.1 s.
-  const goal = challenge.length * 10;
-  measure("set of challenge 3d", challenge.length, () => checkSetFull(runOfHistory(challenge)).valid, goal);
+  measure("set of challenge 3d", challenge.length, () => checkSetFull(runOfHistory(challenge)).valid);
   for (const size of sizesUpTo(maxSize)) {
     const adds = generateSetHistory(size / 4, 20);
     measure("set, short reads", adds.length, () => checkSetFull(runOfHistory(adds)).valid);

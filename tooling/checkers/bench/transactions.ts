@@ -7,8 +7,6 @@ import { checkListAppend, checkRwRegister } from "../src/transactions/check.ts";
 import { type Simulation, simulateStore } from "../test/isolation/simulated-stores.ts";
 import { measure, sizesUpTo } from "./measure.ts";
 
-const GOAL_TRANSACTIONS_PER_SECOND = 150_000;
-
 interface Benchmark extends Pick<Simulation, "store" | "dataType"> {
   readonly model: string;
 }
@@ -30,7 +28,7 @@ export function benchTransactions(largest: number): void {
     for (const transactionCount of sizesUpTo(largest)) {
       const run = runOfHistory(simulateStore({ store, dataType, transactionCount }));
       const judge = () => check(run, { consistencyModels: [model] }).valid;
-      measure(`${dataType}s, ${model}`, transactionCount, judge, GOAL_TRANSACTIONS_PER_SECOND);
+      measure(`${dataType}s, ${model}`, transactionCount, judge);
     }
   }
 }

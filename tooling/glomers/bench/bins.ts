@@ -11,15 +11,9 @@ import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { NodeProcess } from "./node-process.ts";
 
-/** Times of echo's bin, as multiples of the bare loop's. */
-interface Marks {
-  readonly goal: number;
-  /** The figure of docs/reference/speed.md for Node 26. */
-  readonly recorded: number;
-}
-
-const START_MARKS: Marks = { goal: 1.1, recorded: 1.3 };
-const CPU_MARKS: Marks = { goal: 1.3, recorded: 1.5 };
+/** Echo's times as multiples of the bare loop's, as recorded for Node 26 in docs/reference/speed.md. */
+const RECORDED_START_RATIO = 1.3;
+const RECORDED_CPU_RATIO = 1.5;
 
 /** A multiple varies by about a tenth between runs, so a smaller factor would report noise. */
 const REGRESSION_FACTOR = 1.25;
@@ -122,21 +116,23 @@ async function measureCpuPerRequest(programs: readonly Program[]): Promise<numbe
 }
 
 /** Prints each program's figure and its ratio to the first, the bare loop's. */
-function report(title: string, programs: readonly Program[], figures: readonly number[], marks: Marks) {
+function report(
+  title: string,
+  programs: readonly Program[],
+  figures: readonly number[],
+  recordedRatio: number,
+) {
   process.stdout.write(`${title}\n`);
   const [bare = Number.NaN] = figures;
   const otherEcho = figures[programs.findIndex(({ name }) => name === "echo, other clone")];
-  const baseline = otherEcho === undefined ? marks.recorded : otherEcho / bare;
+  const baseline = otherEcho === undefined ? recordedRatio : otherEcho / bare;
   for (const [index, { name }] of programs.entries()) {
     const figure = figures[index] ?? Number.NaN;
     const ratio = figure / bare;
     const cells = [name.padEnd(24), figure.toFixed(1).padStart(6), `× ${ratio.toFixed(2)}`];
-    if (name === "echo") {
-      cells.push(`goal ${marks.goal}: ${ratio <= marks.goal ? "met" : "missed"}`);
-      if (ratio > baseline * REGRESSION_FACTOR) {
-        cells.push(`REGRESSED from × ${baseline.toFixed(2)}`);
-        process.exitCode = 1;
-      }
+    if (name === "echo" && ratio > baseline * REGRESSION_FACTOR) {
+      cells.push(`REGRESSED from × ${baseline.toFixed(2)}`);
+      process.exitCode = 1;
     }
     process.stdout.write(`  ${cells.join("  ")}\n`);
   }
@@ -147,5 +143,5 @@ const programs = [
   { name: "bare loop", path: join(import.meta.dirname, "bare-loop.mjs"), createRequest: createEcho },
   ...names.flatMap(listBins),
 ];
-report("Start until init_ok, in ms", programs, await measureStarts(programs), START_MARKS);
-report("CPU time per request, in µs", programs, await measureCpuPerRequest(programs), CPU_MARKS);
+report("Start until init_ok, in ms", programs, await measureStarts(programs), RECORDED_START_RATIO);
+report("CPU time per request, in µs", programs, await measureCpuPerRequest(programs), RECORDED_CPU_RATIO);
