@@ -55,8 +55,10 @@ export async function writeApi(folder: string): Promise<void> {
     typeDeclarationFormat: "table",
     tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
     indexFormat: "table",
-    // TypeDoc and VitePress number colliding names, such as `message` and `Message`, differently.
+    // TypeDoc and VitePress number colliding names, such as `message` and `Message`, differently. So TypeDoc links to
+    // its own anchors, and the prefix keeps them distinct from the heading ids.
     useHTMLAnchors: true,
+    anchorPrefix: "api-",
     blockTagsPreserveOrder: ["@example"],
     // `Node` has `@category none` and its methods `@group none`, which puts them first, and into the page's outline.
     categoryOrder: CATEGORIES,
@@ -77,9 +79,9 @@ export async function writeApi(folder: string): Promise<void> {
       module.name = module.name.replace("/dist", "");
     }
   });
-  // An anchor without a number would duplicate its heading's id.
+  // Table rows have no heading to collide with, and existing links to them must keep working.
   app.renderer.on(PageEvent.END, (page) => {
-    page.contents = page.contents?.replace(/^<a id="\w+"><\/a>$/gm, "") ?? "";
+    page.contents = page.contents?.replace(/(?<=#|id=")api-(?=property-|type-[a-z])/g, "") ?? "";
   });
   const project = await app.convert();
   if (project !== undefined) {

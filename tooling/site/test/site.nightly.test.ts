@@ -101,6 +101,30 @@ describe.runIf(hasBrowser)("the site", () => {
     expect(await page.locator("h3#rpc ~ h4").first().textContent()).toContain("Example");
   });
 
+  test("gives each API anchor one target", async () => {
+    const page = await open("api/protocol.html");
+    const ids = await page.locator("main [id]").evaluateAll((elements) => elements.map(({ id }) => id));
+    expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
+  });
+
+  test("scrolls the sidebar to the current page", async () => {
+    const page = await open("docs/internals/releasing.html");
+    const link = page.locator(".VPSidebar .is-active > .item");
+    const getBottom = () => link.evaluate((element) => element.getBoundingClientRect().bottom);
+    await expect.poll(getBottom).toBeLessThan(PHONE.height);
+  });
+
+  test.each([320, 360, 390])("breaks no word of the playground's title at %i px", async (width) => {
+    const page = await open("../");
+    await page.setViewportSize({ ...PHONE, width });
+    const lineCount = await page.locator(".top-bar h1").evaluate((title) => {
+      const range = document.createRange();
+      range.selectNodeContents(title);
+      return range.getClientRects().length;
+    });
+    expect(lineCount).toBeLessThanOrEqual(2);
+  });
+
   test("describes every entry point of the API", async () => {
     const page = await open("api/README.html");
     const descriptions = await page.locator("main td:last-child").allTextContents();
