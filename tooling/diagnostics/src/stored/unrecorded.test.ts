@@ -1,4 +1,4 @@
-/** What Maelstrom does not record is no evidence. */
+/** Maelstrom records less than our simulator, so an event missing from its runs may still have happened. */
 import { type Run, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
