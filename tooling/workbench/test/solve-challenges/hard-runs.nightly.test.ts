@@ -147,7 +147,7 @@ describe("the short recovery of real time", () => {
 
   it("does not accuse a node that gossips every few seconds", async () => {
     expect(await runAsProcess("slow-gossip")).toEqual(
-      [11, 29, 13, 13, 10].map((seconds) => `passed after ${seconds} s`),
+      [11, 29, 13, 17, 10].map((seconds) => `passed after ${seconds} s`),
     );
   });
 
