@@ -45,7 +45,7 @@ const NAIVE_WORKLOADS = [
   "txn-rw-register",
 ];
 
-/** That of bench/raft.ts, so that the seeds which it prints fail here too. */
+/** The range of bench/raft.ts. A seed that fails there fails here too, unless that sweep redrew its options. */
 const SWEEP_RANGE: Omit<SweepRange, "subject"> = {
   workload: "lin-kv",
   isTargeted: true,
@@ -171,7 +171,7 @@ describe("all claims hold in JavaScript", () => {
 
   // Each sweep starts at a seed that fails. No sweep has shown counts-old-votes.
   test.each([
-    ["votes-twice", 27],
+    ["votes-twice", 1017],
     ["longest-log-wins", 55],
     ["ignores-previous-term", 31],
     ["always-truncates", 5],
