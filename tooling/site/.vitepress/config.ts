@@ -47,7 +47,7 @@ export default defineConfig({
     nav: [
       { text: "Manual", link: "/docs/README" },
       { text: "Messages", link: "/packages/protocol/docs/messages" },
-      { text: "API", link: "/api/README" },
+      { text: "API", link: "/api/README", activeMatch: "^/api/" },
       // The playground is one folder above the manual. With `target`, the browser opens it, and not VitePress's router.
       { text: "Playground", link: "/../", target: "_self" },
     ],

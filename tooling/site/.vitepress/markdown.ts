@@ -21,8 +21,16 @@ export const markdown: MarkdownOptions = {
   anchor: { slugify: toAnchor },
   // Otherwise a `{value}` at the end of a line would become HTML attributes.
   attrs: false,
-  // A phone may take a symbol from a font of another width, which would shift a report's columns.
-  codeTransformers: [{ postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') }],
+  codeTransformers: [
+    {
+      // By default, Shiki gives up on a line after 500 ms, so a build on a busy machine would get wrong colours.
+      preprocess(_code, options) {
+        options.tokenizeTimeLimit = 0;
+      },
+    },
+    // A phone may take a symbol from a font of another width, which would shift a report's columns.
+    { postprocess: (html) => html.replace(SYMBOL, '<span class="cell">$&</span>') },
+  ],
   config(md) {
     resolveLinks(md);
     escapeVueSyntax(md);

@@ -101,6 +101,16 @@ describe.runIf(hasBrowser)("the site", () => {
     expect(await page.locator("h3#rpc ~ h4").first().textContent()).toContain("Example");
   });
 
+  test("leads to an unclipped example of rpc in four taps on a phone", async () => {
+    const page = await open("../");
+    await page.getByRole("link", { name: "Manual" }).click();
+    await page.getByRole("link", { name: "API reference" }).click();
+    await page.getByRole("button", { name: "On this page" }).click();
+    await page.getByRole("link", { name: "rpc()", exact: true }).first().click();
+    const example = page.locator("h3#rpc ~ div pre", { hasText: "node.rpc(" }).first();
+    expect(await example.evaluate((pre) => pre.scrollWidth - pre.clientWidth)).toBe(0);
+  });
+
   test("gives each API anchor one target", async () => {
     const page = await open("api/protocol.html");
     const ids = await page.locator("main [id]").evaluateAll((elements) => elements.map(({ id }) => id));
