@@ -119,7 +119,7 @@ Terms:
   run            one test of your nodes; it is valid if they followed the workload's rules
   seed           the number that determines a run's random choices
   real time      the nodes are ordinary processes (--bin)
-  virtual time   the clock is simulated and skips waits; runs are reproducible (--module)
+  virtual time   a simulated clock makes tests fast and reproducible (--module)
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`;
