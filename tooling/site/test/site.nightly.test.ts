@@ -38,6 +38,8 @@ async function open(path: string): Promise<Page> {
     expect(problems).toEqual([]);
   });
   await page.goto(`${address}manual/${path}`, { waitUntil: "networkidle" });
+  // On a busy machine, the network can go idle while a long page is still being parsed.
+  await page.waitForLoadState("load");
   return page;
 }
 
