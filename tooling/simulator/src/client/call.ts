@@ -7,6 +7,7 @@ import {
   type OperationException,
   printExactJson,
   schemaView,
+  withField,
 } from "@gossip-glomers/history";
 import { type Check, type Definition, isRpcError, RpcError, type Violation } from "@gossip-glomers/protocol";
 import type { Completion, ErrorHandling, Exact, ValidatedReply } from "../run/workload.ts";
@@ -53,7 +54,7 @@ export async function call<Request extends object, Reply extends object>(
 ): Promise<ValidatedReply<Reply>> {
   const fields: ExactRecord = payload;
   const { type } = definition;
-  const request: ExactRecord = typeFirst ? { type, ...fields } : { ...fields, type };
+  const request: ExactRecord = typeFirst ? { type, ...fields } : withField(fields, "type", type);
   const body = await client.request(node, request, timeout);
   return parseReply(node, definition, request, body);
 }

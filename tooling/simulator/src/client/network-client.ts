@@ -49,7 +49,7 @@ interface PendingRequest {
   readonly body: ExactRecord;
   readonly msgId: number;
   readonly deadline: Scheduled;
-  readonly ids: RpcIds;
+  readonly ids: { readonly request: number };
   readonly resolve: (reply: ExactRecord) => void;
   readonly reject: (error: Error) => void;
 }
@@ -126,7 +126,7 @@ export class NetworkClient {
     pending.deadline.cancel();
     this.#failedRequests?.noteReply(pending.node, pending.body, body);
     if (this.#firstRpc === pending.ids) {
-      this.#firstRpc = { ...pending.ids, reply: id };
+      this.#firstRpc = { request: pending.ids.request, reply: id };
     }
     pending.resolve(body);
   }

@@ -43,15 +43,17 @@ export const kafkaFinalPhase: FinalPhase = {
   ...RULES,
   listStages: (options) => [
     createStage(RULES, options, (history) =>
-      mapNodes(options, (node) => [
-        ...listCommitListings(history, options, node),
-        poll,
-        ...askForForeignCommits(history, options, node),
-      ]),
+      mapNodes(options, (node) => {
+        const own = listCommittedKeys(history, options, (committer) => committer === node);
+        const others = listCommittedKeys(history, options, (committer) => committer !== node);
+        return [...listCommitListings(own), poll, ...askForForeignCommits(own, others)];
+      }),
     ),
     generateFinalPhase,
     createStage(RULES, options, (history) =>
-      mapNodes(options, (node) => listCommitListings(history, options, node)),
+      mapNodes(options, (node) =>
+        listCommitListings(listCommittedKeys(history, options, (committer) => committer === node)),
+      ),
     ),
   ],
 };
@@ -94,12 +96,7 @@ function createAdvancingCommit(history: readonly Operation[]): ExactRecord | nul
   return newest === undefined ? null : { offsets: Object.fromEntries([newest]) };
 }
 
-function listCommitListings(
-  history: readonly Operation[],
-  options: FinalOptions,
-  node: number,
-): readonly OpSpec[] {
-  const keys = listCommittedKeys(history, options, (committer) => committer === node);
+function listCommitListings(keys: ReadonlySet<string>): readonly OpSpec[] {
   return splitIntoChunks([...keys], KEYS_PER_REQUEST).map((value) => ({ f: LIST_OFFSETS, value }));
 }
 
@@ -107,13 +104,7 @@ function listCommitListings(
  * An assign lists the committed offsets of its keys, and no checker reads the answer. The oldest commits are chosen,
  * because they have had the most time to arrive.
  */
-function askForForeignCommits(
-  history: readonly Operation[],
-  options: FinalOptions,
-  node: number,
-): readonly OpSpec[] {
-  const own = listCommittedKeys(history, options, (committer) => committer === node);
-  const others = listCommittedKeys(history, options, (committer) => committer !== node);
+function askForForeignCommits(own: ReadonlySet<string>, others: ReadonlySet<string>): readonly OpSpec[] {
   const keys = [...others].filter((key) => !own.has(key));
   return keys.length === 0 ? [] : [{ f: "assign", value: keys.slice(0, KEYS_PER_REQUEST) }];
 }

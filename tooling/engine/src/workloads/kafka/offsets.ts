@@ -7,15 +7,19 @@ export type Offset = number | bigint;
 /** One offset per key. */
 export type Offsets = ReadonlyMap<string, Offset>;
 
+const NO_OFFSETS: Offsets = new Map();
+
 /** Returns the offset of an acknowledged send, `[[:send K [O M]]]`. Other operations have none. */
 export function getSentOffsets({ type, f, value }: Operation): Offsets {
-  const [key, entry] = type === "ok" && f === "send" ? getArguments(value) : [];
-  return findHighestOffsets(key === undefined ? [] : [[key, [entry ?? null]]]);
+  if (type !== "ok" || f !== "send") return NO_OFFSETS;
+  const [key = null, entry = null] = getArguments(value);
+  return findHighestOffsets([[key, [entry]]]);
 }
 
 /** Returns the highest offsets of a completed poll, `[[:poll {K [[O M] …] …}]]`. Other operations have none. */
 export function getPolledOffsets({ type, f, value }: Operation): Offsets {
-  const [logs] = type === "ok" && f === "poll" ? getArguments(value) : [];
+  if (type !== "ok" || f !== "poll") return NO_OFFSETS;
+  const [logs] = getArguments(value);
   return findHighestOffsets(logs instanceof Map ? logs : []);
 }
 
