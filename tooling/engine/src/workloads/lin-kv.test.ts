@@ -167,7 +167,7 @@ describe("with own keys", () => {
     expect(new Set(written).size).toBe(updates.length);
   });
 
-  test("a key is read as soon as an update succeeds after an indeterminate one", async () => {
+  test("once an update succeeds after an indeterminate one, the key is read and never updated again", async () => {
     const failEveryCas = (node: Node): void =>
       node.serve(linKvWorkload, {
         read: () => ({ value: 0 }),
@@ -177,14 +177,10 @@ describe("with own keys", () => {
         },
       });
     const { history } = await runWorkload(ownKeysWorkload, { ...options, server: failEveryCas });
-    const updates = history.filter((op) => op.type !== "invoke" && op.f !== "read" && getKey(op) === 0);
-    const recoveries = updates.filter(({ type }, i) => type === "ok" && updates[i - 1]?.type === "info");
-    expect(recoveries.length).toBeGreaterThan(5);
-    for (const { index } of recoveries.slice(0, 5)) {
-      const next = history
-        .slice(index)
-        .find(({ type, process }) => type === "invoke" && Number(process) % options.concurrency !== 0);
-      expect(next).toMatchObject({ f: "read", value: [0, null] });
+    for (const key of [0, 3, 6, 9]) {
+      const completions = history.filter((op) => op.type !== "invoke" && getKey(op) === key);
+      const steps = completions.map(({ type, f }) => `${type} ${f},`).join("");
+      expect(steps).toMatch(/^(ok \w+,)+(info cas,)+ok write,ok read,$/);
     }
   });
 

@@ -141,22 +141,36 @@ interface OwnKeysState {
   readonly values: ReadonlyMap<Json, Json>;
   /** The keys that have had an indeterminate update since then. */
   readonly uncertainKeys: readonly Json[];
+  /** The keys with an update in flight. */
+  readonly busyKeys: readonly Json[];
   /** The keys that were uncertain until a recent update, and that another thread should now read. */
   readonly keysToVerify: readonly Json[];
+  /** The current key of each thread that has moved on from its first one. */
+  readonly keysByThread: ReadonlyMap<Json, number>;
 }
 
 /**
- * Each thread updates the key with its own number, and reads any key. Without contention, a store stays on its fast
+ * Each thread updates a key of its own, and reads any thread's key. Without contention, a store stays on its fast
  * path, such as a Paxos that skips the prepare phase. No value is written twice, so a stale read cannot pass by luck.
  *
- * An indeterminate update may have reached only some replicas. Once a later update succeeds, another thread reads
- * the key, because further updates would overwrite any disagreement between the replicas.
+ * An indeterminate update may have reached only some replicas. An early read would make the store repair them, so
+ * random reads skip a key whose update is in flight or indeterminate. Once a later update succeeds, another thread
+ * reads the key. Its owner moves on to a new one, because further updates would overwrite any disagreement between
+ * the replicas. Thread t owns the keys t, t + concurrency, and so on.
  */
 function generateOwnKeys({ concurrency }: GeneratorOptions): Generator {
   return unfold<OwnKeysState>(
-    { unusedValue: 0, values: new Map(), uncertainKeys: [], keysToVerify: [] },
-    (state, { random }, ownKey) => {
-      const keyToVerify = state.keysToVerify.find((key) => key !== ownKey);
+    {
+      unusedValue: 0,
+      values: new Map(),
+      uncertainKeys: [],
+      busyKeys: [],
+      keysToVerify: [],
+      keysByThread: new Map(),
+    },
+    (state, { random }, thread) => {
+      const getKey = (owner: Json): Json => state.keysByThread.get(owner) ?? owner;
+      const keyToVerify = state.keysToVerify.find((key) => Number(key) % concurrency !== thread);
       if (keyToVerify !== undefined) {
         const keysToVerify = state.keysToVerify.filter((key) => key !== keyToVerify);
         return [
@@ -164,8 +178,11 @@ function generateOwnKeys({ concurrency }: GeneratorOptions): Generator {
           { ...state, keysToVerify },
         ];
       }
-      if (random.float() < OWN_KEYS_READ_SHARE)
-        return [{ f: "read", value: [random.integer(concurrency), null] }, state];
+      const keyToRead = getKey(random.integer(concurrency));
+      const isSettled = !state.busyKeys.includes(keyToRead) && !state.uncertainKeys.includes(keyToRead);
+      if (isSettled && random.float() < OWN_KEYS_READ_SHARE)
+        return [{ f: "read", value: [keyToRead, null] }, state];
+      const ownKey = getKey(thread);
       const from = state.values.get(ownKey);
       const to = state.unusedValue;
       const next = { ...state, unusedValue: to + 1 };
@@ -173,21 +190,34 @@ function generateOwnKeys({ concurrency }: GeneratorOptions): Generator {
       if (from === undefined || random.integer(3) === 0) return [{ f: "write", value: [ownKey, to] }, next];
       return [{ f: "cas", value: [ownKey, [from, to]] }, next];
     },
-    (state, { operation }) => observeUpdate(state, operation),
+    (state, { operation }) => observeUpdate(state, operation, concurrency),
   );
 }
 
-function observeUpdate(state: OwnKeysState, { type, f, value }: Operation): OwnKeysState {
+function observeUpdate(
+  state: OwnKeysState,
+  { type, f, value }: Operation,
+  concurrency: number,
+): OwnKeysState {
   if (f !== "write" && f !== "cas") return state;
   const [key, argument] = asPair(value);
+  if (type === "invoke") return { ...state, busyKeys: [...state.busyKeys, key] };
+  const busyKeys = state.busyKeys.filter((other) => other !== key);
   const wasUncertain = state.uncertainKeys.includes(key);
-  if (type === "info" && !wasUncertain) return { ...state, uncertainKeys: [...state.uncertainKeys, key] };
-  if (type !== "ok") return state;
+  if (type === "info" && !wasUncertain)
+    return { ...state, busyKeys, uncertainKeys: [...state.uncertainKeys, key] };
+  if (type !== "ok") return { ...state, busyKeys };
+  const values = new Map(state.values);
+  if (!wasUncertain)
+    return { ...state, busyKeys, values: values.set(key, f === "cas" ? asPair(argument)[1] : argument) };
+  values.delete(key);
   return {
     unusedValue: state.unusedValue,
-    values: new Map(state.values).set(key, f === "cas" ? asPair(argument)[1] : argument),
+    values,
+    busyKeys,
     uncertainKeys: state.uncertainKeys.filter((other) => other !== key),
-    keysToVerify: wasUncertain ? [...state.keysToVerify, key] : state.keysToVerify,
+    keysToVerify: [...state.keysToVerify, key],
+    keysByThread: new Map(state.keysByThread).set(Number(key) % concurrency, Number(key) + concurrency),
   };
 }
 
