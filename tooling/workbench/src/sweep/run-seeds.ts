@@ -1,6 +1,6 @@
 /** Runs the seeds of a sweep, with as many at a time as suits the kind of subject. */
 import { availableParallelism } from "node:os";
-import { buildTestCommand, getStatus } from "@gossip-glomers/engine";
+import { buildTestCommand, getStatus, type TestOptions } from "@gossip-glomers/engine";
 import { SpooledLogs } from "@gossip-glomers/history/store";
 import { getCliName } from "../cli/cli-name.ts";
 import type { ResolvedSubject } from "../program/resolved-subject.ts";
@@ -17,6 +17,7 @@ import {
   withSourceLines,
 } from "../run/run-test.ts";
 import { type TestCase, type TestCode, withSubjectDefaults } from "../run/test.ts";
+import { delayOptimization } from "./delay-optimization.ts";
 
 /** Processes in real time are mostly idle. */
 const PROCESS_RUNS_PER_PROCESSOR = 6;
@@ -25,17 +26,31 @@ const PROCESS_RUNS_PER_PROCESSOR = 6;
 const FIRST_BATCH_SIZE = 12;
 const MAX_BATCH_SIZE = 384;
 
+export interface SeedCase extends TestCase {
+  /**
+   * A further run, which is made unless the first one fails. It cannot replace the first, because the sweep draws
+   * later seeds from what it learns there.
+   */
+  readonly secondOptions: TestOptions | null;
+}
+
 export interface SeedsConfig {
   readonly code: TestCode & { readonly subject: ResolvedSubject };
   readonly signal: AbortSignal;
   /** The number of concurrent runs, or null for the default. */
   readonly jobs: number | null;
   /** May depend on the results so far. */
-  drawCase(seed: number): TestCase;
+  drawCase(seed: number): SeedCase;
   shouldStop(): boolean;
 }
 
-export type SeedResult = CompletedRun | (PassedRun & TestCase & { readonly again: string });
+type RunResult = CompletedRun | (PassedRun & TestCase & { readonly again: string });
+
+export interface SeedResult {
+  readonly result: RunResult;
+  /** The seed's second run, if it has failed. */
+  readonly secondFailure: CompletedRun | null;
+}
 
 /** In virtual time, neither the runs nor the order of their results depend on how many run at a time. */
 export async function runSeeds(
@@ -47,16 +62,21 @@ export async function runSeeds(
   if (subject.kind === "bin") {
     const concurrency = jobs ?? PROCESS_RUNS_PER_PROCESSOR * availableParallelism();
     await forEachConcurrently(seeds, concurrency, shouldStop, async (seed) => {
-      onResult(await runForVerdict({ ...code, ...drawCase(seed) }, { signal }));
+      onResult(
+        await runSeed(drawCase(seed), signal, (testCase) =>
+          runForVerdict({ ...code, ...testCase }, { signal }),
+        ),
+      );
     });
     return;
   }
+  if (subject.pool.program.language === "javascript") delayOptimization();
 
   async function screenAs(
     guest: ResolvedGuest,
     { options, seed }: TestCase,
     cancellation: AbortSignal,
-  ): Promise<SeedResult> {
+  ): Promise<RunResult> {
     const omitsSourceLines = hasCostlyLines(guest);
     const again = buildTestCommand(options, seed, getCliName());
     const test = withSubjectDefaults({ ...code, subject: guest, options, seed });
@@ -78,7 +98,8 @@ export async function runSeeds(
     const mayBeReported = sweepFailureCause(run.outcome) !== null || getStatus(run.outcome) === "unknown";
     return mayBeReported ? withSourceLines(run, controls) : run;
   }
-  const screen = (testCase: TestCase, cancellation: AbortSignal) => screenAs(subject, testCase, cancellation);
+  const screen = (seedCase: SeedCase, cancellation: AbortSignal) =>
+    runSeed(seedCase, signal, (testCase) => screenAs(subject, testCase, cancellation));
   // A batch is drawn as a whole, so that no draw depends on which runs happen to have ended.
   let start = 0;
   while (start < seeds.length && !shouldStop()) {
@@ -87,4 +108,19 @@ export async function runSeeds(
     await mapConcurrentlyInOrder(cases, jobs ?? availableParallelism(), shouldStop, screen, onResult);
     start = end;
   }
+}
+
+async function runSeed(
+  { options, secondOptions, seed }: SeedCase,
+  signal: AbortSignal,
+  run: (testCase: TestCase) => Promise<RunResult>,
+): Promise<SeedResult> {
+  const result = await run({ options, seed });
+  if (secondOptions === null || signal.aborted || asFailure(result) !== null)
+    return { result, secondFailure: null };
+  return { result, secondFailure: asFailure(await run({ options: secondOptions, seed })) };
+}
+
+function asFailure(result: RunResult): CompletedRun | null {
+  return "outcome" in result && sweepFailureCause(result.outcome) !== null ? result : null;
 }

@@ -205,3 +205,28 @@ test("--own-keys applies to every run of a sweep, and each run's command says so
     expect(toTestArguments(run)).toContain("--own-keys");
   }
 });
+
+function listOwnKeysRuns(changes: Partial<SweepRange>) {
+  const swarm = new Swarm({ ...options, workload: "lin-kv", isTargeted: true, ...changes });
+  return SEEDS.filter((seed) => swarm.hasOwnKeysRun(seed)).map((seed) => swarm.drawOwnKeys(seed));
+}
+
+test("some seeds of lin-kv get a second run, whose command names --own-keys", () => {
+  const runs = listOwnKeysRuns({});
+  expect(runs.length / SEEDS.length).toBeCloseTo(0.1, 1);
+  for (const run of runs) expect(toTestArguments(run)).toContain("--own-keys");
+});
+
+test("a second run stays within the user's faults and node counts", () => {
+  const runs = listOwnKeysRuns({ faults: ["pause"], nodeCounts: [2] });
+  expect(runs).not.toEqual([]);
+  for (const run of runs)
+    expect(run).toMatchObject({ loss: 0, nemesis: [], faults: ["pause"], nodes: ["n0", "n1"] });
+});
+
+test.each<Partial<SweepRange>>([{ workload: "kafka" }, { testArguments: ["--own-keys"] }])(
+  "a sweep with %j makes no second runs",
+  (changes) => {
+    expect(listOwnKeysRuns(changes)).toEqual([]);
+  },
+);

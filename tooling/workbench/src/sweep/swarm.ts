@@ -112,6 +112,12 @@ const MOVING_CUT_SHARE = 0.4;
  */
 const MOVING_CUT_LIN_KV_CLIENTS = [2, 20, 20, 20];
 
+/** The share of lin-kv's seeds that get a second run, in which each client updates its own key. */
+const OWN_KEYS_SHARE = 0.1;
+
+/** With fewer, all clients of such a run may be waiting for a timeout. */
+const OWN_KEYS_CLIENTS_PER_NODE = 4;
+
 const KEYED_WORKLOADS: ReadonlySet<string> = new Set(["kafka", "txn-list-append", "txn-rw-register"]);
 /** Few keys cause more contention; many keys test that nodes keep them apart. */
 const KEY_COUNTS = [2, 10];
@@ -167,10 +173,44 @@ export class Swarm {
     const random = Random.fromSeed(seed).split(attempt === 0 ? "swarm" : `swarm ${attempt}`);
     const movingCut = this.#drawMovingCut(seed);
     const cluster = this.#drawCluster(seed, movingCut, random.split("node count"));
-    const changes = {
-      ...drawLoad(this.#range, cluster, movingCut, random),
-      ...this.#drawFaultOptions(seed, cluster.nodes, movingCut, random),
-    };
+    const range = this.#range;
+    const faults = movingCut ? drawMovingCutFaults(range, seed, random) : drawFaults(range, seed, random);
+    return this.#applyChanges(cluster, {
+      ...drawLoad(range, cluster, movingCut, random),
+      ...this.#drawFaultOptions(faults, cluster.nodes, random),
+      movingCut,
+    });
+  }
+
+  /** Whether the seed gets a second run, from `drawOwnKeys`. A short sweep tests only what Maelstrom's clients do. */
+  hasOwnKeysRun(seed: number): boolean {
+    if (this.#range.workload !== "lin-kv" || seed <= LAST_EARLY_SEED) return false;
+    if (this.#clusters.some(({ ownKeys, script }) => ownKeys || script !== null)) return false;
+    return Random.fromSeed(seed).split("own keys").float() < OWN_KEYS_SHARE;
+  }
+
+  /**
+   * Draws a run that tests a store's uncontended path. A long outage makes the store leave that path, whereas a lost
+   * message interrupts only one round, so the run has message loss if the range allows it. It also has the highest
+   * rate, because each key gets only one client's share of the updates.
+   */
+  drawOwnKeys(seed: number, attempt = 0): TestOptions {
+    const range = this.#range;
+    const random = Random.fromSeed(seed).split(`own keys ${attempt}`);
+    const replicated = this.#clusters.filter(canSpareNode);
+    const cluster = random.split("node count").choice(replicated.length > 0 ? replicated : this.#clusters);
+    const faults = drawFaults(range, seed, random);
+    if (range.faults.includes("loss")) faults.add("loss");
+    return this.#applyChanges(cluster, {
+      ...drawLoad(range, cluster, false, random),
+      ...this.#drawFaultOptions(faults, cluster.nodes, random),
+      rate: Math.max(...range.rates),
+      concurrency: OWN_KEYS_CLIENTS_PER_NODE * cluster.nodes.length,
+      ownKeys: true,
+    });
+  }
+
+  #applyChanges(cluster: TestOptions, changes: Changes): TestOptions {
     for (const name of this.#givenOptions) Reflect.deleteProperty(changes, name);
     return {
       ...cluster,
@@ -197,10 +237,9 @@ export class Swarm {
     return cluster.nodes.length === 1 && needsPeers ? random.choice(larger) : cluster;
   }
 
-  #drawFaultOptions(seed: number, nodes: readonly string[], movingCut: boolean, random: Random): Changes {
+  #drawFaultOptions(faults: Set<SweepFault>, nodes: readonly string[], random: Random): Changes {
     const range = this.#range;
-    const faults = movingCut ? drawMovingCutFaults(range, seed, random) : drawFaults(range, seed, random);
-    const changes: Changes = { movingCut };
+    const changes: Changes = {};
     // Maelstrom's random partitions rarely isolate a leader for long enough, so real time scripts its own.
     if (range.subject.kind === "bin" && nodes.length > 2 && faults.has("partition")) {
       const { timeLimitSeconds } = range;

@@ -11,7 +11,7 @@ import { throttleProgress } from "../run/progress.ts";
 import { type StoredRun, storeRun } from "../run/run-and-store.ts";
 import { type CompletedRun, withSourceLines } from "../run/run-test.ts";
 import { isDead, measureService } from "../run/service.ts";
-import { isPreemptible, noteIgnoredPreemption, type TestCase } from "../run/test.ts";
+import { isPreemptible, noteIgnoredPreemption } from "../run/test.ts";
 import { getRun } from "../shrink/extract-script.ts";
 import { describeFailure, writeFailureRecord } from "../shrink/failure-record.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
@@ -20,7 +20,7 @@ import { resolveWorkload } from "../workload/resolve-workload.ts";
 import { NetworkSurvival } from "./network-survival.ts";
 import { reportSweep } from "./report-sweep.ts";
 import { SweepResults } from "./results.ts";
-import { runSeeds } from "./run-seeds.ts";
+import { runSeeds, type SeedCase } from "./run-seeds.ts";
 import { Swarm, type SweepRange } from "./swarm.ts";
 import { failureText, serviceText, stopText, sweepProgressLine, sweepSummary, warningText } from "./tally.ts";
 
@@ -101,13 +101,16 @@ export async function runSweep(
   };
   const swarm = new Swarm(range, workload);
   const survival = new NetworkSurvival();
-  const drawCase = (seed: number): TestCase => ({
+  const drawCase = (seed: number): SeedCase => ({
     options: survival.choose(seed, (attempt) => swarm.draw(seed, attempt)),
+    secondOptions: swarm.hasOwnKeysRun(seed)
+      ? survival.choose(seed, (attempt) => swarm.drawOwnKeys(seed, attempt))
+      : null,
     seed,
   });
 
   const config = { code, signal: interruption.signal, jobs: options.jobs, drawCase, shouldStop };
-  await runSeeds(seeds, config, (result) => {
+  await runSeeds(seeds, config, ({ result, secondFailure }) => {
     if (interruption.cause !== null) return;
     const service = "outcome" in result ? measureService(result.outcome, workload) : result.service;
     if (service !== null) {
@@ -115,7 +118,8 @@ export async function runSweep(
       if (!result.options.movingCut) survival.add(result.options, isDead(service));
       tally.addService(service);
     }
-    if ("outcome" in result) record(result);
+    if (secondFailure !== null) record(secondFailure);
+    else if ("outcome" in result) record(result);
     else results.addPassed(result, result.again);
     if (shouldStop()) return;
     showProgress(() =>

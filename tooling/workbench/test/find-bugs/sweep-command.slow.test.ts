@@ -35,6 +35,34 @@ describe("a sweep", () => {
     }
   });
 
+  it("catches a store that only clients with their own keys break, and names them in its command", async () => {
+    const { path } = createDirectory();
+    // Maelstrom's clients write only 0 to 4, so they never reach the value that this store drops.
+    const source = `import { createInterface } from "node:readline";
+      const values = new Map();
+      function serve({ type, key, value, from, to }) {
+        if (type === "init") return {};
+        if (type !== "write" && !values.has(key)) return { type: "error", code: 20 };
+        if (type === "read") return { value: values.get(key) };
+        if (type === "cas" && values.get(key) !== from) return { type: "error", code: 22 };
+        if ((value ?? to) !== 40) values.set(key, value ?? to);
+        return {};
+      }
+      createInterface({ input: process.stdin }).on("line", (line) => {
+        const { src, dest, body } = JSON.parse(line);
+        const reply = { type: body.type + "_ok", ...serve(body), in_reply_to: body.msg_id };
+        console.log(JSON.stringify({ src: dest, dest: src, body: reply }));
+      });`;
+    writeFileSync(join(path, "store.mjs"), source);
+    const args =
+      "-w lin-kv --module store.mjs --node-counts 1 --faults none --time-limit 3 --max-failures 1 --budget 0";
+    const { code, out, err } = await glomers(path, "sweep", ...args.split(" "));
+    expect([code, err]).toEqual([exitCode.invalid, ""]);
+    const command = /^Again +glomers (.*)$/m.exec(out)?.[1]?.split(" ") ?? [];
+    expect(command).toContain("--own-keys");
+    expect((await glomers(path, ...command)).code).toBe(exitCode.invalid);
+  });
+
   it("fails a server whose operations never succeed in any run, even under faults", async () => {
     const args = ["-w", "g-set", "--module", fixture("gossip.mjs"), "--time-limit", "2", "--seeds", "2"];
     const { code, out } = await glomers(

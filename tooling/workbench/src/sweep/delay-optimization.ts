@@ -1,0 +1,18 @@
+import { setFlagsFromString } from "node:v8";
+
+/** The Node versions whose V8 uses Maglev and is known to have the flag. V8 prints an error for an unknown one. */
+const NODE_MAJORS = [24, 25, 26];
+
+/** V8's default is 400. */
+const CALLS_BEFORE_MAGLEV = 3_000;
+
+/**
+ * Makes V8 wait longer before it optimizes a function, in all threads.
+ *
+ * Each process of a JavaScript program has its own `vm` context, and contexts share no optimized code. A sweep starts
+ * hundreds of processes, and most of them end before their optimized code has repaid the time to compile it.
+ */
+export function delayOptimization(): void {
+  if (!NODE_MAJORS.includes(Number.parseInt(process.versions.node, 10))) return;
+  setFlagsFromString(`--invocation-count-for-maglev=${CALLS_BEFORE_MAGLEV}`);
+}
