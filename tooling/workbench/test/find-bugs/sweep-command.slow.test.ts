@@ -37,7 +37,7 @@ describe("a sweep", () => {
 
   it("catches a store that only clients with their own keys break, and names them in its command", async () => {
     const { path } = createDirectory();
-    // Maelstrom's clients write only 0 to 4, so they never reach the value that this store drops.
+    // Maelstrom's clients write only 0 to 4, so they never reach the values that this store drops.
     const source = `import { createInterface } from "node:readline";
       const values = new Map();
       function serve({ type, key, value, from, to }) {
@@ -45,7 +45,7 @@ describe("a sweep", () => {
         if (type !== "write" && !values.has(key)) return { type: "error", code: 20 };
         if (type === "read") return { value: values.get(key) };
         if (type === "cas" && values.get(key) !== from) return { type: "error", code: 22 };
-        if ((value ?? to) !== 40) values.set(key, value ?? to);
+        if ((value ?? to) < 40) values.set(key, value ?? to);
         return {};
       }
       createInterface({ input: process.stdin }).on("line", (line) => {
