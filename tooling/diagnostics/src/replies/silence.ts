@@ -60,6 +60,8 @@ export function explainUnanswered(run: Run, request: SendEvent): Cause {
   const call = last && journal.requestOf(last);
   if (last === undefined || call === undefined) return { facts: [] };
   const cited = [...listLastExchanges(run, calls), last];
+  // The reply to a call with a wrong `src` goes to another node, so the caller had nothing to react to.
+  if (last.dest !== senderOf(call)) return { facts: [], cited };
   // A message that is no call, or that came too late for the trail, may yet be the node's reaction.
   if (listSentBeforeNextInput(run, last).length > 0) return { facts: [], cited, endsInSilence: true };
   const fact = phrase("silent-after-reply", {

@@ -17,6 +17,8 @@ export const NEVER: number = Number.POSITIVE_INFINITY;
 export interface RawMessage {
   readonly id: number;
   readonly src: string;
+  /** The node that wrote the message, if that is not `src`. */
+  readonly writer?: string;
   readonly dest: string;
   /** The position of the send event. */
   readonly sendPosition: number;

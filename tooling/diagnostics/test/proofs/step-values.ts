@@ -1,9 +1,11 @@
 /** Compares the names and values in a step with the message that it cites. */
 import { type Phrase, unnest } from "../../src/wording/phrase.ts";
-import { type Body, hasType, isOnLink, type RawMessage, toJson } from "./raw-trace.ts";
+import { type Body, hasType, isClient, isOnLink, type RawMessage, toJson } from "./raw-trace.ts";
 
 /** Returns true for a phrase that names no value. */
-export function agreesWithMessage({ id, params }: Phrase, message: RawMessage): boolean {
+export function agreesWithMessage({ id, params }: Phrase, sent: RawMessage): boolean {
+  // A step names the node that wrote a reply to a client, whatever the reply's `src`.
+  const message = isClient(sent.dest) ? { ...sent, src: sent.writer ?? sent.src } : sent;
   const { src, dest, body, values } = message;
   switch (id) {
     case "step-sends-body":

@@ -146,7 +146,7 @@ function findRequest(messages: readonly SendEvent[], reply: SendEvent): SendEven
     (message) =>
       message.id < reply.id &&
       message.src === reply.dest &&
-      message.dest === reply.src &&
+      (message.dest === reply.src || message.dest === reply.writer) &&
       readBody(message).msg_id === msgId,
   );
 }
