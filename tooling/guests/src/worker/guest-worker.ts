@@ -10,10 +10,10 @@ import { readProcessMegabytes } from "../process/memory.ts";
 import { LoadError } from "../server/load-error.ts";
 import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { SAMPLE_INTERVAL_MS, ThreadTimer } from "../thread-timer.ts";
+import { decodeBatch } from "./event-batch.ts";
 import { interruptWorker } from "./interrupt-worker.ts";
 import { type GuestLimits, getRunSeconds } from "./limits.ts";
 import {
-  decodeBatch,
   decodeTestCase,
   encodeTestCase,
   type JobResult,

@@ -25,12 +25,11 @@ import { Recorder } from "../record/recorder.ts";
 import { LoadError } from "../server/load-error.ts";
 import { NeedsIsolation } from "../server/needs-isolation.ts";
 import { getThreadId } from "../thread-timer.ts";
+import { decodeBatch, type EventBatch, encodeBatch } from "./event-batch.ts";
 import { type CreateNodes, type LoadedProgram, loadProgram } from "./load-program.ts";
 import { type RecordingRequest, recordExecutions } from "./record-run.ts";
 import {
-  decodeBatch,
   decodeTestCase,
-  encodeBatch,
   encodeTestCase,
   LAST_WORDS_FUNCTION,
   type Report,
@@ -94,11 +93,11 @@ function report(message: Report<unknown, unknown>): void {
 }
 
 /** Returns the batches that it has sent. */
-function sendEvents(): readonly Uint8Array[] {
+function sendEvents(): readonly EventBatch[] {
   const { status }: WorkerData = workerData;
   const events = unsentEvents;
   unsentEvents = [];
-  const batches: Uint8Array[] = [];
+  const batches: EventBatch[] = [];
   for (let start = 0; start < events.length; start += EVENTS_PER_BATCH) {
     const batch = encodeBatch(events.slice(start, start + EVENTS_PER_BATCH));
     Atomics.add(status, SLOT.pendingBatches, 1);
@@ -138,7 +137,7 @@ function simulate(config: SimulationConfig, recordedNodes?: CreateNodes): Promis
 }
 
 function stream(config: Omit<SimulationConfig, "trace">): Promise<RunEnd> {
-  const sentBatches: Uint8Array[] = [];
+  const sentBatches: EventBatch[] = [];
   const write = (event: TraceEvent): void => {
     unsentEvents.push(event);
     if (unsentEvents.length < EVENTS_PER_BATCH) return;
