@@ -16,6 +16,12 @@ import type { Wait } from "../record/stalls.ts";
 const MAX_RECORDED_LINES = 5_000_000;
 const MAX_RECORDING_MS = 60_000;
 
+/**
+ * The digest ignores a printed pointer, as in Python's `<function uuid4 at 0x7ff68c1e5f80>`, because the instrumented
+ * program has a different memory layout.
+ */
+const MEMORY_ADDRESS = /\b0x[0-9a-f]{5,16}\b/g;
+
 /** While a server runs, the global clocks are forbidden. */
 const readClockMs = performance.now.bind(performance);
 
@@ -64,7 +70,7 @@ export function digestRun(events: readonly TraceEvent[], until: Nanoseconds): st
   const hash = createHash("sha256");
   for (const event of events) {
     if (event.at > until) break;
-    if (event.kind === "send") hash.update(traceLine(withoutErrorText(event)));
+    if (event.kind === "send") hash.update(traceLine(withoutErrorText(event)).replace(MEMORY_ADDRESS, "0x"));
     if (event.kind === "fault") hash.update(`${event.at} ${event.node} ${event.fault.fault}`);
   }
   return hash.digest("hex");

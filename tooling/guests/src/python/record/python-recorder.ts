@@ -2,7 +2,7 @@
  * Sorts the statements of a Python process into executions. The runner's `record.py` reports them.
  *
  * A statement runs for the message of its *strand*, which is a thread or a task: see `strands.py`. A strand that serves
- * the whole node has no message, or that of the setup. Each of its turns belongs to the turn's cause.
+ * the whole node has no message, or that of the setup. It runs for the timer that woke it, or else for the turn's message.
  */
 import {
   getOrAdd,
@@ -106,9 +106,11 @@ export class PythonRecorder implements ProcessObserver {
       case "decoded":
         this.#readers.set(this.#receive(readNumber(effect, 2)), readNumber(effect, 1));
         break;
-      case "line":
-        this.#addLine(readNumber(effect, 1), this.#getStatement(effect), readMessage(effect, 3));
+      case "line": {
+        const draft = this.#chooseDraft(readMessage(effect, 3), readNumber(effect, 4) === 1);
+        this.#addLine(readNumber(effect, 1), this.#getStatement(effect), draft);
         break;
+      }
       case "stall": {
         const line = findVisit(this.#getStrand(readNumber(effect, 1)), this.#files.readLine(effect, 2));
         if (line !== undefined) this.#log.beginStall(line);
@@ -182,8 +184,7 @@ export class PythonRecorder implements ProcessObserver {
     });
   }
 
-  #addLine(strand: number, statement: Statement, message: number | null): void {
-    const draft = this.#chooseDraft(message);
+  #addLine(strand: number, statement: Statement, draft: Draft): void {
     this.latestDraft = draft;
     const isForRequest = !draft.isSetup && draft.message !== null;
     // A statement that runs for `init` and for other messages only reads, dispatches or answers them.
@@ -198,10 +199,10 @@ export class PythonRecorder implements ProcessObserver {
     this.#log.waits.begin(line, false);
   }
 
-  #chooseDraft(message: number | null): Draft {
+  #chooseDraft(message: number | null, isWokenByTimer: boolean): Draft {
     const own = message === null ? undefined : this.#receive(message);
     if (own !== undefined && !own.isSetup) return own;
-    if (this.#turn.message !== undefined) return this.#turn.message;
+    if (!isWokenByTimer && this.#turn.message !== undefined) return this.#turn.message;
     this.#turn.timer ??= this.#log.createDraft();
     return this.#turn.timer;
   }

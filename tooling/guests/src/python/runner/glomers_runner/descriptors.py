@@ -65,6 +65,8 @@ def read(fd: int, count: int) -> bytes:
     data = pipe.data[:count]
     pipe.data = pipe.data[count:]
     scheduler.current.polls = 0
+    if pipe is stdin:
+        scheduler.current.is_woken_by_timer = False
     return data
 
 

@@ -36,10 +36,16 @@ class Lock:
             if not blocking or timeout == 0:
                 return False
             deadline = _to_deadline(None if timeout < 0 else timeout)
+            me = scheduler.current
+            # The holder of a mutex only lets this thread continue its own work. Any other lock signals new work.
+            is_mutex = self._hold is not None and self._hold.strand is not me.strand
+            was_woken_by_timer = me.is_woken_by_timer
             # As with a real lock, a running thread may take it before the one that was woken.
             while self._is_locked:
                 if not scheduler.wait_in(self._waiters, _get_seconds_until(deadline)):
                     return False
+            if is_mutex:
+                me.is_woken_by_timer = was_woken_by_timer
         self._is_locked = True
         self._hold = holds.note_acquire(self)
         return True

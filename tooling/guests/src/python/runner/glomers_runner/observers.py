@@ -8,6 +8,7 @@ from typing import Any, Callable
 
 from . import handoffs, holds, scheduler, strands
 from .patches import after_import
+from .values import identify
 
 #: The attributes that we add to a task and to a lock.
 STRAND = "_glomers_strand"
@@ -21,7 +22,19 @@ def _wrap(cls: type, name: str, wrapper: Callable[..., object]) -> None:
 def _observe_tasks(base_events: ModuleType) -> None:
     real_create_task = base_events.BaseEventLoop.create_task
     real_run = base_events.events.Handle._run
+    real_init = base_events.events.Handle.__init__
+    timer_class = base_events.events.TimerHandle
     future_class = base_events.futures.Future
+    # The ids of the timers' callbacks, and of the callbacks that those schedule. A handle accepts no new attribute.
+    timer_work: set[int] = set()
+
+    def init_handle(self: object, *args: Any, **kwargs: Any) -> None:
+        real_init(self, *args, **kwargs)
+        if scheduler.current.is_woken_by_timer or type(self) is timer_class:
+            timer_work.add(identify(self))
+        else:
+            # An earlier handle may have had this id.
+            timer_work.discard(identify(self))
 
     def create_task(self: object, *args: Any, **kwargs: Any) -> object:
         task = real_create_task(self, *args, **kwargs)
@@ -37,6 +50,7 @@ def _observe_tasks(base_events: ModuleType) -> None:
         strand.ran_at = scheduler.now
         thread.strand = strand
         thread.busy_loop = self._loop
+        thread.is_woken_by_timer = identify(self) in timer_work
         try:
             real_run(self)
         finally:
@@ -46,6 +60,7 @@ def _observe_tasks(base_events: ModuleType) -> None:
             strand.has_ended = True
 
     _wrap(base_events.BaseEventLoop, "create_task", create_task)
+    _wrap(base_events.events.Handle, "__init__", init_handle)
     _wrap(base_events.events.Handle, "_run", run_handle)
 
 
@@ -71,7 +86,10 @@ def _observe_locks(locks: ModuleType) -> None:
     real_release = locks.Lock.release
 
     async def acquire(self: object) -> bool:
+        # The task that releases a lock only lets this one continue its own work.
+        was_woken_by_timer = scheduler.current.is_woken_by_timer
         await real_acquire(self)
+        scheduler.current.is_woken_by_timer = was_woken_by_timer
         setattr(self, HOLD, holds.note_acquire(self))
         return True
 

@@ -105,7 +105,9 @@ def _pause(path: str, line: int, gap: gaps.Gap | None = None) -> bool:
     message = scheduler.current.strand.message_id
     overtakers = _overtakers = []
     channel.emit("pause", _pause_ms)
+    was_woken_by_timer = scheduler.current.is_woken_by_timer
     scheduler.wait(_pause_ms / 1e3)
+    scheduler.current.is_woken_by_timer = was_woken_by_timer
     _overtakers = None
     _hooks["__armed__"] = False
     channel.emit("resume", path, line, message, *(other for other in overtakers if other != message))

@@ -49,7 +49,7 @@ def _emit_line(description: str) -> int:
     index = _get_index(description)
     _visits_in_turn[index] = _visits_in_turn.get(index, 0) + 1
     strand = scheduler.current.strand
-    channel.emit("line", strand.number, index, strand.message_id)
+    channel.emit("line", strand.number, index, strand.message_id, int(scheduler.current.is_woken_by_timer))
     return index
 
 

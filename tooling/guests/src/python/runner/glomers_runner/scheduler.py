@@ -46,6 +46,9 @@ class Thread:
         self.waits_since = 0
         self.has_deadline = False
         self.has_timed_out = False
+        #: Whether a timer started its current work, directly or through the threads and callbacks that woke it.
+        #: A message can arrive in the turn in which a timer fires, and is not the cause of that work.
+        self.is_woken_by_timer = False
         #: The calls that could have waited and did not, and the rounds of `while` loops, since the thread last waited.
         self.polls = 0
         self.rounds = 0
@@ -111,6 +114,8 @@ def wait(seconds: float | None = None) -> bool:
     me.polls = me.rounds = 0
     if _pass_baton() is not me:
         me.baton.acquire()
+    if me.has_timed_out:
+        me.is_woken_by_timer = True
     return not me.has_timed_out
 
 
@@ -128,6 +133,7 @@ def wait_in(waiters: list[Thread], seconds: float | None = None) -> bool:
 def wake(thread: Thread) -> None:
     if thread.wait_id:
         thread.wait_id = 0
+        thread.is_woken_by_timer = current.is_woken_by_timer
         _ready.append(thread)
 
 
@@ -149,6 +155,7 @@ def spawn(function: Callable[[], None]) -> Thread:
     global thread_count
     thread_count += 1
     thread = Thread(thread_count)
+    thread.is_woken_by_timer = current.is_woken_by_timer
 
     def run() -> None:
         nonlocal function
@@ -204,6 +211,8 @@ def begin_turn() -> None:
         return
     is_in_turn = True
     _turn_began_at = now
+    # Clear the flag of the thread that ended the last turn, because `wake` would pass it on to the readers of stdin.
+    current.is_woken_by_timer = False
     wall_ms, wall_ns, steps, pause_ms = map(int, words[2:])
     wall_offset = wall_ms * 1_000_000 + wall_ns - at
     while _timers and _timers[0][0] <= now:

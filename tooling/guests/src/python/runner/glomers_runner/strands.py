@@ -55,7 +55,8 @@ class Strand:
 #: Whether input has arrived since a message was last decoded.
 has_undecoded_input = False
 
-#: The cause of what a strand without a message does in this turn. It is None if there are several, or none.
+#: The cause of what a strand without a message does in this turn, unless a timer woke it.
+#: It is None if there are several, or none.
 _turn_message: OptionalMessage = None
 _decoded_in_turn: set[int] = set()
 _uses_json = False
@@ -63,7 +64,9 @@ _turn_starts: list[int] = []
 
 
 def create_child(unit: str) -> Strand:
-    return Strand(unit, scheduler.current.strand.message or _turn_message)
+    thread = scheduler.current
+    cause = None if thread.is_woken_by_timer else _turn_message
+    return Strand(unit, thread.strand.message or cause)
 
 
 def note_reading() -> None:
@@ -117,6 +120,7 @@ def _note_decoded(message: Message) -> None:
     strand = scheduler.current.strand
     strand.message = message
     strand.decoded_count += 1
+    scheduler.current.is_woken_by_timer = False
     _decoded_in_turn.add(message[0])
     _set_turn_message(message if len(_decoded_in_turn) == 1 else None)
     if settings.IS_RECORDING:
