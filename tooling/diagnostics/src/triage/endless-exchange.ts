@@ -135,7 +135,7 @@ function measureMaxReactionDelay(copies: readonly SendEvent[]): Nanoseconds {
 }
 
 /** Counts the clients' requests that have a message's fields. A message without fields matches none. */
-function countRequestsWithSameFields(run: Run, message: SendEvent): number {
+export function countRequestsWithSameFields(run: Run, message: SendEvent): number {
   const fields = fingerprintFields(message);
   if (fields === "{}") return 0;
   return clientRequests(run).filter(({ request }) => fingerprintFields(request) === fields).length;
