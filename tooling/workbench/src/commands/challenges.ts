@@ -199,7 +199,7 @@ Exit codes:
       const picked = assignments.filter(
         ({ program }) => program.origin === "named" && options.flags.named === null,
       );
-      for (const assignment of picked) rememberProgram(assignment, context);
+      for (const assignment of picked) await rememberProgram(assignment, context);
       const argv = context.argv.filter((argument) => argument !== "--watch");
       const command = { subjects, store: options.store, argv, programArgs: context.programArgs };
       const { readKey, runCommand } = context;

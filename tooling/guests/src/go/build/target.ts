@@ -46,6 +46,13 @@ export function resolveTarget(path: string): GoTarget {
   return { directory, files: isOneOfSeveral ? [file, ...helpers] : null };
 }
 
+/** Returns the folder of the package that a path stands for, or null if it does not stand for a whole package. */
+export function findGoPackage(path: string): string | null {
+  if (path.endsWith(".go") && !isSourceFile(basename(path))) return null;
+  const { directory, files } = resolveTarget(path);
+  return files === null ? directory : null;
+}
+
 /** Approximates Go's choice of files, for the cases in which they must be named. */
 export function listPackageFiles(directory: string): string[] {
   const isIncluded = (name: string): boolean =>

@@ -23,7 +23,7 @@ export async function rememberIfNamed(
   if (program.origin !== "named" && !hasNewBuild) return;
   // The next command would be refused too, although it names no program.
   if (program.language !== null && !(await canLoad(program))) return;
-  rememberProgram({ program, parts: selectPartsToRemember(program, parts, context) }, context);
+  await rememberProgram({ program, parts: selectPartsToRemember(program, parts, context) }, context);
 }
 
 /** The parts get the same result from `load`, and report its error. */
@@ -54,10 +54,10 @@ function selectPartsToRemember(
 }
 
 /** Also says so, if the folder ran another program until now. */
-export function rememberProgram(assignment: Assignment, context: Context): void {
+export async function rememberProgram(assignment: Assignment, context: Context): Promise<void> {
   const { program, parts } = assignment;
   if (parts.length === 0) return;
-  const replacement = findReplacement(assignment, context);
+  const replacement = await findReplacement(assignment, context);
   try {
     rememberPrograms(listRecordEntries(parts, program.entry), context);
   } catch (error) {

@@ -20,55 +20,74 @@ function createFolder(files: Files = { "node.py": NODE }) {
   const place = { directory, env: { XDG_STATE_HOME: join(directory, ".state") } };
 
   /** Remembers a program as `challenges` does, and returns the line that it prints. */
-  function name(id: string, entry: Subject): string | null {
+  async function name(id: string, entry: Subject): Promise<string | null> {
     const parts = PARTS.filter((part) => part.id === id);
-    const replacement = findReplacement({ program: { entry }, parts }, place);
+    const replacement = await findReplacement({ program: { entry }, parts }, place);
     rememberPrograms(listRecordEntries(parts, entry), place);
     return replacement && describeReplacement(replacement, "glomers");
   }
   return { place, name };
 }
 
-it("a --bin that ends virtual time names the parts, and the command that brings them all back", () => {
+it("a --bin that ends virtual time names the parts, and the command that brings them all back", async () => {
   const { name } = createFolder();
-  expect(name("3a", PROCESS)).toBe(
+  expect(await name("3a", PROCESS)).toBe(
     "Remembered: this folder now tests this program on 3a, 3b, 3c, 3d and 3e, in real time. " +
       "To undo that: glomers challenges 3a --module node.py",
   );
-  expect(name("3a", MODULE)).toContain("now tests this program on 3a, 3b, 3c, 3d and 3e, in virtual time.");
+  expect(await name("3a", MODULE)).toContain(
+    "now tests this program on 3a, 3b, 3c, 3d and 3e, in virtual time.",
+  );
 });
 
-it("nothing is said if each part keeps its program", () => {
+it("nothing is said if each part keeps its program", async () => {
   const { name } = createFolder();
-  expect(name("3a", { ...MODULE, file: "./node.py" })).toBeNull();
-  expect(name("3a", PROCESS)).not.toBeNull();
-  expect(name("3a", PROCESS)).toBeNull();
-  expect(name("3b", PROCESS)).toBeNull();
+  expect(await name("3a", { ...MODULE, file: "./node.py" })).toBeNull();
+  expect(await name("3a", PROCESS)).not.toBeNull();
+  expect(await name("3a", PROCESS)).toBeNull();
+  expect(await name("3b", PROCESS)).toBeNull();
 });
 
-it("new arguments are announced too", () => {
+it("new arguments are announced too", async () => {
   const { name } = createFolder();
-  name("3d", { ...MODULE, args: ["--tree"] });
-  expect(name("3d", MODULE)).toMatch(/To undo that: glomers challenges 3d --module node\.py -- --tree$/);
+  await name("3d", { ...MODULE, args: ["--tree"] });
+  expect(await name("3d", MODULE)).toMatch(
+    /To undo that: glomers challenges 3d --module node\.py -- --tree$/,
+  );
 });
 
-it("nothing is said if no part had a program, or if glomers.json decides", () => {
-  expect(createFolder({ "node.c": "" }).name("3a", PROCESS)).toBeNull();
+it("nothing is said if no part had a program, or if glomers.json decides", async () => {
+  expect(await createFolder({ "node.c": "" }).name("3a", PROCESS)).toBeNull();
   const config = JSON.stringify({ parts: { 3: { module: "node.py" } } });
-  expect(createFolder({ "node.py": NODE, "glomers.json": config }).name("3a", PROCESS)).toBeNull();
+  expect(await createFolder({ "node.py": NODE, "glomers.json": config }).name("3a", PROCESS)).toBeNull();
 });
 
-it("an invalid glomers.json does not stop a named program", () => {
-  expect(createFolder({ "node.py": NODE, "glomers.json": "{" }).name("3a", PROCESS)).toBeNull();
+it("an invalid glomers.json does not stop a named program", async () => {
+  expect(await createFolder({ "node.py": NODE, "glomers.json": "{" }).name("3a", PROCESS)).toBeNull();
 });
 
-it("the record is offered for deletion if no one command restores every part", () => {
+it("the record is offered for deletion if no one command restores every part", async () => {
   const { place, name } = createFolder();
-  name("3a", MODULE);
-  name("3b", { ...MODULE, args: ["--tree"] });
+  await name("3a", MODULE);
+  await name("3b", { ...MODULE, args: ["--tree"] });
   // Naming 3a's old program again would also give it to 3c, 3d and 3e, which have that of 3b.
-  expect(name("3a", PROCESS)).toBe(
+  expect(await name("3a", PROCESS)).toBe(
     "Remembered: this folder now tests this program on 3a, 3c, 3d and 3e, in real time. " +
       `To forget every program named here: rm ${locateRecord(place)}`,
   );
+});
+
+const GO_MAIN = "package main\nfunc main() {}";
+
+it.each<[first: string, second: string, isSame: boolean, files: Files]>([
+  ["app/node.mjs", "app", true, { "app/node.mjs": "" }],
+  ["app/other.mjs", "app", false, { "app/node.mjs": "", "app/other.mjs": "" }],
+  ["app/deleted.mjs", "app", false, { "app/node.mjs": "" }],
+  ["app", "app/main.go", true, { "app/main.go": GO_MAIN, "app/store.go": "package main" }],
+  ["app/a.go", "app/b.go", false, { "app/a.go": GO_MAIN, "app/b.go": GO_MAIN }],
+])("%s and %s are the same program: %s", async (first, second, isSame, files) => {
+  const { name } = createFolder(files);
+  await name("3a", { ...MODULE, file: first });
+  const notice = await name("3a", { ...MODULE, file: second });
+  expect(notice === null).toBe(isSame);
 });

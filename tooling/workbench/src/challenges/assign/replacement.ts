@@ -13,6 +13,8 @@ import { formatSubject } from "../../program/describe-program.ts";
 import { type ChosenProgram, chooseProgram, NO_FLAGS } from "../../program/find/choose-program.ts";
 import { Folder } from "../../program/find/folder.ts";
 import { addToRecord, locateRecord, type RememberedProgram } from "../../program/find/remembered.ts";
+import { findModulePath } from "../../program/resolve-subject.ts";
+import { detectLanguage } from "../../program/runtimes/detect.ts";
 import { getGoal, getWorkload } from "../part-options.ts";
 import { isInWorkspace } from "./solutions.ts";
 
@@ -41,9 +43,9 @@ export function listRecordEntries(parts: readonly Part[], subject: Subject): rea
 }
 
 /** Call this before the program is remembered. Returns null if no part loses the program that it has. */
-export function findReplacement(naming: Naming, place: Place): Replacement | null {
+export async function findReplacement(naming: Naming, place: Place): Promise<Replacement | null> {
   try {
-    return compareChoices(naming, place);
+    return await compareChoices(naming, place);
   } catch (error) {
     // A named program runs even beside an invalid `glomers.json`. Nothing else does, so nothing is replaced.
     if (error instanceof OptionError) return null;
@@ -51,7 +53,7 @@ export function findReplacement(naming: Naming, place: Place): Replacement | nul
   }
 }
 
-function compareChoices({ program, parts }: Naming, place: Place): Replacement | null {
+async function compareChoices({ program, parts }: Naming, place: Place): Promise<Replacement | null> {
   const before = new Folder(place);
   const record = addToRecord(listRecordEntries(parts, program.entry), before.remembered);
   // A repeated command need not search the folder.
@@ -66,16 +68,20 @@ function compareChoices({ program, parts }: Naming, place: Place): Replacement |
   const affected = listAffectedParts(parts);
   const after = before.withRemembered(record);
   const previous = new Map(affected.map((part) => [part, findProgram(part, before)]));
-  function isReplaced(part: Part, folder: Folder): boolean {
-    const old = previous.get(part);
-    return old !== undefined && !isSameProgram(old, findProgram(part, folder), place);
+  async function listReplaced(folder: Folder): Promise<readonly Part[]> {
+    const found: Part[] = [];
+    for (const [part, old] of previous) {
+      if (old !== undefined && !(await isSameProgram(old, findProgram(part, folder), place)))
+        found.push(part);
+    }
+    return found;
   }
-  const replaced = affected.filter((part) => isReplaced(part, after));
+  const replaced = await listReplaced(after);
   const [subject] = replaced.map((part) => previous.get(part));
   if (subject === undefined) return null;
 
   const undone = after.withRemembered(addToRecord(listRecordEntries(parts, subject), record));
-  const isRestored = !affected.some((part) => isReplaced(part, undone));
+  const isRestored = (await listReplaced(undone)).length === 0;
   const undo: Undo = isRestored ? { by: "naming", ids, subject } : deletion;
   return { ids: replaced.map(({ id }) => id), kind, undo };
 }
@@ -95,11 +101,16 @@ function findProgram(part: Part, folder: Folder): Subject | undefined {
   return "subject" in choice ? choice.entry : undefined;
 }
 
-function isSameProgram(a: Subject, b: Subject | undefined, { directory }: Place): boolean {
+async function isSameProgram(a: Subject, b: Subject | undefined, { directory }: Place): Promise<boolean> {
   if (b === undefined) return false;
-  // `./node.py` and `node.py` are one program.
-  const normalize = (subject: Subject): Subject => ({ ...subject, file: resolve(directory, subject.file) });
-  return isDeepStrictEqual(normalize(a), normalize(b));
+  return isDeepStrictEqual(await normalize(a, directory), await normalize(b, directory));
+}
+
+/** Gives one path to the different names of a program, such as `my-node` and `./my-node/server.ts`. */
+async function normalize(subject: Subject, directory: string): Promise<Subject> {
+  const entry = subject.kind === "module" ? await findModulePath(subject.file, directory) : null;
+  if (entry === null) return { ...subject, file: resolve(directory, subject.file) };
+  return { ...subject, file: detectLanguage(entry).findPackage?.(entry) ?? entry };
 }
 
 export function describeReplacement({ ids, kind, undo }: Replacement, cliName: string): string {

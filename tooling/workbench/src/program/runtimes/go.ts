@@ -8,6 +8,7 @@ import {
   buildGoGuest,
   buildNativeProgram,
   findFolderWith,
+  findGoPackage,
   type GuestProgram,
 } from "@gossip-glomers/guests/node";
 import { displayPath, readHead } from "../../files.ts";
@@ -42,6 +43,7 @@ export const GO: Runtime = {
   processRun: "after I/O",
   planConfirmation,
   findCodeRoot,
+  findPackage: findGoPackage,
   findSource,
   suggestProcess,
   chooseSourceLines: () => "always",

@@ -45,6 +45,8 @@ export interface Language {
    * @throws {InvalidValue} unless it stands for exactly one program
    */
   findEntry?(path: string, directory: string): Promise<string>;
+  /** Returns the folder of the package that a path builds, or null if it builds only some of its files. */
+  findPackage?(path: string): string | null;
   /** Returns the source of the program that a value of `--bin` starts, if virtual time can run it in this language. */
   findSource(bin: Subject, directory: string): Promise<string | null>;
   /** Returns the options with which the user can test a guest in real time. Null if it is unclear how to build it. */
