@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
-import { join, relative, sep } from "node:path";
+import { join, relative, resolve, sep } from "node:path";
 import type { SourceFile } from "@gossip-glomers/history";
 
 /** Reads the first bytes of a file, as UTF-8. */
@@ -31,6 +31,18 @@ export function toUserPath(path: string, directory: string): string {
 
 export function readSource(path: string, directory: string): SourceFile {
   return { file: toUserPath(path, directory), text: readFileSync(path, "utf8") };
+}
+
+/** Reads a file in `root` that the build did not find, such as one imported through `sys.path` or by a computed name. */
+export function readImportedSource(file: string, root: string, directory: string): SourceFile | undefined {
+  const path = resolve(directory, file);
+  if (!path.startsWith(join(root, sep))) return undefined;
+  try {
+    return readSource(path, directory);
+  } catch {
+    // A file that was deleted since the run only costs its quotes.
+    return undefined;
+  }
 }
 
 /** A file in another encoding is left to the nodes, which read it from the disk. */

@@ -7,13 +7,11 @@
 import { realpathSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { buildWholeProgram, ModuleGraph } from "../javascript/build/build.ts";
-import { type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
+import { type CompiledModule, type JavaScriptProgram, MACHINE_ROOT } from "../javascript/run/program.ts";
 import { assertExports } from "./build-server.ts";
 
 export interface IsolatedServer {
   readonly path: string;
-  /** The files that the server loads, although no string literal names them. */
-  readonly computedFiles: readonly string[];
   /** The path of a program that imports the server and runs it. */
   readonly launcher: string;
   /** Returns the launcher's arguments, given the path at which it sees the server. */
@@ -28,17 +26,31 @@ export async function buildIsolatedServer(
   const path = realpathSync(server.path);
   const graph = new ModuleGraph(path);
   graph.files.unshift(server.launcher);
-  for (const file of server.computedFiles) graph.add(file);
   const program = await buildWholeProgram(graph, server.listArguments(toSeenPath(path)), directory);
   for (const [index, { isDependency, imports }] of program.modules.entries()) {
     if (!isDependency) assertExports(graph.files[index] ?? "", imports, graph);
   }
   const realFolders = [...program.packageFolders.values()];
+  // Ignore the launcher's own computed imports, or every server would have to load the compilers.
+  const serverModules = listReachable(program.modules, graph.files.indexOf(path));
+  const mayLackModules = serverModules.some(({ mayComputeSpecifier }) => mayComputeSpecifier);
   return {
     ...program,
+    ...(mayLackModules && { lateRoot: graph.getRoot(directory) }),
     packageFolders: new Map(realFolders.map((folder) => [toSeenPath(folder), folder])),
     machine: { directory, programDirectory: toSeenPath(graph.folder), variables: { ...process.env } },
   };
+}
+
+function listReachable(modules: readonly CompiledModule[], start: number): readonly CompiledModule[] {
+  const indexes = new Set([start]);
+  // The loop also visits the indexes that it adds.
+  for (const index of indexes) {
+    const module = modules[index];
+    if (module === undefined) continue;
+    for (const next of [...module.imports.values(), ...module.requires.values()]) indexes.add(next);
+  }
+  return modules.filter((_, index) => indexes.has(index));
 }
 
 function toSeenPath(realPath: string): string {

@@ -48,7 +48,7 @@ test.each([
 test.each([
   ['import "node:net";', true],
   ['const require = () => {}; require("./addon.node");', true],
-  ['import("./" + name);', true],
+  ['import("./" + name);', false],
   ['performance.mark("a");', true],
   ['import "node:fs"; import "lodash"; process.env;', false],
 ])("only Node itself can run %s: %s", (code, needsMachine) => {

@@ -4,12 +4,4 @@
  */
 export class NeedsIsolation extends Error {
   override readonly name: string = "NeedsIsolation";
-  /** The files that the module has loaded, although no string literal names them. */
-  readonly computedFiles: readonly string[];
-
-  /** @param message - that of the error which a second evaluation of the module has thrown */
-  constructor(message: string, computedFiles: readonly string[]) {
-    super(message);
-    this.computedFiles = computedFiles;
-  }
 }

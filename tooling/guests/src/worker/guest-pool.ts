@@ -1,7 +1,7 @@
 /** Gives each job a worker that has loaded the program, and keeps that worker for the next job. */
 import { getOrAdd, type SourceFile } from "@gossip-glomers/history";
+import { readImportedSource } from "../files.ts";
 import type { GuestProgram } from "../guest-program.ts";
-import { readImportedSource } from "../python/record/source-files.ts";
 import { GuestWorker, type JobListener, type WorkerOptions } from "./guest-worker.ts";
 import type { JobResult, TestCase } from "./worker-protocol.ts";
 
@@ -90,9 +90,8 @@ export class GuestPool {
   selectSources(files: ReadonlySet<string>): readonly SourceFile[] {
     const { program } = this;
     const known = this.sources.filter(({ file }) => files.has(file));
-    if (program.language !== "python") return known;
     const others = [...files].filter((file) => !known.some((source) => source.file === file));
-    return [...known, ...others.flatMap((file) => readImportedSource(program, file) ?? [])];
+    return [...known, ...others.flatMap((file) => readLateSource(program, file) ?? [])];
   }
 
   async perform<Note, Summary>(
@@ -111,4 +110,11 @@ export class GuestPool {
   takeIdleWorker(): GuestWorker | null {
     return this.#idle.take();
   }
+}
+
+/** Reads a file that the program has imported during a run, in the languages that allow this. */
+function readLateSource(program: GuestProgram, file: string): SourceFile | undefined {
+  if (program.language === "python") return readImportedSource(file, program.root, program.directory);
+  if (program.language !== "javascript" || program.lateRoot === undefined) return undefined;
+  return readImportedSource(file, program.lateRoot.folder, program.lateRoot.directory);
 }

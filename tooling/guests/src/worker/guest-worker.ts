@@ -225,8 +225,7 @@ export class GuestWorker {
       const onReport = (report: Report<unknown, Summary>): void => {
         if (report.kind === "result") finish(report.result);
         if (report.kind === "chdir") this.#changeDirectory(report.path);
-        if (report.kind === "needs-isolation")
-          onError(new NeedsIsolation(report.message, report.computedFiles));
+        if (report.kind === "needs-isolation") onError(new NeedsIsolation(report.message));
         if (report.kind !== "failed") return;
         this.end();
         onError(new ERROR_CLASSES[report.culprit](report.message));

@@ -78,7 +78,7 @@ export type Report<Note, Summary> =
       readonly message: string;
       readonly culprit: "workload" | "load" | "program" | "unknown";
     }
-  | { readonly kind: "needs-isolation"; readonly message: string; readonly computedFiles: readonly string[] }
+  | { readonly kind: "needs-isolation"; readonly message: string }
   | Output
   | { readonly kind: "result"; readonly result: JobResult<Summary> };
 

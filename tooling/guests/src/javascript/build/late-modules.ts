@@ -13,15 +13,24 @@ import { isTypeScript } from "../compile/file-kinds.ts";
 import { followCompilerMap, type MappedCode } from "../compile/source-map.ts";
 import { compileTypeScript } from "../compile/typescript.ts";
 import { toFilename } from "../run/module-loader.ts";
-import type { BuildRoot, CompiledModule, FindLateModule } from "../run/program.ts";
+import {
+  type BuildRoot,
+  type CompiledModule,
+  type FindLateModule,
+  PROGRAM_DIRECTORY,
+} from "../run/program.ts";
 import { type Condition, searchSpecifier } from "./node-resolver.ts";
 import { isJavaScriptExtension, lexModuleSync, stripShebang } from "./source-file.ts";
 import { buildJsonModule, buildScriptModule } from "./unlinked-module.ts";
 
-/** @param built - the modules of the build, to which a computed name may lead too */
+/**
+ * @param built - the modules of the build, to which a computed name may lead too
+ * @param seenFolder - the path at which the program sees its folder
+ */
 export async function prepareLateModules(
   built: readonly CompiledModule[],
   root: BuildRoot,
+  seenFolder = PROGRAM_DIRECTORY,
 ): Promise<FindLateModule> {
   await init;
   const modulesByFile = new Map(built.map((module) => [resolve(root.folder, module.path), module]));
@@ -29,7 +38,9 @@ export async function prepareLateModules(
   const filesByRequest = new Map<string, string | null>();
   return (from, specifier, condition) => {
     const request = JSON.stringify([from.path, specifier, condition]);
-    const file = getOrAdd(filesByRequest, request, () => findFile(from, specifier, condition, root));
+    const file = getOrAdd(filesByRequest, request, () =>
+      findFile(from, specifier, condition, root, seenFolder),
+    );
     return file === null ? undefined : getOrAdd(modulesByFile, file, () => compileFile(file, root));
   };
 }
@@ -39,13 +50,14 @@ function findFile(
   specifier: string,
   condition: Condition,
   root: BuildRoot,
+  seenFolder: string,
 ): string | null {
   const importer = resolve(root.folder, from.path);
   const given = specifier.startsWith("file:") ? fileURLToPath(specifier) : specifier;
   const candidates = [given];
   if (posix.isAbsolute(given)) {
     // A path that is derived from `__dirname` is in the folder that the program sees, and not in the real one.
-    const fromImporter = posix.relative(posix.dirname(toFilename(from)), given);
+    const fromImporter = posix.relative(posix.dirname(toFilename(from, seenFolder)), given);
     candidates.unshift(join(dirname(importer), fromImporter));
   }
   for (const candidate of candidates) {

@@ -96,13 +96,13 @@ export interface LoaderHost {
   getBuiltin(specifier: string): unknown;
   /** Only a server has these. */
   readonly packages?: Packages;
-  /** Only a plain program that may compute a specifier has this. */
+  /** Only a whole program that may compute a specifier has this. */
   readonly findLateScript?: FindLateModule<ModuleScript> | undefined;
   /** Only a program for Deno or Bun has this. */
   readonly otherRuntime?: RuntimeModules | undefined;
   /** The directory in which the program sees its modules, if that is not `PROGRAM_DIRECTORY`. */
   readonly directory?: string | undefined;
-  /** Is called when code asks for a file by its path, and the build does not have it. */
+  /** Is called when code asks for a module by a path or a computed name, and it cannot be compiled. */
   readonly onMissingFile?: ((specifier: string) => void) | undefined;
 }
 
@@ -303,7 +303,9 @@ export class ModuleLoader {
       this.#find(from, specifier, table) ?? this.#host.findLateScript?.(from, specifier, condition);
     if (script !== undefined) return script;
     if (!from.isDependency) this.#host.otherRuntime?.noteMissing(specifier);
-    if (PATH_SPECIFIER.test(specifier)) this.#host.onMissingFile?.(specifier);
+    // Skip other bare names, because packages often probe for optional dependencies.
+    const mayBeComputed = !from.isDependency && from.mayComputeSpecifier === true;
+    if (PATH_SPECIFIER.test(specifier) || mayBeComputed) this.#host.onMissingFile?.(specifier);
     const error = new this.#host.realm.global.Error(
       `Cannot find module '${specifier}' from ${from.path}. In virtual time, a module must be ` +
         "JavaScript, TypeScript or JSON. Otherwise, use --bin.",

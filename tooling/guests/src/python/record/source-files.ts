@@ -1,8 +1,5 @@
-/** Turns the paths and stacks in a node's effects into what reports show. */
-
-import { join, resolve, sep } from "node:path";
-import { getOrAdd, type SourceFile, type SourceLine, type SourceLocation } from "@gossip-glomers/history";
-import { readSource, toUserPath } from "../../files.ts";
+import { getOrAdd, type SourceLine, type SourceLocation } from "@gossip-glomers/history";
+import { readImportedSource, toUserPath } from "../../files.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
 import type { PythonProgram } from "../program.ts";
 
@@ -39,7 +36,9 @@ export class SourceFiles {
     const path = readString(effect, index);
     const location = this.readLocation(effect, index);
     const lines = getOrAdd(this.#lines, path, () => {
-      const source = this.#program.sources.get(path) ?? readImportedSource(this.#program, path);
+      const source =
+        this.#program.sources.get(path) ??
+        readImportedSource(path, this.#program.root, this.#program.directory);
       return source?.text.split("\n") ?? [];
     });
     return { ...location, text: lines[location.line - 1]?.trim() ?? "" };
@@ -54,18 +53,6 @@ export class SourceFiles {
       const frame: Effect = ["frame", ...items];
       return { ...this.readLine(frame, 1), functionLine: readNumber(frame, 3) };
     });
-  }
-}
-
-/** Reads a file of the author's that the build did not find, such as one imported through `sys.path`. */
-export function readImportedSource({ root, directory }: PythonProgram, file: string): SourceFile | undefined {
-  const path = resolve(directory, file);
-  if (!path.startsWith(join(root, sep))) return undefined;
-  try {
-    return readSource(path, directory);
-  } catch {
-    // A file that was deleted since the run only costs its quotes.
-    return undefined;
   }
 }
 
