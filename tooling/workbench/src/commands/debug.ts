@@ -22,7 +22,7 @@ export const debug = defineCommand({
     "Runs a single node of a stored run and sends it the same messages again. Stops before the message that led to the " +
     "wrong reply, so that you can debug it.",
   operands: [
-    ["<run>", "folder of a run of glomers or Maelstrom"],
+    ["[run]", "folder of a run of glomers or Maelstrom, or a store whose latest run is debugged", "store"],
     ["[node]", "node to debug; by default the one that the report blames"],
   ],
   options: {
@@ -42,7 +42,7 @@ export const debug = defineCommand({
     workload: storedRunWorkloadOption,
   },
   help: `Examples:
-  glomers debug store/latest              debug the node that the report blames
+  glomers debug                           debug the node that the latest run's report blames
   glomers debug store/latest n2           another one
   glomers debug store/latest --with gdb
 

@@ -13,11 +13,12 @@ import { defineCommand } from "../cli/command.ts";
 import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-options.ts";
 import { exploreAndReport } from "../explore/explore-and-report.ts";
 import { defaultScript } from "../explore/operations.ts";
+import { withProjectModule, withProjectWorkload } from "../program/find/project-defaults.ts";
 import { createProgram } from "../program/program.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
 import { resolveWorkload } from "../workload/resolve-workload.ts";
 
-export const explore = defineCommand({
+const command = defineCommand({
   description:
     "Repeats a few operations on two or three nodes, in virtual time, until it has tried every order of arrivals, losses and " +
     "timers. Skips orders that lead to a known state, and prints the number of states. A failing run " +
@@ -74,6 +75,8 @@ export const explore = defineCommand({
   glomers explore -w kafka --module ./server.js --node-count 3 --steps 6 --losses 0
   glomers explore -w broadcast --module ./server.js --at "0s n0 broadcast 1" --at "0.1s n1 read"
 
+In a project from glomers new, -w and --module default to the project's workload and node.
+
 Exit codes:
   0 no order failed   1 an order failed   2 the run was too short to judge   254 bad arguments   255 a run crashed`,
   async read({ reader, programArgs, directory, values: { module, ...values } }) {
@@ -95,3 +98,5 @@ Exit codes:
     return exploreAndReport(createProgram(options.subject, context), options, context);
   },
 });
+
+export const explore = withProjectWorkload(withProjectModule(command));

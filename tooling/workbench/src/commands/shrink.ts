@@ -9,6 +9,7 @@ import { reproduceFailure } from "../shrink/reproduce.ts";
 import { leadsWith } from "../shrink/same-failure.ts";
 import { shrinkAndReport } from "../shrink/shrink-and-report.ts";
 import { loadStoredCase, readLeadingError } from "../shrink/stored-case.ts";
+import { findLatestRun } from "../store/find-runs.ts";
 import { loadInvariants } from "../workload/load-invariants.ts";
 import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/stored-run-option.ts";
 
@@ -16,7 +17,7 @@ export const shrink = defineCommand({
   description:
     "Repeats a failing run with fewer nodes, operations and faults, as long as it fails for the same cause. Stores the smallest " +
     "run, and a test that repeats the failure.",
-  operands: [["<run>", "folder of a run, such as store/latest, or the seed of a run in the store"]],
+  operands: [["[run]", "folder of a run, or the seed of a run in the store; by default the latest run"]],
   options: {
     workload: storedRunWorkloadOption,
     invariantsFile: option({
@@ -32,17 +33,18 @@ export const shrink = defineCommand({
     store: textOption("--store <dir>", "where runs are kept", "store"),
   },
   help: `Examples:
-  glomers shrink store/latest       the last run
+  glomers shrink                    the latest run
   glomers shrink 17                 the run of seed 17 from a sweep
   glomers shrink -w ./lock.ts 17    a run of your own workload
 
 Exit codes:
   those of the small run; 0 if the run does not fail`,
-  read: ({ operands: [run = ""], values }) => ({ run, ...values }),
+  read: ({ operands: [run = null], values }) => ({ run, ...values }),
   async run(options, context) {
     const { output, directory, interruption, readFile } = context;
     const named = await resolveNamedWorkload(options.workload, directory);
-    const { folder, ...recorded } = loadStoredCase(options.run, options.store, directory, readFile, named);
+    const run = options.run ?? findLatestRun(resolve(directory, options.store), options.store);
+    const { folder, ...recorded } = loadStoredCase(run, options.store, directory, readFile, named);
     const { invariantsFile } = options;
     if (invariantsFile === null && recorded.options.invariantsFile !== null) {
       throw new OptionError(

@@ -19,6 +19,7 @@ import { listForwardedOptions, readForwardedArguments } from "../cli/forwarded-o
 import { announceProgram } from "../program/describe-program.ts";
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { envOption, nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
+import { withProjectWorkload } from "../program/find/project-defaults.ts";
 import { resolveProgram } from "../program/resolve-program.ts";
 import { resultOptions } from "../result/options.ts";
 import { noteIgnoredArguments, workloadOption } from "../sweep/shared-options.ts";
@@ -52,7 +53,7 @@ function describeDefaults(name: keyof typeof DEFAULTS.bin): string {
   return `; ${DEFAULTS.module[name]} by default, ${DEFAULTS.bin[name]} with --bin`;
 }
 
-export const sweep = defineCommand({
+const command = defineCommand({
   description:
     "Runs many seeds, each with random faults, latency and number of nodes. " +
     "Prints for every seed that is not valid the one command that runs it again, and shrinks the first failure of each " +
@@ -156,6 +157,8 @@ export const sweep = defineCommand({
   glomers sweep -w txn-rw-register --module ./server.js --consistency-models read-committed
   glomers sweep -w lin-kv --bin ./raft.py               a program in any language, in real time
 
+In a project from glomers new, -w defaults to the project's workload, unless you pass --bin.
+
 Exit codes:
   0 all runs were valid   1 a run was invalid   2 a run was unknown   254 bad arguments
   255 a run crashed, or a node exited`,
@@ -191,6 +194,8 @@ Exit codes:
     return runSweep({ ...options, subject }, load, nameProgram(program, context));
   },
 });
+
+export const sweep = withProjectWorkload(command);
 
 function parseFaults(text: string): readonly SweepFault[] {
   return text === "none" ? [] : listOf(oneOf(SWEEP_FAULTS))(text);

@@ -30,6 +30,7 @@ import { prepareStore } from "../files.ts";
 import { announceProgram, toResultProgram } from "../program/describe-program.ts";
 import type { ChosenProgram } from "../program/find/choose-program.ts";
 import { nameProgram, readProgramFlags, requireProgram } from "../program/find/program-options.ts";
+import { withProjectWorkload } from "../program/find/project-defaults.ts";
 import { adviseOnFalseStart, detectFalseStart, type FalseStart } from "../program/find/wrong-guess.ts";
 import { resolveProgram } from "../program/resolve-program.ts";
 import { toProcess } from "../program/runtimes/detect.ts";
@@ -57,7 +58,7 @@ interface TestCommandOptions extends TestOptions {
   readonly verbose: boolean;
 }
 
-export const test = defineCommand({
+const command = defineCommand({
   description:
     "Tests your nodes with one workload. Maelstrom's options keep their meaning.\n" +
     "Arguments after -- are passed to the program.",
@@ -75,6 +76,8 @@ export const test = defineCommand({
   glomers test -w echo --module ./server.js --seed 7      in virtual time; the same seed gives the same run
   glomers test -w ./lock.ts --bin ./my-node               your own protocol; see glomers workloads
   glomers test -w broadcast --bin ./node --loss 0.1 --slow n0=300 --faults pause,one-way
+
+In a project from glomers new, -w defaults to the project's workload, unless you pass --bin.
 
 Exit codes:
   0 valid   1 invalid   2 unknown   254 bad arguments   255 the test crashed, or a node exited`,
@@ -120,6 +123,8 @@ Exit codes:
     return watchAndTest(options, selectWorkload(workload, loadedWorkload), watchContext);
   },
 });
+
+export const test = withProjectWorkload(command);
 
 /** Runs `--test-count` seeds, and stops at the first that is not valid. */
 async function testSeeds(
