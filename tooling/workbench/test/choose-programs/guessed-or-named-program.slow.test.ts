@@ -198,10 +198,29 @@ describe("the solutions that come with glomers", () => {
     },
   );
 
-  it("end with the command for the node that --virtual has left out", async () => {
-    const path = createProject({ "echo.py": '"echo_ok"' });
-    const { out } = await runInstalled(path, "challenges", "1", "--virtual");
-    expect(out).toMatch(/echo\.py .*glomers challenges 1 --module echo\.py\n$/);
+  it.each([[["1"]], [[]]])(
+    "do not replace a broken node under --virtual, for the parts %j",
+    async (parts) => {
+      const path = createProject({ "node.mjs": LIBRARY, "echo.mjs": writeEcho('"wrong"') });
+      const { code, out } = await runInstalled(path, "challenges", ...parts, "--virtual", "--json");
+      expect(JSON.parse(out).tests[0]).toMatchObject({ verdict: "failed", program: { name: "echo.mjs" } });
+      expect(code).toBe(1);
+    },
+  );
+
+  it.each([[["echo.rb"]], [["a/echo.py", "b/echo.py"]]])(
+    "do not replace %j under --virtual, although nothing can run",
+    async (names) => {
+      const files = Object.fromEntries(names.map((name) => [name, '"init_ok dest in_reply_to echo_ok"']));
+      const { code } = await runInstalled(createProject(files), "challenges", "1", "--virtual");
+      expect(code).toBe(254);
+    },
+  );
+
+  it("end with the command for a node that shows no sign of any part", async () => {
+    const path = createProject({ "main.py": '"init_ok dest in_reply_to"' });
+    const { out } = await runInstalled(path, "challenges", "--virtual");
+    expect(out).toMatch(/main\.py .*glomers challenges 1 --module main\.py\n$/);
   });
 
   it("do not run on Maelstrom beside code, unless they are asked for", async () => {

@@ -27,18 +27,11 @@ it("the solutions say that they are simulated, and that the folder's node was no
     "packages/echo/package.json": '{ "exports": "./server.mjs" }',
     "packages/echo/server.mjs": readFileSync(fixture("servers.mjs"), "utf8"),
   });
-  const folder = createProject({ "echo.py": '"echo_ok"' });
-  const { out } = await glomersInstalledIn(
-    installation,
-    folder,
-    "challenges",
-    "1",
-    "--virtual",
-    "--official",
-  );
+  const folder = createProject({ "main.py": '"init_ok dest in_reply_to"' });
+  const { out } = await glomersInstalledIn(installation, folder, "challenges", "--virtual", "--official");
   expect(out).toMatch(/^Program {2}the solutions that come with glomers, and no node of yours$/m);
   expect(out).toContain("This is a simulation in virtual time");
-  expect(out).toContain("echo.py was not tested. To test it: ");
+  expect(out).toContain("main.py was not tested. To test it: ");
 });
 
 it("valid runs are not shrunk, and `clean` says how many it deletes", async () => {

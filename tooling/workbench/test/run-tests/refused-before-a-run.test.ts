@@ -142,7 +142,7 @@ it.each([
   ["challenges --hint 0", '"0" is neither a part nor the number of a hint'],
   ["challenges --hint --solutions", "Which part is the hint for?"],
   ["challenges 4 --hint --list", "Expected --hint or --list, not both"],
-  ["challenges --virtual -- 3d", "'challenges' does not accept arguments after --: 3d. Remove the --"],
+  ["challenges --solutions -- 3d", "'challenges' does not accept arguments after --: 3d. Remove the --"],
 ])("`%s` is refused with its cause", (line, cause) => {
   const folder = createProject({ "echo.mjs": '"init_ok dest in_reply_to echo_ok"' });
   return expectRefusal(folder, line.split(" "), cause);

@@ -159,7 +159,7 @@ export const WITH_PROCESS_RUN: EnvOverrides = { [FORBID_REAL_TIME]: undefined };
 
 /**
  * Lets a file's passes make the process run, which no load may fail. It takes two seconds, so use this only where
- * `--virtual` cannot stand: with that flag and no named program, `challenges` runs our solutions.
+ * `--virtual` would change what the test checks.
  */
 export function allowProcessRun(): void {
   beforeAll(() => {

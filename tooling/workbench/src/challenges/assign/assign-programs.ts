@@ -179,21 +179,25 @@ export function identifyQuestion({ challenge }: Part, { contenders }: NoChoice):
 
 /** A pass of our solutions must not be taken for the user's, so they run only where no other program is meant. */
 function meansSolutions(
-  { solutions, virtual, hasParts, list }: ProgramRequest,
+  request: ProgramRequest,
   parts: readonly Part[],
   folder: Folder,
   directory: string,
 ): boolean {
+  const { solutions, virtual, hasParts, list } = request;
   if (solutions) return true;
   if (folder.config !== null || findTemplateLanguage(directory) !== null) return false;
   if (isInOwnMonorepo(directory)) return false;
   const workloads = parts.map((part) => getGoal(part).workload);
-  const isRemembered = folder.remembered.some(
-    ({ workload, subject }) => workloads.includes(workload) && (!virtual || subject.kind === "module"),
-  );
+  const isRemembered = folder.remembered.some(({ workload }) => workloads.includes(workload));
   if (isRemembered && (hasParts || list)) return false;
-  if (virtual || isInWorkspace(directory)) return true;
-  return hasParts ? !folder.contents.hasCode : !isRemembered && !folder.contents.hasNodeCode;
+  if (isInWorkspace(directory)) return true;
+  const mayHaveProgram = hasParts ? folder.contents.hasCode : isRemembered || folder.contents.hasNodeCode;
+  if (!mayHaveProgram) return true;
+  if (!virtual) return false;
+  // Existing scripts use `--virtual` to run the solutions beside unrelated code, so do not ask which program is meant.
+  const table = draftTable(parts, request, folder);
+  return listAssignments(table).length === 0 && listOpenQuestions(table).length === 0;
 }
 
 function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, context: Context): OptionError {

@@ -190,7 +190,7 @@ export function renderAgain(seed: number, { argv, programArgs, output }: Context
   return labelCommand("Again", buildRepeatCommand(argv, programArgs, seed, getCliName()), output);
 }
 
-/** Warns that `--virtual` has tested our solutions, and not the user's program in this folder. */
+/** After a run of our solutions, points to a program in this folder that runs only if the user names its part. */
 export function describeBypassedProgram(parts: readonly Part[], context: Context): string | null {
   if (isInWorkspace(context.directory)) return null;
   const folder = new Folder(context);
