@@ -1,3 +1,5 @@
+/** Turns the paths and stacks in a node's effects into what reports show. */
+
 import { getOrAdd, type SourceLine, type SourceLocation } from "@gossip-glomers/history";
 import { readImportedSource, toUserPath } from "../../files.ts";
 import { type Effect, ProtocolError, readNumber, readString } from "../../process/protocol.ts";
