@@ -77,6 +77,13 @@ describe.each(PARTS)("the hard runs of $id", (part) => {
     expect(hasLongCut).toBe(officialArgs.includes("--nemesis"));
   });
 
+  it("make no other partition in a run whose partition outlasts a client's timeout", () => {
+    for (const { args } of hardRuns) {
+      const cuts = parse(args).script?.faults ?? [];
+      if (cuts.some(({ from, to }) => to - from > CLIENT_TIMEOUT_MS * 1e6)) expect(cuts).toHaveLength(1);
+    }
+  });
+
   it("make one partition at a time", () => {
     for (const { args } of hardRuns) {
       let healedAt = 0;

@@ -16,6 +16,7 @@ import type { TestOptions } from "../options/resolved-options.ts";
 import type { RunOutcome, RunResult } from "../run/outcome.ts";
 import { hasFailed } from "../run/status.ts";
 import { isNodesFault } from "../run/unsupported-calls.ts";
+import { isOnlyLateAcrossPartitions } from "./consecutive-partitions.ts";
 import { lookup } from "./metrics.ts";
 
 /**
@@ -45,6 +46,7 @@ export function judgeHardRun(outcome: RunOutcome, options: Conditions): HardRunV
   // A run that the user has not interrupted ends early only if it has a storm.
   const hasStorm = judged.interrupted !== null;
   if (judged.valid !== false && !hasStorm) return "passed";
+  if (!hasStorm && isOnlyLateAcrossPartitions(judged)) return "passed";
   if (
     isStale &&
     (hasStorm || pollsSeqKv(judged) || pollsSeqKvUntilTimeout(judged) || waitsForSeqKvAtEnd(judged))

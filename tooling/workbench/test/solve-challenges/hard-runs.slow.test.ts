@@ -24,12 +24,23 @@ it.each([
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "drops-first-add", name: "stale reads" },
-  { id: "4", mode: "waits-for-heal", name: "final partition" },
+  { id: "4", mode: "waits-for-heal", name: "healed partition" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
   const completed = await runHardOnly(id, mode, { seed });
   expect(completed.find(({ verdict }) => verdict === "failed")?.evidence.run).toBe(name);
 });
+
+it.each([
+  { id: "4", mode: "gives-up-on-read", name: "final partition", status: "valid" },
+  { id: "3c", mode: "gives-up-on-replication", name: "rolling partition", status: "invalid" },
+])(
+  "bounded waits in two partitions do not add up to a failure: $mode",
+  async ({ id, mode, name, status }) => {
+    const completed = await runHardOnly(id, mode);
+    expect(completed.at(-1)?.evidence).toMatchObject({ run: name, status, problem: null });
+  },
+);
 
 it.each(["replies-without-id", "peer-replies-without-id"])(
   "a reply that no client can match is no sign of a slow node: %s",

@@ -1,0 +1,31 @@
+/**
+ * Recognises a hard run that is invalid only because its partitions follow each other without a pause.
+ *
+ * Maelstrom heals the network for 10 s on average between two partitions. Hard runs skip that pause to stay short, so
+ * a request can wait for one peer during the first partition, and for another peer during the second. Two waits that
+ * are each short enough may then exceed the client's timeout, which proves nothing against the node.
+ */
+import { checkNodeFaults, findLateRequest } from "@gossip-glomers/checkers";
+import { type ClientRequest, clientRequests, listFaults, type Run } from "@gossip-glomers/history";
+import type { RunResult } from "../run/outcome.ts";
+import { lookup } from "./metrics.ts";
+
+export function isOnlyLateAcrossPartitions({ run, results }: RunResult): boolean {
+  const timedOut = clientRequests(run).filter(({ hasTimedOut }) => hasTimedOut);
+  if (timedOut.length === 0 || !timedOut.every((request) => spansPartitions(run, request))) return false;
+
+  const { errors } = checkNodeFaults(run, { maelstromCompat: false }).analysis;
+  if (![...errors].every((fault) => findLateRequest(run, fault)?.hasTimedOut)) return false;
+
+  // Timeouts also lower the availability. Excuse that too, unless other requests got errors.
+  const failedOps = run.history.filter(
+    ({ type, process }) => process !== "nemesis" && (type === "fail" || type === "info"),
+  );
+  const failedCheckers = Object.keys(results).filter((name) => lookup(results, [name, "valid?"]) === false);
+  return failedCheckers.every((name) => name === "availability" && failedOps.length === timedOut.length);
+}
+
+function spansPartitions(run: Run, { at, until }: ClientRequest): boolean {
+  // Cuts are the only faults that a hard run injects.
+  return listFaults(run).filter(({ from, to }) => from < until && at < to).length > 1;
+}
