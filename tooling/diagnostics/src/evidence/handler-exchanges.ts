@@ -25,6 +25,7 @@ import {
   typeOf,
 } from "@gossip-glomers/history";
 import { mayCarry } from "./carriers.ts";
+import { fingerprintMessage } from "./message-body.ts";
 import { findInvocation } from "./operations.ts";
 import { KEY_DOES_NOT_EXIST, printKey } from "./service-calls.ts";
 import { mayConcernKey } from "./service-keys.ts";
@@ -68,10 +69,16 @@ export function listHandlerExchanges(
   const subject = { data: key ?? findInvocation(run, operation).value, key };
 
   const exchanges: HandlerExchange[] = [];
+  const peerEndsByRequest = new Map<string, TracePosition>();
   for (const exchange of listOwnExchanges(run, { request, end }, subject)) {
     exchanges.push(exchange);
     if (exchange.reply === undefined || exchange.outcome === "open") continue;
     const peer = { request: exchange.request, end: journal.sendPosition(exchange.reply) };
+    // Skip a copy that arrives while the peer still handles an earlier one. A forwarding loop nests thousands of such
+    // handlers, and each would list the messages of all the others.
+    const fingerprint = fingerprintMessage(peer.request);
+    if (journal.arrivalPosition(peer.request) < (peerEndsByRequest.get(fingerprint) ?? 0)) continue;
+    peerEndsByRequest.set(fingerprint, peer.end);
     exchanges.push(...listOwnExchanges(run, peer, subject));
   }
   return exchanges;
