@@ -6,6 +6,7 @@ import {
   type LostWrite,
   type Nanoseconds,
   type NodeFault,
+  NS_PER_MS,
   nodeFolderName,
   type Preemption,
   printExactJson,
@@ -69,6 +70,7 @@ interface Machine {
   /** The latest result of `readClock`. Many readings in one instant take it ahead of `clock`. */
   lastReading: Nanoseconds;
   hasListened: boolean;
+  readonly latestPreemptions: Map<string, { readonly from: Nanoseconds; readonly to: Nanoseconds }>;
   readonly stdoutQuota: OutputQuota;
   readonly stderrQuota: OutputQuota;
   readonly onStep: (node: string) => void;
@@ -88,6 +90,7 @@ export class GuestHost implements Host {
       wallClocks: new WallClocks(random, startDate),
       lastReading: 0,
       hasListened: false,
+      latestPreemptions: new Map(),
       stdoutQuota: new OutputQuota(),
       stderrQuota: new OutputQuota(),
       onStep,
@@ -126,6 +129,10 @@ export class GuestHost implements Host {
 
   get hasReadWallClock(): boolean {
     return this.#machine.wallClocks.isRead;
+  }
+
+  get latestPreemptions(): Machine["latestPreemptions"] {
+    return this.#machine.latestPreemptions;
   }
 
   skewClock(node: string, skew: ClockSkew | null): void {
@@ -359,6 +366,11 @@ class GuestNode implements HostedNode, GuestSystem {
 
   reportListening(): void {
     this.#context.machine.hasListened = true;
+  }
+
+  beginPreemption(pauseMs: number): void {
+    const { clock, latestPreemptions } = this.#context.machine;
+    latestPreemptions.set(this.name, { from: clock.now(), to: clock.now() + pauseMs * NS_PER_MS });
   }
 
   reportPreemption(preemption: Preemption): void {

@@ -65,6 +65,8 @@ export interface GuestSystem {
   connectLibrary?(): (log: ExceptionLog) => void;
   /** Notes that the program listens on a socket, at which nothing will arrive. */
   reportListening(): void;
+  /** Notes that one of the program's threads is preempted from now on. */
+  beginPreemption(pauseMs: number): void;
   reportPreemption(preemption: Preemption): void;
   /**
    * Notes that the program gets an error, because it tries what only a real process can. The run goes on.

@@ -28,6 +28,7 @@ export class Pauses {
     this.#isPausing = true;
     this.#start = this.#system.now();
     this.#schedule.notePause(this.#start, pauseMs);
+    this.#system.beginPreemption(pauseMs);
   }
 
   /** @param pause - null if it is not to be reported */

@@ -3,6 +3,7 @@ import type {
   ClockSkew,
   CrashPoint,
   LostWrite,
+  Nanoseconds,
   NodeFault,
   Preemption,
   ThrownException,
@@ -59,6 +60,8 @@ export interface HostedNode {
 export interface Host {
   /** Whether any node has read its wall clock so far. Absent in real time. */
   readonly hasReadWallClock?: boolean;
+  /** The latest preemption of a thread in each node. It is listed when it begins, long before the trace reports it. */
+  readonly latestPreemptions?: ReadonlyMap<string, { readonly from: Nanoseconds; readonly to: Nanoseconds }>;
   /** Starts a node and attaches it to the network. If that fails, the error says how to fix it. */
   start(node: string, network: SimulatedNetwork, events: HostEvents): Promise<HostedNode>;
   /** Makes the disk of a killed node lose writes that were not synced. Absent if the host has no such disks. */

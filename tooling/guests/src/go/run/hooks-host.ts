@@ -107,6 +107,7 @@ class HooksHost implements Instrumentation {
         this.#isPausing = true;
         this.#recorder?.notePreemption();
         this.#schedule.notePause(system.now(), this.#plannedPauseMs);
+        system.beginPreemption(this.#plannedPauseMs);
         return this.#plannedPauseMs;
       case CALLS.endPause:
         this.#isPausing = false;

@@ -4,7 +4,12 @@ import type { GuestSystem } from "../../host/guest.ts";
 export interface ProcessSystem
   extends Omit<
     GuestSystem,
-    "sharedRandom" | "noteReading" | "reportFault" | "reportListening" | "reportPreemption"
+    | "sharedRandom"
+    | "noteReading"
+    | "reportFault"
+    | "reportListening"
+    | "beginPreemption"
+    | "reportPreemption"
   > {
   /** Blocks until the next chunk of input, and returns it. Only a process with a thread of its own can do that. */
   waitForInput?(): string;
