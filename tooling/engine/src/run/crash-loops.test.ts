@@ -13,6 +13,9 @@ async function retry({
   isPartitioned = false,
   loopCount = LOOP_COUNT,
   getPause = (_now: number): number => 0,
+  maxAttempts = Number.POSITIVE_INFINITY,
+  startGapSeconds = 0,
+  getValue = (_loop: number, _attempt: number): number => 0,
 }) {
   const clock = new VirtualClock();
   const limit = new StormLimit({ nodeCount: 2, latencyMs, isRealTime: false });
@@ -31,12 +34,23 @@ async function retry({
 
   let requestCount = 0;
   const acknowledgedAt: number[] = [];
-  function request(): void {
-    network.send({ src: "n0", dest: "n1", body: { type: "gossip", msg_id: ++requestCount } });
+  const gaveUpAfter: number[] = [];
+  const retries = new Map<unknown, () => void>();
+  function request(loop: number, attempt: number): void {
+    if (attempt === maxAttempts) {
+      gaveUpAfter.push(clock.now() - seconds(loop * startGapSeconds));
+      return;
+    }
+    retries.set(++requestCount, () => request(loop, attempt + 1));
+    const body = { type: "gossip", msg_id: requestCount, value: getValue(loop, attempt) };
+    network.send({ src: "n0", dest: "n1", body });
   }
-  network.attach("n0", (reply) => {
-    if (bodyField(reply, "type") === "gossip_ok") acknowledgedAt.push(clock.now());
-    else if (!limit.signal.aborted) clock.schedule(clock.now() + getPause(clock.now()), request);
+  network.attach("c0", () => {});
+  network.attach("n0", (message) => {
+    const resend = retries.get(bodyField(message, "in_reply_to"));
+    if (resend === undefined) request(Number(bodyField(message, "loop")), 0);
+    else if (bodyField(message, "type") === "gossip_ok") acknowledgedAt.push(clock.now());
+    else if (!limit.signal.aborted) clock.schedule(clock.now() + getPause(clock.now()), resend);
   });
   network.attach("n1", (message) => {
     const isReady = clock.now() >= seconds(refusesForSeconds);
@@ -47,17 +61,61 @@ async function retry({
       body: { ...reply, in_reply_to: bodyField(message, "msg_id") ?? null },
     });
   });
-  for (let loop = 0; loop < loopCount; loop++) request();
+  for (let loop = 0; loop < loopCount; loop++) {
+    const ask = () => network.send({ src: "c0", dest: "n0", body: { type: "add", loop } });
+    clock.schedule(seconds(loop * startGapSeconds), ask);
+  }
   await clock.run(new Promise<void>((resolve) => clock.schedule(seconds(40), resolve)));
-  return { isStopped: limit.signal.aborted, requestCount, acknowledgedAt };
+  return { isStopped: limit.signal.aborted, requestCount, acknowledgedAt, gaveUpAfter };
 }
+
+const BODIES = [
+  { bodies: "equal bodies", getValue: () => 0 },
+  { bodies: "one body per loop", getValue: (loop: number) => loop },
+  { bodies: "changing bodies", getValue: (_: number, attempt: number) => Math.floor(attempt / 10) },
+];
+
+test.each(BODIES)(
+  "loops that give up are no storm, and end nearly on time, with $bodies",
+  async ({ getValue }) => {
+    const { isStopped, gaveUpAfter } = await retry({
+      loopCount: 200,
+      startGapSeconds: 0.0713,
+      maxAttempts: 100,
+      getValue,
+    });
+    expect([isStopped, gaveUpAfter.length]).toEqual([false, 200]);
+    expect(Math.max(...gaveUpAfter)).toBeLessThan(seconds(1.5));
+  },
+);
+
+test.each([
+  { maxAttempts: 1_000, pauseSeconds: 0 },
+  { maxAttempts: 300, pauseSeconds: 0.005 },
+])("loops that give up after $maxAttempts attempts are no storm", async ({ maxAttempts, pauseSeconds }) => {
+  const { isStopped, gaveUpAfter } = await retry({
+    loopCount: 80,
+    startGapSeconds: 0.0013,
+    maxAttempts,
+    getPause: () => seconds(pauseSeconds),
+    getValue: (loop) => loop,
+  });
+  expect([isStopped, gaveUpAfter.length]).toEqual([false, 80]);
+});
+
+test.each(BODIES)("endless loops are a storm, with $bodies", async ({ getValue }) => {
+  const { isStopped, requestCount } = await retry({ loopCount: 200, startGapSeconds: 0.0713, getValue });
+  expect(isStopped).toBe(true);
+  expect(requestCount).toBeLessThan(15_000);
+});
 
 test.each([0, 1])(
   "retries against a handler that always throws end the run early, with latency %i",
   async (latencyMs) => {
     const { isStopped, requestCount } = await retry({ latencyMs, refusesForSeconds: 10 });
     expect(isStopped).toBe(true);
-    expect(requestCount).toBeLessThan(6_000);
+    // The undelayed loop sends 2,500 requests in 5 s.
+    expect(requestCount).toBeLessThan(6_000 + 2_500);
   },
 );
 

@@ -6,10 +6,13 @@
  * code for any plain error, such as "locked". So the limit on messages decides, as for any wait. Reaching it would
  * cost hundreds of thousands of exceptions, so the errors are delayed with exponential backoff, and the messages
  * that this saves count towards the limit.
+ *
+ * That count is right only if the loops would have kept retrying. To find out, one loop, the *probe*, is exempt from
+ * the backoff. If the probe gives up, the backoff ends and the count is discarded.
  */
 import {
   bodyField,
-  getOrAdd,
+  isClient,
   type Nanoseconds,
   NS_PER_MS,
   type SendEvent,
@@ -17,6 +20,7 @@ import {
 } from "@gossip-glomers/history";
 import type { SimulationConfig } from "@gossip-glomers/simulator";
 import { CLIENT_TIMEOUT_MS } from "../challenges/machine-load.ts";
+import { type RetryLoop, WaitingLoops } from "./waiting-loops.ts";
 
 const CRASH_CODE = 13;
 
@@ -35,23 +39,16 @@ interface Outage {
   lastErrorAt: Nanoseconds;
   /** An estimate of the messages that the loops would have sent during the delays. */
   savedMessages: number;
-  /** The delayed errors that each node has received and not yet retried, oldest first. */
-  readonly errorsByNode: Map<string, DelayedError[]>;
-}
-
-interface DelayedError {
-  readonly delay: Nanoseconds;
-  readonly deliveredAt: Nanoseconds;
-}
-
-interface Hold {
-  readonly delay: Nanoseconds;
-  /** The receiver's list in `errorsByNode`. */
-  readonly errors: DelayedError[];
+  readonly waiting: WaitingLoops;
+  /** Null until the backoff begins. */
+  probe: RetryLoop | null;
 }
 
 interface Host {
+  /** At least that of the default latency, so that a loop without latency is counted at a realistic pace. */
   readonly roundTrip: Nanoseconds;
+  /** How much faster than `roundTrip` the network is. */
+  readonly roundTripShortfall: Nanoseconds;
   getMaxRepeats(): number;
   /** Ends the run if it would be too large with the saved messages. */
   limitSize(reply: SendEvent, savedMessages: number): void;
@@ -59,11 +56,14 @@ interface Host {
 
 export class CrashLoops {
   readonly #host: Host;
-  /** The type of each open request, by its sender and `msg_id`. */
-  readonly #openTypes = new Map<string, string>();
+  /** The loop of each open request, by its sender and `msg_id`. */
+  readonly #openLoops = new Map<string, RetryLoop>();
   readonly #outagesByType = new Map<string, Outage>();
   readonly #slowedTypes = new Set<string>();
-  readonly #holdsByMessage = new Map<number, Hold>();
+  /** The loop of each error that is in flight during a backoff, by the id of the message. */
+  readonly #loopsByError = new Map<number, RetryLoop>();
+  /** When each node last received a request from a client. */
+  readonly #lastAskedAt = new Map<string, Nanoseconds>();
   #lastFaultAt: Nanoseconds = 0;
 
   constructor(host: Host) {
@@ -76,9 +76,9 @@ export class CrashLoops {
 
   /** A loop that pauses by itself is cheap, so it is forgotten. */
   notePause(): void {
-    const isEmpty = this.#openTypes.size === 0 && this.#outagesByType.size === 0;
+    const isEmpty = this.#openLoops.size === 0 && this.#outagesByType.size === 0;
     if (isEmpty || this.isBackingOff) return;
-    this.#openTypes.clear();
+    this.#openLoops.clear();
     this.#outagesByType.clear();
   }
 
@@ -104,35 +104,45 @@ export class CrashLoops {
 
   /** Lets the backoff delay deliveries. */
   attach({ clock, network }: Pick<SimulationConfig, "clock" | "network">): void {
-    network.gateDeliveries(({ id }, deliver) => {
-      const hold = this.#holdsByMessage.get(id);
-      if (hold === undefined) {
+    network.gateDeliveries(({ id, src, dest }, deliver) => {
+      if (this.isBackingOff && isClient(src)) this.#lastAskedAt.set(dest, clock.now());
+      const loop = this.#loopsByError.get(id);
+      if (loop === undefined) {
         deliver();
         return;
       }
-      this.#holdsByMessage.delete(id);
-      clock.schedule(clock.now() + hold.delay, () => {
-        hold.errors.push({ delay: hold.delay, deliveredAt: clock.now() });
+      this.#loopsByError.delete(id);
+      const deliverError = (): void => {
+        this.#outagesByType.get(typeOf(loop.request))?.waiting.add(loop, clock.now());
         deliver();
-      });
+      };
+      if (loop.delay === 0) deliverError();
+      else clock.schedule(clock.now() + loop.delay, deliverError);
     });
   }
 
   #noteRequest(request: SendEvent, requestKey: string): void {
-    const type = typeOf(request);
-    this.#openTypes.set(requestKey, type);
-    const outage = this.#outagesByType.get(type);
-    const error = outage?.errorsByNode.get(request.src)?.shift();
-    if (outage === undefined || error === undefined) return;
+    const outage = this.#outagesByType.get(typeOf(request));
+    const isForClient = this.#lastAskedAt.get(request.src) === request.at;
+    const loop = outage?.waiting.take(request, isForClient);
+    if (outage === undefined || loop === undefined) {
+      this.#openLoops.set(requestKey, { request, delay: 0, failedAt: null });
+      return;
+    }
     // Each turn of the loop has two messages, and takes a round trip plus the node's own pause.
-    const period = this.#host.roundTrip + request.at - error.deliveredAt;
-    outage.savedMessages += (2 * error.delay) / period;
+    const period = this.#host.roundTrip + request.at - (loop.failedAt ?? request.at);
+    if (loop !== outage.probe) outage.savedMessages += (2 * loop.delay) / period;
+    loop.request = request;
+    loop.delay = 0;
+    loop.failedAt = null;
+    this.#openLoops.set(requestKey, loop);
   }
 
   #noteReply(reply: SendEvent, requestKey: string): void {
-    const type = this.#openTypes.get(requestKey);
-    if (type === undefined) return;
-    this.#openTypes.delete(requestKey);
+    const loop = this.#openLoops.get(requestKey);
+    if (loop === undefined) return;
+    this.#openLoops.delete(requestKey);
+    const type = typeOf(loop.request);
     const outage = this.#outagesByType.get(type);
     if (bodyField(reply, "code") !== CRASH_CODE) {
       this.#forget(type);
@@ -142,10 +152,11 @@ export class CrashLoops {
         repeats: 0,
         lastErrorAt: reply.at,
         savedMessages: 0,
-        errorsByNode: new Map(),
+        waiting: new WaitingLoops(),
+        probe: null,
       });
     } else if (this.#slowedTypes.has(type)) {
-      this.#backOff(reply, type, outage);
+      this.#backOff(reply, loop, outage);
     } else {
       outage.lastErrorAt = reply.at;
     }
@@ -156,21 +167,39 @@ export class CrashLoops {
     this.#slowedTypes.delete(type);
   }
 
-  #backOff(reply: SendEvent, type: string, outage: Outage): void {
-    const { id, at, dest } = reply;
+  #backOff(reply: SendEvent, loop: RetryLoop, outage: Outage): void {
+    const { at } = reply;
     // Without latency, no time may have passed yet.
     const delay = NS_PER_MS + Math.round((at - outage.since) * BACKOFF_SHARE);
-    const hasLoopEnded = at - outage.lastErrorAt > this.#host.roundTrip + delay;
-    if (hasLoopEnded) {
-      this.#forget(type);
+    const isStale = (time: Nanoseconds): boolean => at - time > this.#host.roundTrip + delay;
+    if (isStale(outage.lastErrorAt)) {
+      this.#forget(typeOf(loop.request));
       return;
     }
     outage.lastErrorAt = at + delay;
-    const errors = getOrAdd(outage.errorsByNode, dest, (): DelayedError[] => []);
-    this.#holdsByMessage.set(id, { delay, errors });
-    const timeWithoutFault = at - Math.max(outage.since, this.#lastFaultAt);
+    this.#loopsByError.set(reply.id, loop);
+
+    outage.probe ??= loop;
+    const { request, failedAt } = outage.probe;
+    // Replace a probe whose message was lost, because it no longer shows what the other loops would do.
+    if (failedAt === null && isStale(request.at)) outage.probe = loop;
+
+    if (loop === outage.probe) {
+      loop.delay = this.#host.roundTripShortfall;
+      this.#limitEndlessLoops(reply, outage);
+    } else if (failedAt !== null && isStale(failedAt)) {
+      // The probe seems to have given up. If it was only sleeping, its next retry restarts the backoff.
+      outage.savedMessages = 0;
+    } else {
+      loop.delay = delay;
+    }
+  }
+
+  /** Treats the loops as endless if the probe is still retrying after any client would have timed out. */
+  #limitEndlessLoops(reply: SendEvent, outage: Outage): void {
+    const timeWithoutFault = reply.at - Math.max(outage.since, this.#lastFaultAt);
     if (timeWithoutFault <= CLIENT_TIMEOUT_MS * NS_PER_MS) return;
-    const extrapolation = Math.max(1, OFFICIAL_RUN_NS / (at - outage.since));
+    const extrapolation = Math.max(1, OFFICIAL_RUN_NS / (reply.at - outage.since));
     this.#host.limitSize(reply, outage.savedMessages * extrapolation);
   }
 }

@@ -1,4 +1,5 @@
 import type { Nanoseconds } from "@gossip-glomers/history";
+import { Random, SimulatedNetwork, VirtualClock } from "@gossip-glomers/simulator";
 import { expect, test } from "vitest";
 import { StormLimit } from "./storm-limit.ts";
 
@@ -69,6 +70,36 @@ test("new values for a service do not hide a storm between the nodes", () => {
   const isWrite = (index: number): boolean => index % 3 === 0;
   const destOf = (index: number): string => (isWrite(index) ? "seq-kv" : "n1");
   expect(isStopped({ destOf, valueOfMessage: (index) => (isWrite(index) ? index : 1) })).toBe(true);
+});
+
+/** n0 and n1 forward one request to each other. Every hundredth hop, n0 is 10 ms late. */
+function isForwardingStopped(preemptedNode: string | null): boolean {
+  const limit = new StormLimit({ nodeCount: 3, latencyMs: 1, isRealTime: false });
+  const clock = new VirtualClock();
+  const latency = { distribution: "constant", mean: 1 } as const;
+  const network = new SimulatedNetwork({ clock, latency, random: Random.fromSeed(1), trace: limit });
+  const latestPreemptions = new Map<string, { from: Nanoseconds; to: Nanoseconds }>();
+  limit.attach({ clock, network, nodes: ["n0", "n1", "n2"], host: { latestPreemptions } });
+  let at = 0;
+  for (let id = 0; id < 6_000; id++) {
+    at += 1e6;
+    if (id % 100 === 0) {
+      if (preemptedNode !== null) latestPreemptions.set(preemptedNode, { from: at, to: at + 1e7 });
+      at += 1e7;
+    }
+    const body = { type: "send", msg_id: id };
+    limit.write({ kind: "send", at, id, src: `n${id % 2}`, dest: `n${(id + 1) % 2}`, body });
+  }
+  return limit.signal.aborted;
+}
+
+test("preemptions do not hide a forwarding loop", () => {
+  expect(isForwardingStopped("n0")).toBe(true);
+});
+
+test("a node's own pause ends a burst, even while another node is preempted", () => {
+  expect(isForwardingStopped(null)).toBe(false);
+  expect(isForwardingStopped("n2")).toBe(false);
 });
 
 interface Wait {

@@ -50,6 +50,10 @@ interface Network {
   readonly isRealTime: boolean;
 }
 
+interface Simulation extends Pick<SimulationConfig, "clock" | "network" | "nodes"> {
+  readonly host?: Pick<SimulationConfig["host"], "latestPreemptions">;
+}
+
 const HOP_NS: Nanoseconds = DEFAULT_HOP_MS * 1e6;
 
 /** The messages since the last one that was new in its burst. */
@@ -69,6 +73,7 @@ export class StormLimit implements TraceSink {
   readonly #isRealTime: boolean;
   readonly #latencyMs: number;
   #gate: RepeatGate | null = null;
+  #host: Simulation["host"];
   /** The longest gap within a burst. */
   readonly #maxGap: Nanoseconds;
   #operations = 0;
@@ -101,6 +106,7 @@ export class StormLimit implements TraceSink {
     this.#maxGap = isFastNetwork ? HOP_NS : 0;
     this.#crashLoops = new CrashLoops({
       roundTrip: 2 * Math.max(HOP_NS, latencyMs * 1e6),
+      roundTripShortfall: 2 * Math.max(0, HOP_NS - latencyMs * 1e6),
       getMaxRepeats: () => this.#getMaxRepeats(),
       limitSize: (reply, savedMessages) => this.#limitSize(reply, savedMessages),
     });
@@ -130,7 +136,8 @@ export class StormLimit implements TraceSink {
   }
 
   /** Lets the limit hold messages back. Call `close` when the run has ended. */
-  attach({ clock, network, nodes }: Pick<SimulationConfig, "clock" | "network" | "nodes">): void {
+  attach({ clock, network, nodes, host }: Simulation): void {
+    this.#host = host;
     if (!this.#isRealTime) {
       this.#crashLoops.attach({ clock, network });
       return;
@@ -217,7 +224,22 @@ export class StormLimit implements TraceSink {
   /** Even without latency, the round trips of a long wait take some time. */
   #followsPause(event: SendEvent): boolean {
     const gap = event.at - this.#lastSentAt;
-    return gap > this.#maxGap && (gap > HOP_NS || !isReply(event));
+    return gap > this.#maxGap && (gap > HOP_NS || !isReply(event)) && !this.#followsPreemption(event);
+  }
+
+  /**
+   * Whether a preemption explains the gap before a message. That pause is ours, so it must not end the burst: between
+   * two nodes, every preemption stops the whole loop. A request counts only if its own sender has just resumed, because
+   * in a large cluster some node is always preempted, and periodic gossip would look like one endless burst.
+   */
+  #followsPreemption(event: SendEvent): boolean {
+    if (this.#maxGap === 0) return false;
+    for (const [node, { from, to }] of this.#host?.latestPreemptions ?? []) {
+      const coversGap = from <= this.#lastSentAt + HOP_NS && event.at <= to + HOP_NS;
+      const hasSenderResumed = node === event.src && event.at >= to;
+      if (coversGap && (hasSenderResumed || isReply(event))) return true;
+    }
+    return false;
   }
 
   #countFutile({ all, ofPolls }: Repeats): number {
