@@ -30,6 +30,13 @@ export const MAX_SEARCHED_CHARS = 200;
 const MESSAGE_RECORD =
   /(^|[<>]|\b(recv|receiv(ed?|ing)|sen(t|d|ding)|got)( (message|msg|request|reply|line))?)\W*(\w+\W{1,2})?\{/i;
 
+/**
+ * Maelstrom's libraries for Go and Clojure print a handler's error on the line after this one. Go's header is a dump
+ * of the request's bytes.
+ */
+const HANDLER_ERROR_HEADER = /\bException handling \w+\.Message\{|^#error \{$/;
+const CLOJURE_CAUSE_KEY = /^ :cause /;
+
 /** Whether the entry only repeats a message, which the trace has too. */
 export function isMessageRecord({ line, exception }: LogEntry): boolean {
   return exception === undefined && MESSAGE_RECORD.test(line.slice(0, MAX_SEARCHED_CHARS));
@@ -109,6 +116,20 @@ function joinTraces(lines: readonly LogEntry[]): readonly LogEntry[] {
     const first = lines[start];
     entries.fill(null, from, end);
     if (first !== undefined) entries[start] = { ...first, exception: error };
+  }
+  for (const [index, entry] of entries.entries()) {
+    if (entry === null || !HANDLER_ERROR_HEADER.test(entry.line.slice(0, MAX_SEARCHED_CHARS))) continue;
+    const line = entries[index + 1]?.line.replace(CLOJURE_CAUSE_KEY, "");
+    if (line === undefined) continue;
+    const exception = {
+      message: line,
+      frame: null,
+      isInProject: false,
+      isFromHandler: true,
+      excerpt: [line],
+    };
+    entries[index] = { ...entry, line, exception };
+    entries[index + 1] = null;
   }
   return entries.filter((entry) => entry !== null);
 }

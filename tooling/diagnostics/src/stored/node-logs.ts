@@ -40,6 +40,6 @@ function toRun(nodeLogs: StoredRun["nodeLogs"]): Run {
 
 function listErrors(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly ErrorNote[] {
   return describeLoggedErrors(toRun(nodeLogs), finding).filter(
-    ({ error }) => error.frame !== null && !INTERRUPT.test(error.message),
+    ({ error }) => (error.frame !== null || error.isFromHandler === true) && !INTERRUPT.test(error.message),
   );
 }
