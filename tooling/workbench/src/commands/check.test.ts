@@ -54,9 +54,7 @@ describe("checking one run", () => {
     const { code, out } = await check(["echo/015"]);
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^INVALID {2}n0 refused to echo "Please echo 101"\.\n/);
-    expect(out).toMatch(
-      /\n\nStored {6}INVALID was saved with the run\. This check gives the same verdict and the same figures$/,
-    );
+    expect(out).toMatch(/\n\nStored {6}INVALID was saved with the run\. This check gives the same verdict$/);
   });
 
   test("lists the fields in which the stored results differ", async () => {
@@ -82,7 +80,7 @@ describe("checking one run", () => {
       const { code, out } = await check(["run"], { workload }, false, store);
       expect(code).toBe((await check([run], { workload })).code);
       expect(out).toMatch(/warning {2}n0 printed text to stdout, which is only for messages\./i);
-      expect(out).toContain("the same verdict and the same figures");
+      expect(out).toContain("the same verdict");
     },
   );
 
