@@ -52,9 +52,11 @@ export function addMessageStep(run: Run, steps: readonly StoryStep[], id: number
 }
 
 /** Appends "but the message is lost" or "is late" to a step's phrase, unless the message was delivered. */
-export function appendDeliveryOutcome({ drops, deliveries }: Run, messageId: number, step: Phrase): Phrase {
-  if (deliveries.has(messageId)) return step;
-  return phrase(drops.has(messageId) ? "step-but-lost" : "step-but-late", { step });
+export function appendDeliveryOutcome(run: Run, messageId: number, step: Phrase): Phrase {
+  if (run.deliveries.has(messageId)) return step;
+  if (run.drops.has(messageId)) return phrase("step-but-lost", { step });
+  // Maelstrom does not record drops, and not all of them can be inferred.
+  return phrase(run.isReconstructed ? "step-but-never-arrives" : "step-but-late", { step });
 }
 
 /** Whether the step of a service's reply also says what was asked. */

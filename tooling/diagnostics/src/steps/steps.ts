@@ -197,7 +197,10 @@ export function messageStep(run: Run, messageOrId: SendEvent | number, marks: St
 
   // A message that was still in flight when the run ended was not dropped, and has no reason.
   const reason = run.drops.get(id)?.reason ?? null;
-  const undelivered = phrase("step-undelivered", { step: sends, to: dest, reason });
+  const undelivered =
+    reason === null && run.isReconstructed
+      ? phrase("step-but-never-arrives", { step: sends })
+      : phrase("step-undelivered", { step: sends, to: dest, reason });
   return cite({ role: "lost", phrase: undelivered, ...common, message: id, ...marks });
 }
 

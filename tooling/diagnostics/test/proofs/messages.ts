@@ -94,6 +94,10 @@ function isClauseTrue({ id, params }: Phrase, message: RawMessage, raw: RawTrace
       return isLost(raw, message);
     case "step-but-late":
       return !wasDelivered(message) && !isLost(raw, message);
+    case "step-but-never-arrives":
+      return !wasDelivered(message);
+    case "step-undelivered":
+      return !wasDelivered(message) && isLost(raw, message) === (params.reason !== null);
     case "step-delivered-twice":
       return message.arrivalPositions.length > 1;
     case "step-with-msg-id":

@@ -120,6 +120,7 @@ export function withoutDeliveryNotes(phrase: Phrase): Phrase {
   switch (phrase.id) {
     case "step-but-lost":
     case "step-but-late":
+    case "step-but-never-arrives":
     case "step-arriving-at":
     case "step-overtaken":
     case "step-with-msg-id":

@@ -70,6 +70,15 @@ describe("reconstructTrace", () => {
     expect(operationEvents.get(30)).toMatchObject({ client: "c4", request: 4 });
   });
 
+  it.each([
+    { sentAt: 35, linked: 4 },
+    { sentAt: 50, linked: undefined },
+  ])("links an indeterminate operation only to a reply that came in time: %o", ({ sentAt, linked }) => {
+    const error = [4, "n1", "c5", { type: "error", code: 13, in_reply_to: 1 }] as const;
+    const lines = journal(init, read, add, ["send", sentAt, ...error], ["recv", sentAt, ...error]);
+    expect(runOfEvents(reconstructTrace(history, lines)).operationEvents.get(40)?.reply).toBe(linked);
+  });
+
   it("attributes an undelivered message across a partition to that partition", () => {
     const grudge = new Map([
       ["n0", new Set(["n1"])],
@@ -80,8 +89,9 @@ describe("reconstructTrace", () => {
       value: ["isolated", grudge],
     };
     const gossip: Line = ["send", 24, 5, "n1", "n0", { type: "gossip" }];
+    const readArrives: Line = ["recv", 13, 1, "c4", "n0", { type: "read", msg_id: 1 }];
     const { drops } = runOfEvents(
-      reconstructTrace([cut, ...history.slice(1)], journal(init, read, add, gossip)),
+      reconstructTrace([cut, ...history.slice(1)], journal(init, read, readArrives, add, gossip)),
     );
     expect([...drops.values()]).toMatchObject([{ id: 5, reason: "partition" }]);
   });

@@ -7,15 +7,14 @@
 
 import {
   findNodes,
-  findPartitions,
   type JournalEvent,
   type Nanoseconds,
   type Operation,
   type OperationEvent,
-  runOfHistory,
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
+import { inferDrops } from "./infer-drops.ts";
 import { matchOperationMessages, type OperationMessages } from "./operation-messages.ts";
 
 export function reconstructTrace(
@@ -29,27 +28,18 @@ export function reconstructTrace(
     else received.add(message.id);
   }
   const nodes = findNodes(sent);
-  const operations = matchOperationMessages(history, sent, nodes);
+  const operations = matchOperationMessages(history, sent, nodes, received);
   const clockOffset = estimateClockOffset(operations);
   const operationEvents = indexByOperation(operations);
-  const cuts = findPartitions(runOfHistory(history), nodes);
-  const isPartitioned = ({ src, dest }: SendEvent, at: Nanoseconds): boolean =>
-    cuts.some(({ from, to, grudge }) => at >= from && at <= to && grudge.get(dest)?.has(src) === true);
   const events = history.map(
     (op): TraceEvent => ({ kind: "op", at: op.time, op, ...operationEvents.get(op.index) }),
   );
   for (const { type, time, message } of journal) {
     const at = clockOffset === null ? time : Math.max(time - clockOffset, 0);
-    const { id } = message;
-    if (type === "recv") {
-      events.push({ kind: "recv", at, id });
-      continue;
-    }
-    const send = toSendEvent(message, at);
-    events.push(send);
-    if (!received.has(id) && isPartitioned(send, at))
-      events.push({ kind: "drop", at, id, reason: "partition" });
+    events.push(type === "recv" ? { kind: "recv", at, id: message.id } : toSendEvent(message, at));
   }
+  const shifted = events.filter((event) => event.kind === "send");
+  for (const drop of inferDrops(history, shifted, received)) events.push(drop);
   // The sort is stable, so an invocation stays before a request with the same time.
   return events.sort((a, b) => a.at - b.at);
 }

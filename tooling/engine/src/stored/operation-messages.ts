@@ -7,6 +7,7 @@
  * is reused by the processes that replace a crashed one. Operations that fit no client stay unmatched.
  */
 import {
+  getOrAdd,
   isClient,
   isExactRecord,
   type Nanoseconds,
@@ -36,6 +37,7 @@ export function matchOperationMessages(
   history: readonly Operation[],
   sent: readonly SendEvent[],
   nodes: readonly string[],
+  receivedIds: ReadonlySet<number>,
 ): readonly OperationMessages[] {
   const functions = new Set(history.map(({ f }) => f));
   const requests = sent.filter(({ src, body }) => isClient(src) && functions.has(messageType(body)));
@@ -52,14 +54,24 @@ export function matchOperationMessages(
     .sort((a, b) => a - b);
   const medianOffset = offsets[Math.floor(offsets.length / 2)] ?? 0;
 
-  const replyIds = new Map<string, number>();
-  for (const { id, dest, body } of sent) {
-    if (isClient(dest) && isExactRecord(body)) replyIds.set(`${dest} ${body.in_reply_to}`, id);
+  const replies = new Map<string, SendEvent>();
+  for (const message of sent) {
+    const { dest, body } = message;
+    // A client takes the first reply to its request.
+    if (isClient(dest) && isExactRecord(body))
+      getOrAdd(replies, `${dest} ${body.in_reply_to}`, () => message);
+  }
+  // An operation that did not succeed may have timed out, or may have ended with an error or a malformed reply.
+  function wasInTime(reply: SendEvent, { completion }: Call): boolean {
+    if (completion === undefined) return false;
+    return (
+      completion.type === "ok" || (receivedIds.has(reply.id) && reply.at - medianOffset <= completion.time)
+    );
   }
   return matchAll(calls, clients, nodes, medianOffset).map(({ call, request }) => {
     const msgId = isExactRecord(request.body) ? request.body.msg_id : undefined;
-    const hasReply = call.completion !== undefined && call.completion.type !== "info";
-    return { call, request, reply: hasReply ? replyIds.get(`${request.src} ${msgId}`) : undefined };
+    const reply = replies.get(`${request.src} ${msgId}`);
+    return { call, request, reply: reply !== undefined && wasInTime(reply, call) ? reply.id : undefined };
   });
 }
 
@@ -70,27 +82,32 @@ function matchAll(
   nodes: readonly string[],
   clockOffset: Nanoseconds,
 ): readonly Match[] {
+  // A workload reuses either all of its clients or none. The wrong assumption matches fewer operations, and may
+  // give a short-lived process the client of another.
+  const byProcess = matchGroups(processes, clients, nodes, clockOffset);
+  const threads = groupCallsByThread(processes, inferThreadCount(processes));
+  if (threads.size === processes.size) return byProcess;
+  const byThread = matchGroups(threads, clients, nodes, clockOffset);
+  return byThread.length > byProcess.length ? byThread : byProcess;
+}
+
+/** Matches the calls of each process, or of each thread, with the requests of one client. */
+function matchGroups(
+  groups: CallsByProcess,
+  clients: RequestsByClient,
+  nodes: readonly string[],
+  clockOffset: Nanoseconds,
+): readonly Match[] {
   const unclaimedClients = new Map(clients);
   const matches: Match[] = [];
-
-  function tryMatch(process: number, calls: readonly Call[]): boolean {
+  for (const [process, calls] of groups) {
     const client = findClosestClient(unclaimedClients, calls, nodes[process % nodes.length], clockOffset);
-    if (client === null) return false;
+    if (client === null) continue;
     for (const [position, call] of calls.entries()) {
       const request = unclaimedClients.get(client)?.[position];
       if (request !== undefined) matches.push({ call, request });
     }
     unclaimedClients.delete(client);
-    return true;
-  }
-
-  const unmatched = new Map<number, readonly Call[]>();
-  for (const [process, calls] of processes) {
-    if (!tryMatch(process, calls)) unmatched.set(process, calls);
-  }
-  // The remaining processes may have shared a client with the other processes of their thread.
-  for (const [thread, calls] of groupCallsByThread(unmatched, inferThreadCount(processes))) {
-    tryMatch(thread, calls);
   }
   return matches;
 }

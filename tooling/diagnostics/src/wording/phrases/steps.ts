@@ -170,6 +170,8 @@ export const STEP_WORDING = {
   "step-forwards": (p: Link): string => `${p.from} passes it on to ${p.to}`,
   "step-but-lost": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is lost`,
+  "step-but-never-arrives": (p: InnerStep, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, but the message never arrives`,
   "step-but-late": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is late`,
   "step-with-msg-id": (p: InnerStep & { msgId: number }, renderer: Renderer): string =>

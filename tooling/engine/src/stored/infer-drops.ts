@@ -1,0 +1,57 @@
+/**
+ * Infers which messages a partition dropped in a Maelstrom run. The journal shows only that they never arrived.
+ *
+ * Maelstrom checks for a partition when it takes a message from the receiver's queue, which can be long after the
+ * message was sent. It loses messages in no other way. So an undelivered message was either dropped by a partition
+ * that had not healed when it was sent, or is still in the queue: the run ended, or the receiver stopped reading.
+ */
+import {
+  type DropEvent,
+  type Fault,
+  groupBy,
+  listFaults,
+  type Operation,
+  runOfHistory,
+  type SendEvent,
+} from "@gossip-glomers/history";
+
+/** @param sent - in the order of sending, with times on the history's clock */
+export function inferDrops(
+  history: readonly Operation[],
+  sent: readonly SendEvent[],
+  receivedIds: ReadonlySet<number>,
+): readonly DropEvent[] {
+  const faults = listFaults(runOfHistory(history));
+  if (faults.length === 0) return [];
+  const queues = [...groupBy(sent, ({ dest }) => dest).values()];
+  return queues.flatMap((queue) => inferDropsInQueue(queue, faults, receivedIds));
+}
+
+function inferDropsInQueue(
+  queue: readonly SendEvent[],
+  faults: readonly Fault[],
+  receivedIds: ReadonlySet<number>,
+): readonly DropEvent[] {
+  const lastReceivedIndex = queue.findLastIndex(({ id }) => receivedIds.has(id));
+  const drainedUntil = queue[lastReceivedIndex]?.at ?? 0;
+  const drops: DropEvent[] = [];
+  for (const [index, message] of queue.entries()) {
+    const { id, at } = message;
+    if (receivedIds.has(id)) continue;
+    const partition = faults.find((fault) => at <= fault.to && cutsLink(fault, message));
+    // The nemesis cuts each link at some time between its invocation and its completion.
+    const earliestCutAt = partition?.startedBy?.invokedAt ?? Number.POSITIVE_INFINITY;
+    // A later partition counts only if the receiver was still reading by then.
+    if (partition !== undefined && earliestCutAt <= Math.max(at, drainedUntil)) {
+      drops.push({ kind: "drop", at: Math.max(at, partition.from), id, reason: "partition" });
+    } else if (index > lastReceivedIndex) {
+      // The queue has stopped here, so Maelstrom never checked the messages behind this one.
+      break;
+    }
+  }
+  return drops;
+}
+
+function cutsLink(fault: Fault, { src, dest }: SendEvent): boolean {
+  return fault.kind === "partition" && fault.grudge.get(dest)?.has(src) === true;
+}
