@@ -96,6 +96,7 @@ export {
   isIgnored,
   isUnanswered,
   isUnread,
+  mayBeUnread,
   mayHaveReply,
 } from "./model/outcomes.ts";
 export { findPartitions, type Partition, summarizePartition } from "./model/partitions.ts";

@@ -19,6 +19,7 @@ import {
   isIgnored,
   isService,
   Journal,
+  mayBeUnread,
   perRun,
   printExactJson,
   type Run,
@@ -105,6 +106,7 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
     if (isReply) continue;
     const outcome = findOutcome(run, message);
     if (outcome.kind === "unread" || outcome.kind === "possibly-late") continue;
+    if (outcome.kind === "unanswered" && mayBeUnread(run, message)) continue;
     if (journal.isRequest(message)) row.awaited += 1;
     if (isIgnored(run, message)) row.ignored += 1;
     countReply(row, outcome);

@@ -7,7 +7,8 @@
  * 4. It is the only input since the node's last output, and either a client still waits for its reply, or the error
  *    came in the very instant of its arrival.
  *
- * To have arrived last is not enough, because a timer or an earlier handler can raise an error, too.
+ * To have arrived last is not enough, because a timer or an earlier handler can raise an error, too. If the time of
+ * the exit is unknown, only 1 and 2 apply: any other message may have arrived afterwards.
  */
 
 import {
@@ -43,6 +44,9 @@ export interface LastWords {
 /** The start of a message as the node received it, in JSON or as a Python dictionary. */
 const QUOTED_ENVELOPE = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/;
 
+/** The lookahead lets matches overlap, so that an apostrophe cannot hide the quote after it. */
+const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
+
 /** In real time, messages go on arriving while a runtime prepares its stack trace. */
 const UNWINDING_NS: Nanoseconds = 5e7;
 
@@ -66,8 +70,9 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   const [error = ""] = lastWords.lines;
   const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
   const unhandled = received.slice(lastAnswered + 1);
-  const quotedMessage = unhandled.findLast((message) => quotesType(error, message));
+  const quotedMessage = findByQuotedType(unhandled, error);
   if (quotedMessage !== undefined) return blame(quotedMessage, error);
+  if (run.hasUntimedExits) return null;
 
   const frameWords = splitIdentifiers(lastWords.frame);
   const batch = lastWords.isInTimer ? [] : listLastBatch(journal, unhandled);
@@ -101,9 +106,13 @@ function findQuotedMessage(received: readonly SendEvent[], line: string): SendEv
   return received.find((message) => message.id === Number(id) && message.src === src);
 }
 
-function quotesType(line: string, message: SendEvent): boolean {
-  const type = typeOf(message);
-  return type !== "" && ['"', "'", "`"].some((mark) => line.includes(mark + type + mark));
+/** The first type counts, because an error such as `unknown variant "x", expected "y"` goes on to list valid ones. */
+function findByQuotedType(messages: readonly SendEvent[], line: string): SendEvent | undefined {
+  for (const [, , quoted] of line.matchAll(QUOTED_TEXT)) {
+    const message = messages.findLast((each) => typeOf(each) === quoted);
+    if (message !== undefined) return message;
+  }
+  return undefined;
 }
 
 /**

@@ -30,20 +30,26 @@ test("only a log with timestamps shows that a node wrote nothing", () => {
 });
 
 test.each([
-  { inputs: ["client"], drawnCount: 1 },
-  { inputs: ["peer", "client"], drawnCount: 0 },
-  { inputs: ["peer"], drawnCount: 0 },
-])("a crash after messages from $inputs draws $drawnCount of them", ({ inputs, drawnCount }) => {
-  const builder = new RunBuilder();
-  builder.reply(builder.callBroadcast("n0", 1), { type: "broadcast_ok" });
-  if (inputs.includes("peer")) builder.wait(500).send("n1", "n0", { type: "gossip" });
-  if (inputs.includes("client")) builder.wait(500).callBroadcast("n0", 2);
-  const crash = { kind: "node-exited", node: "n0", status: 1, stdout: [], stderr: ["panic: no"] } as const;
-  const [finding] = explainMaelstromCrash(crash, { run: reconstruct(builder), nodeLogs: new Map() });
-  expect(finding?.story.steps).toHaveLength(drawnCount);
-  expect(finding?.summary.includes("never answered")).toBe(drawnCount > 0);
-  expect(finding?.summary).not.toContain("It had");
-});
+  { inputs: ["client"], line: "panic: no", drawnCount: 0 },
+  { inputs: ["peer", "client"], line: "panic: no", drawnCount: 0 },
+  { inputs: ["peer"], line: "panic: no", drawnCount: 0 },
+  { inputs: ["client"], line: 'handling "broadcast"', drawnCount: 0 },
+  { inputs: ["client"], line: `panic: can't decode "broadcast"`, drawnCount: 1 },
+])(
+  "an exit with $line after messages from $inputs draws $drawnCount of them",
+  ({ inputs, line, drawnCount }) => {
+    const builder = new RunBuilder();
+    builder.reply(builder.callBroadcast("n0", 1), { type: "broadcast_ok" });
+    if (inputs.includes("peer")) builder.wait(500).send("n1", "n0", { type: "gossip" });
+    if (inputs.includes("client")) builder.wait(500).callBroadcast("n0", 2);
+    const crash = { kind: "node-exited", node: "n0", status: 1, stdout: [], stderr: [line] } as const;
+    const [finding] = explainMaelstromCrash(crash, { run: reconstruct(builder), nodeLogs: new Map() });
+    expect(finding?.story.steps).toHaveLength(drawnCount);
+    expect(finding?.summary.includes("never answered")).toBe(drawnCount > 0);
+    expect(finding?.summary).not.toContain("It had");
+    expect(finding?.story.phrases.because.map(({ id }) => id)).not.toContain("advice-run-until-killed");
+  },
+);
 
 test.each([true, false])(
   "a node answered alone only if no peer knew the client (forwarded: %s)",

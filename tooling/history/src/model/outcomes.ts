@@ -76,7 +76,7 @@ export function isUnanswered(run: Run, message: SendEvent): boolean {
 /** Whether a request is unanswered, and neither the end of the run nor a stop of either party can be why. */
 export function isIgnored(run: Run, request: SendEvent): boolean {
   const arrivedAt = run.deliveries.get(request.id);
-  if (arrivedAt === undefined || !isUnanswered(run, request)) return false;
+  if (arrivedAt === undefined || !isUnanswered(run, request) || mayBeUnread(run, request)) return false;
   const dueAt = arrivedAt + TIME_TO_REPLY_NS;
   if (dueAt > (run.events.at(-1)?.at ?? 0)) return false;
   const stops = [...listStops(run, request.src), ...listStops(run, request.dest)];
@@ -88,6 +88,14 @@ export function isUnread(run: Run, message: SendEvent): boolean {
   const exit = indexExits(run).get(message.dest);
   if (exit === undefined || !run.deliveries.has(message.id)) return false;
   return Journal.of(run).arrivalPosition(message) > exit;
+}
+
+/** Whether the receiver of a message may have exited before it arrived, in a run that lacks the times of exits. */
+export function mayBeUnread(run: Run, message: SendEvent): boolean {
+  if (!run.hasUntimedExits) return false;
+  const journal = Journal.of(run);
+  const lastSent = journal.sentBy(message.dest).at(-1);
+  return lastSent === undefined || journal.sendPosition(lastSent) < journal.arrivalPosition(message);
 }
 
 function explainMissingReply(run: Run, request: SendEvent, deadline: Nanoseconds): CallOutcome {

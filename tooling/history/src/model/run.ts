@@ -52,6 +52,8 @@ export interface Run {
    * messages, so no report may conclude anything from their absence.
    */
   readonly isReconstructed?: true;
+  /** Set if a node exited during a Maelstrom run. Maelstrom does not record when, or whether others exited too. */
+  readonly hasUntimedExits?: true;
   /** Only for explanations, and only if the workload is not one of Maelstrom's. */
   readonly replies?: ReplyContract;
 }

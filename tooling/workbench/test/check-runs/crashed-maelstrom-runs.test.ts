@@ -41,8 +41,8 @@ const ON_EXIT = "maelstrom-crashed-on-exit";
 
 test.each<[name: string, code: number, headline: string | undefined, ...texts: string[]]>([
   ["exit-at-init", 255, ON_EXIT, "KeyError: 'message_id'", "node.py:8", "never answered an init"],
-  ["exit-after-init", 255, ON_EXIT, "never answered an echo", "run until it is killed"],
-  ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36", "Please echo 122"],
+  ["exit-after-init", 255, ON_EXIT, "exited with status"],
+  ["exit-in-the-middle", 255, ON_EXIT, "nil map", "main.go:36"],
   ["no-shebang", 255, ON_EXIT, "first line names no interpreter"],
   ["crlf", 255, ON_EXIT, "Unix line endings"],
   ["typescript", 255, ON_EXIT, "cannot run TypeScript"],
@@ -85,6 +85,15 @@ test.each<[name: string, code: number, headline: string | undefined, ...texts: s
   const { findings } = JSON.parse((await check(RUNS, name, true)).out);
   expect(findings[0]?.story.phrases.headline.id).toBe(headline);
 });
+
+test.each(["exit-after-init", "exit-in-the-middle"])(
+  "%s blames neither a request nor the launch",
+  async (name) => {
+    const [{ story }] = JSON.parse((await check(RUNS, name, true)).out).findings;
+    expect(story.steps).toEqual([]);
+    expect(JSON.stringify(story.phrases)).not.toMatch(/request-unanswered|advice-run-until-killed/);
+  },
+);
 
 test("a history keeps its verdict if Maelstrom crashed while it analysed it", async () => {
   const directory = createStore("killed-in-analysis");
