@@ -13,13 +13,15 @@ import { verifySteps } from "../../../diagnostics/test/proofs/steps.ts";
 import { type Verification, verifyFindings } from "../../../diagnostics/test/proofs/verify-findings.ts";
 import { verifyWholeRun } from "../../../diagnostics/test/proofs/whole-run.ts";
 
+/** @param events - the full trace, if `run` records only a part of what happened */
 export function verifyReport(
   run: Run,
   findings: readonly Finding[],
   decodeValues: ValueDecoder,
+  events: Run["events"] = run.events,
 ): Verification {
-  const raw = readRawTrace(run.events, decodeValues);
-  const verified = verifyFindings(findings, run.events, decodeValues);
+  const raw = readRawTrace(events, decodeValues);
+  const verified = verifyFindings(findings, events, decodeValues);
   const problems = [...verified.problems, ...verifyConversation(countConversation(run), raw)];
   // The naive proof cannot tell for which request a misaddressed or late reply was meant.
   const hasStrayReplies = findings.some(({ kind }) => kind === "unheard-answer" || kind === "late-reply");
@@ -27,6 +29,6 @@ export function verifyReport(
     problems.push(...describeUnansweredRequests(run).flatMap((fact) => verifyFact(fact, raw)));
   const whole = findings[0] && expandToWholeRun(run, findings[0], "full-report");
   if (whole)
-    problems.push(...verifyWholeRun(whole.story.steps, run.events), ...verifySteps(whole.story.steps, raw));
+    problems.push(...verifyWholeRun(whole.story.steps, events), ...verifySteps(whole.story.steps, raw));
   return { ...verified, problems };
 }
