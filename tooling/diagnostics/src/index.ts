@@ -44,6 +44,7 @@ export { explainUnmatchedReplies } from "./replies/explain-unmatched-replies.ts"
 export { findCallBlockingInit } from "./replies/failed-operation.ts";
 export { abridgeFindings } from "./results/abridge.ts";
 export { diagnose, type Results } from "./results/diagnose.ts";
+export { dependsOnMuting } from "./results/disagreement.ts";
 export { explainVerdict } from "./results/explain.ts";
 export { explainObjection, hasExecution, type Objection } from "./results/objection.ts";
 export { hasSameDiagnosis } from "./results/same-diagnosis.ts";
@@ -51,7 +52,13 @@ export { explainSetupFailure } from "./results/setup-failure.ts";
 export { describeRestart, describeSetupException, listFailedSetupSteps } from "./results/setup-steps.ts";
 export { addMessageStep } from "./steps/quoted-steps.ts";
 export { describeInvocation } from "./steps/steps.ts";
-export { expandToWholeRun, isUnexplained, preferWholeRun, type StoryView } from "./steps/whole-run.ts";
+export {
+  expandAroundSubject,
+  expandToWholeRun,
+  isUnexplained,
+  preferWholeRun,
+  type StoryView,
+} from "./steps/whole-run.ts";
 export { findIdlePartitions } from "./stored/idle-partitions.ts";
 export { describeFailedAnalysis, summarizeException } from "./stored/jvm-exception.ts";
 export {

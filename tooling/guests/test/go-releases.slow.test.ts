@@ -60,7 +60,7 @@ describe.skipIf(!hasJsonV2)("with JSON v2", () => {
   }
 
   test.each(["map", "slice", "map-in-any", "slice-in-any"])("a race on a %s is found", async (variant) => {
-    expect(await listFindings(variant)).toEqual(["data-race"]);
+    expect(await listFindings(variant)).toEqual(["data-race", "verdicts-differ"]);
   });
 
   test.each(["locking-method", "locking-function"])(

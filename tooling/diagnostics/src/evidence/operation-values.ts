@@ -31,6 +31,12 @@ export function valuesWrittenBy({ f, value }: Operation): readonly KeyedDatum[] 
   return written;
 }
 
+/** Lists the keys of a transaction or a Kafka send. The list is empty for any other operation. */
+export function listKeys({ value }: Operation): readonly string[] {
+  const microOps = parseMicroOps(listItems(value));
+  return microOps.some(({ f }) => f === "poll") ? [] : microOps.map(({ key }) => String(key));
+}
+
 /** False for an operation of an unknown workload, which may write. */
 export function isReadOnly({ f, value }: Operation): boolean {
   if (f === "read" || f === "poll") return true;

@@ -1,28 +1,52 @@
 /** Shortens findings for one screen, which is about the user's node and has no rows for Maelstrom's behaviour. */
-import type { Validity } from "@gossip-glomers/checkers";
 import type { Finding } from "../finding/finding.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { MaelstromVerdict } from "../wording/phrases/results.ts";
 import { render } from "../wording/render.ts";
+import { readMaelstromVerdict } from "./disagreement.ts";
 
-/** Drops the remarks on Maelstrom from the first error. If Maelstrom's verdict differs, a few words say so. */
-export function abridgeFindings(findings: readonly Finding[]): readonly Finding[] {
-  const [first, ...others] = findings;
-  if (first?.severity !== "error") return findings;
-  const { phrases } = first.story;
-  const disagreement = others.find((finding) => readMaelstromVerdict(finding) !== null);
-  if (disagreement === undefined && !phrases.because.some(isAboutMaelstrom)) return findings;
-  const because = phrases.because.filter((sentence) => !isAboutMaelstrom(sentence));
-  const valid = disagreement && readMaelstromVerdict(disagreement);
-  // "Unknown" is no verdict, and no pass either.
-  if (typeof valid === "boolean") because.push(phrase("maelstrom-verdict", { valid }));
-  const story = { ...first.story, because: render(because), phrases: { ...phrases, because } };
-  return [{ ...first, story }, ...others.filter((finding) => finding !== disagreement)];
+interface AbridgeOptions {
+  /** The findings of a smaller run with the same failure. The first replaces that of the original run. */
+  readonly shrunk?: readonly Finding[] | undefined;
+  /** Whether the run is complete and valid, and fails only a stricter rule of its challenge. */
+  readonly isValid?: boolean;
 }
 
-function readMaelstromVerdict({ story }: Finding): Validity | null {
-  const { headline } = story.phrases;
-  if (headline.id === "stricter-than-maelstrom") return true;
-  return headline.id === "maelstrom-verdict-differs" ? headline.params.valid : null;
+/** Drops the remarks on Maelstrom from the first finding. If Maelstrom's verdict differs, a few words say so. */
+export function abridgeFindings(
+  findings: readonly Finding[],
+  { shrunk = findings, isValid = false }: AbridgeOptions = {},
+): readonly Finding[] {
+  const [first] = shrunk;
+  if (first === undefined || (first.severity !== "error" && !isValid)) return findings;
+  const { phrases } = first.story;
+  const others = findings.slice(1).filter((finding) => readMaelstromVerdict(finding) === null);
+  const verdict = findMaelstromVerdict(findings, isValid);
+  // Keep this result of the original run, because it explains why the shrunk run has no faults.
+  const original = findings[0]?.story.phrases.because ?? [];
+  const kept = phrases.because.some(clearsFaults) ? [] : original.filter(clearsFaults);
+  if (verdict === null && kept.length === 0 && !phrases.because.some(isAboutMaelstrom))
+    return [first, ...others];
+
+  const because = phrases.because.filter((sentence) => !isAboutMaelstrom(sentence));
+  because.push(...kept);
+  if (verdict !== null) {
+    const isOriginalOnly = findMaelstromVerdict(shrunk, isValid) !== verdict;
+    because.push(phrase("maelstrom-verdict", { verdict, isOriginalOnly }));
+  }
+  const story = { ...first.story, because: render(because), phrases: { ...phrases, because } };
+  return [{ ...first, story }, ...others];
+}
+
+/** Returns null if Maelstrom fails the run as we do, or cannot judge it. */
+function findMaelstromVerdict(findings: readonly Finding[], isValid: boolean): MaelstromVerdict | null {
+  const different = findings.map(readMaelstromVerdict).find((verdict) => verdict !== null);
+  if (different === undefined) return isValid ? "accepts" : null;
+  return different === "unknown" ? null : different;
+}
+
+function clearsFaults({ id }: Phrase): boolean {
+  return id === "fails-without-faults";
 }
 
 function isAboutMaelstrom({ id }: Phrase): boolean {

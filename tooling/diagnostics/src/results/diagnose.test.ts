@@ -25,7 +25,7 @@ describe("diagnose", () => {
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
     const { valid, datum, findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, OPTIONS);
     expect(valid).toBe(false);
-    expect(findings).toHaveLength(1);
+    expect(findings).toHaveLength(2);
     expect(Object.keys(datum).slice(-3)).toStrictEqual(["workload", "findings", "valid?"]);
     expect(datum.workload).toMatchObject({ "valid?": true });
     expect(datum.findings).toMatchObject([
@@ -36,6 +36,7 @@ describe("diagnose", () => {
         node: "n0",
         details: ["stdout: hello"],
       },
+      { kind: keyword("verdicts-differ"), severity: keyword("warning") },
     ]);
   });
 
@@ -44,7 +45,7 @@ describe("diagnose", () => {
     script.fault(100, "n0", { fault: "trailing-text", line: "{}{}", text: "{}" });
     script.fault(200, "n0", { fault: "not-json", line: "hello", reason: "no" });
     const { findings } = judgeAndDiagnose(runOfEvents(script.events), checkEcho, OPTIONS);
-    expect(findings.map(({ severity }) => severity)).toStrictEqual(["error", "warning"]);
+    expect(findings.map(({ severity }) => severity)).toStrictEqual(["error", "warning", "warning"]);
   });
 
   test("a malformed operation is named, and leaves the verdict unknown", () => {

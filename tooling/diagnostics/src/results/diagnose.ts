@@ -43,6 +43,8 @@ export interface Results {
 interface DiagnoseOptions extends CheckOptions {
   /** Whether the run was stopped before its end. */
   readonly isCutShort?: boolean;
+  /** Whether Maelstrom lacks the run's workload. */
+  readonly isUnknownToMaelstrom?: boolean;
   /**
    * Whether a complete, valid run without a failed operation goes without the warnings for which the whole trace must
    * be indexed: those about replies, storms and anomalies that the workload tolerates.
@@ -76,12 +78,16 @@ function listFindings(run: Run, verdict: RunVerdict, options: DiagnoseOptions): 
   const explainPart = (part: PartVerdict) => explainSafely(run, () => explainVerdict(run, part), part);
   const parts = new Map(verdict.parts);
   if (omitsCostly) parts.delete("workload");
+  // Claim no verdict for a run that was cut short, because Maelstrom would have continued it.
+  const hasMaelstromVerdict = !options.isCutShort && !options.isUnknownToMaelstrom;
   const findings = [
     ...explainPart(verdict.nodeFaults),
     // These look at the trace alone, whatever the checkers have found.
     ...searches.flatMap((search) => explainSafely(run, search)),
     ...[...parts.values()].flatMap(explainPart),
-    ...explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat)),
+    ...(hasMaelstromVerdict
+      ? explainSafely(run, () => explainDisagreement(run, verdict, options.maelstromCompat))
+      : []),
     // This warning comes last, so that it leads a report only if there is nothing else to say.
     ...explainSafely(run, () => explainUncaughtErrors(run)),
   ];

@@ -1,32 +1,105 @@
-/** Reports that the verdict by the definition differs from Maelstrom's, and why where ours is the stricter. */
-import { findAlteredStep, type PartVerdict, type RunVerdict } from "@gossip-glomers/checkers";
-import type { Run } from "@gossip-glomers/history";
+/**
+ * Compares our verdict with Maelstrom's.
+ *
+ * Maelstrom judges only the history, so it overlooks a data race or a late reply. But after a late reply or other invalid
+ * output it *mutes* the node (MAELSTROM.md 4.2), and the history would have continued differently. Its verdict on such a
+ * run is uncertain until an experiment has repeated the run with the node muted.
+ */
+import {
+  findAlteredStep,
+  mergeValidity,
+  type PartVerdict,
+  type RunVerdict,
+  type Validity,
+} from "@gossip-glomers/checkers";
+import type { NodeFault, NodeFaultEvent, Run } from "@gossip-glomers/history";
 import { buildFindings } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
-import { phrase } from "../wording/phrase.ts";
-import type { Oversight } from "../wording/phrases/results.ts";
+import { type Phrase, phrase } from "../wording/phrase.ts";
+import type { MaelstromVerdict, Oversight } from "../wording/phrases/results.ts";
+
+const INVISIBLE_FAULTS: readonly NodeFault["fault"][] = ["data-race", "deadlock"];
+const MUTING_FAULTS: readonly NodeFault["fault"][] = [
+  "not-json",
+  "malformed-message",
+  "unknown-address",
+  "late-reply",
+];
 
 export function explainDisagreement(
   run: Run,
-  { disagreement, nodeFaults, parts }: RunVerdict,
+  verdict: RunVerdict,
   maelstromCompat: boolean,
 ): readonly Finding[] {
+  const { disagreement, nodeFaults, parts } = verdict;
+  if (nodeFaults.valid === false) return explainOverlookedFaults(run, verdict);
   if (disagreement === null) return [];
   const { definition, maelstrom } = disagreement;
   if (maelstromCompat) {
     const headline = phrase("verdict-by-definition-differs", { valid: definition });
     return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
   }
-  const failed = [nodeFaults, ...parts.values()].find(({ valid }) => valid === false);
+  const failed = [...parts.values()].find(({ valid }) => valid === false);
   const oversight = failed === undefined ? undefined : findOversight(failed);
-  const explained =
-    oversight === undefined || maelstrom !== true
-      ? { headline: phrase("maelstrom-verdict-differs", { valid: maelstrom }) }
-      : {
-          headline: phrase("stricter-than-maelstrom"),
-          because: [phrase("maelstrom-overlooks", { oversight })],
-        };
-  return buildFindings(run, "verdicts-differ", "warning", [explained]);
+  if (oversight !== undefined && maelstrom === true)
+    return explainStricterVerdict(run, phrase("maelstrom-overlooks", { oversight }));
+  const headline = phrase("maelstrom-verdict-differs", { valid: maelstrom });
+  return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
+}
+
+function explainOverlookedFaults(run: Run, { nodeFaults, parts }: RunVerdict): readonly Finding[] {
+  const maelstrom = mergeValidity([...parts.values()].map((part) => (part.other ?? part).valid));
+  if (maelstrom !== true || nodeFaults.analysis?.kind !== "node-faults") return [];
+  const noticed = [...nodeFaults.analysis.errors].filter(
+    ({ fault }) => !INVISIBLE_FAULTS.includes(fault.fault),
+  );
+  const [first] = noticed;
+  if (first === undefined) return explainAcceptedFaults(run);
+  if (!noticed.every(mutesAfterSetup)) return [];
+  return explainStricterVerdict(run, phrase("maelstrom-would-mute", { node: first.node }));
+}
+
+/** Excludes the setup, which is at time 0, because a node that is muted then crashes Maelstrom's test. */
+function mutesAfterSetup({ fault, at }: NodeFaultEvent): boolean {
+  return MUTING_FAULTS.includes(fault.fault) && at > 0;
+}
+
+function explainAcceptedFaults(run: Run): readonly Finding[] {
+  return explainStricterVerdict(run, phrase("maelstrom-overlooks", { oversight: "node-faults" }));
+}
+
+function explainStricterVerdict(run: Run, reason: Phrase): readonly Finding[] {
+  const headline = phrase("stricter-than-maelstrom");
+  return buildFindings(run, "verdicts-differ", "warning", [{ headline, because: [reason] }]);
+}
+
+/** Whether a finding says that Maelstrom's verdict depends on how the run continues with a muted node. */
+export function dependsOnMuting({ kind, story }: Finding): boolean {
+  return kind === "verdicts-differ" && story.phrases.because.some(({ id }) => id === "maelstrom-would-mute");
+}
+
+/** Confirms or withdraws an uncertain disagreement, given the result of a repeat with the node muted. */
+export function settleDisagreement(
+  run: Run,
+  findings: readonly Finding[],
+  hasPassed: boolean,
+): readonly Finding[] {
+  const settled = hasPassed ? explainAcceptedFaults(run) : [];
+  return findings.flatMap((finding) => (dependsOnMuting(finding) ? settled : finding));
+}
+
+/** Returns Maelstrom's verdict, if the finding says that it differs from ours. */
+export function readMaelstromVerdict(finding: Finding): MaelstromVerdict | "unknown" | null {
+  if (finding.kind !== "verdicts-differ") return null;
+  if (dependsOnMuting(finding)) return "may accept";
+  const { headline } = finding.story.phrases;
+  if (headline.id === "stricter-than-maelstrom") return "accepts";
+  return headline.id === "maelstrom-verdict-differs" ? toMaelstromVerdict(headline.params.valid) : null;
+}
+
+function toMaelstromVerdict(valid: Validity): MaelstromVerdict | "unknown" {
+  if (valid === "unknown") return valid;
+  return valid ? "accepts" : "rejects";
 }
 
 function findOversight({ analysis }: PartVerdict): Oversight | undefined {
@@ -39,7 +112,6 @@ function findOversight({ analysis }: PartVerdict): Oversight | undefined {
     case "final-phase":
     case "kafka":
     case "linearizability":
-    case "node-faults":
     case "set-full":
       return analysis.kind;
     default:

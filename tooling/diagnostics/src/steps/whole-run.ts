@@ -37,6 +37,7 @@ import { nameSeries } from "./causal-past.ts";
 import { faultSteps } from "./fault-steps.ts";
 import { focusStep } from "./focus.ts";
 import { type Fold, type Foldable, foldRepeats } from "./fold-repeats.ts";
+import { findMessagesAboutOtherKeys } from "./other-keys.ts";
 import { quotedStep, repeatsRequest } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
 import { cite, messageStep, replyStep, requestStep } from "./steps.ts";
@@ -51,14 +52,24 @@ const MAX_EVENTS = 20_000;
 
 /** Returns the finding with the whole run as the steps of its story, or null if the run does not fit. */
 export function expandToWholeRun(run: Run, finding: Finding, view: StoryView): Finding | null {
+  return expand(run, finding, view, new Set());
+}
+
+/** Like `expandToWholeRun`, for the screen of a shrunk run. It omits what concerns only other keys (other-keys.ts). */
+export function expandAroundSubject(run: Run, finding: Finding): Finding | null {
+  if (run.events.length > MAX_EVENTS) return null;
+  return expand(run, finding, "screen", findMessagesAboutOtherKeys(run, finding.story));
+}
+
+function expand(run: Run, finding: Finding, view: StoryView, omitted: ReadonlySet<number>): Finding | null {
   const { story } = finding;
   const end = sortSteps(run, story.steps).at(-1);
   if (end === undefined || run.events.length > MAX_EVENTS) return null;
   const cited = listCitedSteps(run, finding);
   const events = [
     ...cited.map(toUnfoldable),
-    ...listOperations(run, end, cited),
-    ...listServerMessages(run, end, cited),
+    ...listOperations(run, end, cited, omitted),
+    ...listServerMessages(run, end, cited, omitted),
     ...faultSteps(run, 0, end.at, listFaults(run))
       .filter((step) => !cited.some((other) => isSameFault(step, other)))
       .map(toUnfoldable),
@@ -139,7 +150,12 @@ function toUnfoldable(step: Step): Foldable {
   return { at: step.at, series: null, content: "", isInput: step.to === undefined, draw: () => step };
 }
 
-function listOperations(run: Run, end: StepFields, cited: readonly Step[]): readonly Foldable[] {
+function listOperations(
+  run: Run,
+  end: StepFields,
+  cited: readonly Step[],
+  omitted: ReadonlySet<number>,
+): readonly Foldable[] {
   const drawnIds = new Set(cited.map(({ message }) => message));
   const citedIndices = new Set(cited.map(({ operation }) => operation));
   const isDrawn = ({ message, operation }: Step): boolean =>
@@ -151,6 +167,7 @@ function listOperations(run: Run, end: StepFields, cited: readonly Step[]): read
     const { op, request } = event;
     if (op.type === "invoke" || request === undefined) continue;
     firstRequest = Math.min(firstRequest, request);
+    if (omitted.has(request)) continue;
     const steps = [requestStep(run, op), replyStep(run, op)].filter(isMissing);
     for (const { message } of steps) drawnIds.add(message);
     // The request of a cited reply says when that operation began, so it is not folded.
@@ -167,7 +184,7 @@ function listOperations(run: Run, end: StepFields, cited: readonly Step[]): read
   for (const message of run.messages.values()) {
     const { id } = message;
     if (!involvesClient(message) || id < firstRequest || drawnIds.has(id)) continue;
-    if (isSentAfter(run, message, end)) continue;
+    if (isSentAfter(run, message, end) || omitted.has(id)) continue;
     const draw = () => focusStep(run, messageStep(run, message), { on: "body" });
     events.push({ ...toFoldable(run, message), draw });
   }
@@ -226,12 +243,18 @@ function joinRequestAndReply(run: Run, { op }: OperationEvent, steps: readonly S
   return [cite({ ...answered, phrase: both })];
 }
 
-function listServerMessages(run: Run, end: Moment, cited: readonly Step[]): readonly Foldable[] {
+function listServerMessages(
+  run: Run,
+  end: Moment,
+  cited: readonly Step[],
+  omitted: ReadonlySet<number>,
+): readonly Foldable[] {
   const journal = Journal.of(run);
   const citedIds = new Set(cited.map(({ message }) => message));
   const events: Foldable[] = [];
   for (const message of run.messages.values()) {
     if (involvesClient(message) || isSentAfter(run, message, end) || citedIds.has(message.id)) continue;
+    if (omitted.has(message.id)) continue;
     const reply = isKvService(message.dest) ? journal.replyTo(message) : undefined;
     const isRepeatedByReply =
       reply !== undefined && !isSentAfter(run, reply, end) && repeatsRequest(run, reply);

@@ -34,6 +34,7 @@ export const RESTATEMENTS: ReadonlySet<PhraseId> = new Set<PhraseId>([
   "too-few-succeeded",
   "too-many-indeterminate-adds",
   // One message, call or node fault of the model
+  "maelstrom-would-mute",
   "accessed-at-once",
   "error-code-missing",
   "exited-without-handler",

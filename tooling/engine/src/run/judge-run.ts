@@ -8,6 +8,7 @@ import { type DatumRecord, hasFaults, type Operation, type Run } from "@gossip-g
 import { milliseconds } from "@gossip-glomers/simulator/vocabulary";
 import { isExcusedInScript } from "../script/excuses.ts";
 import { computePatience } from "../workloads/final-phase.ts";
+import { workloadNames } from "../workloads/names.ts";
 import type { Workload } from "../workloads/workload.ts";
 
 /** The options of a test that its verdict depends on. */
@@ -53,7 +54,8 @@ interface Judgement {
 export function judgeRun(run: Run, workload: Workload, checks: Checks & Circumstances): Judgement {
   const options = { ...checks, lateness: milliseconds(run.machineLoad?.latestMs ?? 0) };
   const verdict = runCheckers(run, workload, options);
-  const explained = diagnose(withReplies(run, workload), verdict, options);
+  const isUnknownToMaelstrom = !workloadNames.some((name) => name === workload.name);
+  const explained = diagnose(withReplies(run, workload), verdict, { ...options, isUnknownToMaelstrom });
   return {
     valid: verdict.valid,
     verdict,

@@ -14,11 +14,12 @@ export function toExperimentsFile(experiments: Experiments): SavedFile {
 export function readStoredExperiments(directory: string, files: Files): Experiments | null {
   const content = readJson(joinPath(directory, EXPERIMENTS_FILE), files);
   if (!isObject(content)) return null;
-  const { withoutFaults, needed, unofficial, withoutPreemption, reproduced } = content;
+  const { withoutFaults, needed, unofficial, withoutPreemption, withMuting, reproduced } = content;
   if (!isTrialOrNull(withoutFaults) || !isTrialOrNull(withoutPreemption)) return null;
   if (!Array.isArray(needed) || !needed.every(isFaultName)) return null;
   if (!Array.isArray(unofficial) || !unofficial.every(isFaultName)) return null;
-  const results = { withoutFaults, needed, unofficial, withoutPreemption };
+  const muting = isTrialOrNull(withMuting) && withMuting !== null ? { withMuting } : {};
+  const results = { withoutFaults, needed, unofficial, withoutPreemption, ...muting };
   return Array.isArray(reproduced) ? { ...results, reproduced: reproduced.map(String) } : results;
 }
 

@@ -105,16 +105,14 @@ export function renderBriefReport(judged: RunResult, options: BriefReportOptions
   fields.push(renderCommand("Again", judged.again, commandColumns));
   if (timeNote !== null) fields.push(renderCommand("Time", timeNote, commandColumns));
 
-  const lead = renderRunVerdict(
-    { ...judged, findings: abridgeFindings(judged.findings) },
-    colours,
-    style.columns,
-  );
+  const findings = abridgeFindings(judged.findings, { shrunk: options.shrunk?.judged.findings });
+  const abridged = { ...judged, findings };
+  const lead = renderRunVerdict(abridged, colours, style.columns);
   const screen = renderScreen(judged, { lead, finding, code, shrunk: options.shrunk }, style);
   return addEnding(
     joinParagraphs([[screen], fields]),
     [renderClosingLine(judged, style.palette)],
-    judged,
+    abridged,
     options,
   );
 }

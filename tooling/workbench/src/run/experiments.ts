@@ -1,9 +1,10 @@
 /**
  * Repeats a run that failed in virtual time without its faults, and without preemption, to learn whether the
- * failure needs them. A run that passed, or that had neither, costs nothing more.
+ * failure needs them. If Maelstrom would mute a node, another repeat finds Maelstrom's verdict. Other runs cost nothing more.
  */
 import {
   applyExperiments,
+  dependsOnMuting,
   type Experiments,
   type FaultName,
   mayNeedPreemption,
@@ -25,7 +26,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
   const { judged } = outcome;
   if (judged.valid !== false) return run;
   const faults = listFaultNames(options);
-  if (faults.length === 0 && !needsPreemptionTrial(judged)) return run;
+  if (faults.length === 0 && !needsPreemptionTrial(judged) && !needsMutingTrial(judged)) return run;
 
   // With the baseline, messages keep their latencies and clients their turns, so a repeat cannot pass by luck.
   const baseline = {
@@ -48,6 +49,7 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
     needed,
     unofficial: selectUnofficial(options, needed.length > 0 ? needed : findJointlyNeeded(options, faults)),
     withoutPreemption: needsPreemptionTrial(judged) ? await tryVariant({ ...options, preemptMs: 0 }) : null,
+    ...(needsMutingTrial(judged) && { withMuting: await tryVariant({ ...options, maelstromCompat: true }) }),
   };
   if (signal.aborted) return run;
 
@@ -62,6 +64,10 @@ export async function withExperiments(run: CompletedRun, signal: AbortSignal): P
 
 function needsPreemptionTrial({ run, findings: [first] }: RunResult): boolean {
   return first?.severity === "error" && mayNeedPreemption(run, first);
+}
+
+function needsMutingTrial({ findings }: RunResult): boolean {
+  return findings.some(dependsOnMuting);
 }
 
 async function findNeededFaults(

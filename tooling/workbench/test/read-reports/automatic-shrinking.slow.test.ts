@@ -36,10 +36,12 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     expect(out).not.toMatch(/^Again .*--at/m);
 
     const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
-    expect((await glomers(directory.path, "check", "store/latest")).out).toContain(headline);
+    expect((await glomers(directory.path, "check", "store/latest")).out).not.toContain(headline);
     // `check` has written the page anew.
     expect(readFileSync(latest("page.html"), "utf8")).toContain(describeShrunkRun({ header }));
-    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toMatch(/^INVALID /);
+    expect((await glomers(directory.path, "check", "store/latest/shrunk")).out).toContain(
+      `INVALID  ${headline}`,
+    );
   },
 );
 

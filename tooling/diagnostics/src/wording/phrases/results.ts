@@ -27,6 +27,8 @@ const OVERSIGHTS = {
 
 export type Oversight = keyof typeof OVERSIGHTS;
 
+export type MaelstromVerdict = "accepts" | "may accept" | "rejects";
+
 export const RESULT_WORDING = {
   "findings-unexplained": "The findings could not be explained.",
   "anomaly-unexplained": "A check did not pass. Its result follows, because explaining it failed.",
@@ -37,8 +39,10 @@ export const RESULT_WORDING = {
   "stricter-than-maelstrom": "Stricter than Maelstrom, which accepts this history.",
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
     `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
-  "maelstrom-verdict": ({ valid }: { readonly valid: boolean }): string =>
-    valid ? "(Maelstrom accepts this run.)" : "(Maelstrom rejects this run.)",
+  "maelstrom-would-mute": ({ node }: { readonly node: string }): string =>
+    `However, it would ignore all later output of ${node}, which may fail the run.`,
+  "maelstrom-verdict": (p: { verdict: MaelstromVerdict; isOriginalOnly: boolean }): string =>
+    `(Maelstrom ${p.verdict} ${p.isOriginalOnly ? "the original" : "this"} run.)`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>
     `Maelstrom ${formatMaelstromVerdict(valid)} this history, as "glomers check --maelstrom-compat" shows.`,
 } as const;

@@ -1,8 +1,8 @@
-/** Shows the story of a shrunk run, above that of the original. */
+/** Shows the headline and the story of a shrunk run, above that of the original. */
 import { parseTrace, runOfEvents } from "@gossip-glomers/history";
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { ShrunkPage } from "../../page-data.ts";
+import type { Headline, ShrunkPage } from "../../page-data.ts";
 import { CaseView } from "./case-view.tsx";
 import { listCases } from "./cases.ts";
 
@@ -11,19 +11,23 @@ const ignore = (): void => {};
 
 export function ShrunkCase({
   shrunk: { caption, data, trace },
-  said,
+  original,
 }: {
   readonly shrunk: ShrunkPage;
-  /** The sentences above, which are not repeated. */
-  readonly said: readonly string[];
+  /** The headline and the cause in the original run. */
+  readonly original: Headline;
 }): JSX.Element {
   const run = useMemo(() => runOfEvents(parseTrace(trace).events), [trace]);
   const [shownCase] = useMemo(() => listCases(data, null), [data]);
-  const news = [shownCase?.headline, shownCase?.because].filter((text) => text && !said.includes(text));
+  const { headline, because } = shownCase ?? original;
+  const news = [original.headline, original.because].filter(
+    (text) => !["", headline, because].includes(text),
+  );
   return (
     <div id="shrunk">
+      <h1>{headline}</h1>
+      {because !== "" && <p class="because">{because}</p>}
       <h2>{caption}</h2>
-      {news.length > 0 && <p class="lead">{news.join(" ")}</p>}
       {shownCase !== undefined && (
         <CaseView
           shownCase={shownCase}
@@ -37,6 +41,7 @@ export function ShrunkCase({
         />
       )}
       <h2>In the original run</h2>
+      {news.length > 0 && <p class="lead">{news.join(" ")}</p>}
     </div>
   );
 }

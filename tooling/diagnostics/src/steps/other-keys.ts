@@ -1,0 +1,54 @@
+/**
+ * Finds the traffic of a shrunk run that concerns only other keys than the failure does.
+ *
+ * An operation that survived shrinking is part of the cause, whatever its key. But the shrinker cannot remove single
+ * operations of the final phase, which writes and reads one key for each node. Those are left out of the story here.
+ */
+import { findDisturbance, involvesClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import { mayCarry } from "../evidence/carriers.ts";
+import { type KeyedDatum, listKeys, valuesWrittenBy } from "../evidence/operation-values.ts";
+import type { Story } from "../finding/story.ts";
+import { findSubject } from "../finding/subject.ts";
+
+interface Write {
+  readonly request: number;
+  readonly written: KeyedDatum;
+}
+
+/** Returns the ids of those operations' requests and replies, and of the messages that replicate only their writes. */
+export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
+  const ids = new Set<number>();
+  const { key } = findSubject(run, phrases.headline, steps);
+  if (key === undefined) return ids;
+  const cited = steps.flatMap(({ operation }) => run.operationEvents.get(operation ?? -1) ?? []);
+  const storyKeys = [key, ...cited.flatMap(({ op }) => listKeys(op))];
+
+  const omittedWrites: Write[] = [];
+  const shownWrites: Write[] = [];
+  for (const { op, request, reply } of run.operationEvents.values()) {
+    if (op.type === "invoke" || request === undefined) continue;
+    const keys = listKeys(op);
+    const isAboutOtherKeys = keys.length > 0 && !keys.some((other) => storyKeys.includes(other));
+    const writes = valuesWrittenBy(op).map((written) => ({ request, written }));
+    if (op.final === true && op.type === "ok" && reply !== undefined && isAboutOtherKeys) {
+      ids.add(request).add(reply);
+      omittedWrites.push(...writes);
+    } else shownWrites.push(...writes);
+  }
+
+  const journal = Journal.of(run);
+  for (const message of run.messages.values()) {
+    if (involvesClient(message) || findDisturbance(run, message) !== undefined) continue;
+    if (mayCarryAny(message, shownWrites)) continue;
+    const request = journal.requestOf(message);
+    const isOmitted = request === undefined ? mayCarryAny(message, omittedWrites) : ids.has(request.id);
+    if (isOmitted) ids.add(message.id);
+  }
+  return ids;
+}
+
+function mayCarryAny(message: SendEvent, writes: readonly Write[]): boolean {
+  return writes.some(
+    ({ request, written: [value, key = null] }) => request < message.id && mayCarry(message, [key, value]),
+  );
+}
