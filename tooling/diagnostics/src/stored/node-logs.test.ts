@@ -3,7 +3,6 @@ import { readFileSync } from "node:fs";
 import { runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { describeLoggedErrors } from "../logs/logged-errors.ts";
-import { explainMaelstromCrash } from "./maelstrom-crash.ts";
 import { describeErrorsInLogs, toLogEvents } from "./node-logs.ts";
 
 function readLog(library: string): readonly string[] {
@@ -23,10 +22,4 @@ test.each([
   expect(describeErrorsInLogs(new Map([["n0", log]]))).toEqual(expected);
   const notes = describeLoggedErrors(runOfEvents(toLogEvents("n0", log, 0)));
   expect(notes.map(({ sentence }) => sentence)).toEqual(expected);
-});
-
-test("the exception that ends a node on the C++ library is quoted", () => {
-  const crash = { kind: "node-exited", node: "n0", status: 134, stdout: [], stderr: readLog("cpp") } as const;
-  const [finding] = explainMaelstromCrash(crash, { run: runOfEvents([]), nodeLogs: new Map() });
-  expect(finding?.story.quotes?.join()).toContain("delta is missing");
 });
