@@ -10,6 +10,7 @@ export {
   type Regularity,
 } from "./conversation/conversation.ts";
 export { fingerprintFields } from "./evidence/message-body.ts";
+export { isReadOnly } from "./evidence/operation-values.ts";
 export { type Arrival, findLastReads, traceValueRoutes, type ValueRoutes } from "./evidence/value-routes.ts";
 export { applyExperiments, type Experiments, type Trial } from "./experiments/experiments.ts";
 export { involvesFault } from "./finding/blame.ts";

@@ -1,7 +1,9 @@
 /** The data of a run's page, and the code that builds it. This entry point also runs in a browser. */
 
+export { isAboutValue } from "./code/blame.ts";
 export { withExecutedLines } from "./code/cite-lines.ts";
-export { listStepMessages } from "./code/select-lines.ts";
+export { listStepMessages, toFailure } from "./code/failure.ts";
+export { listShownExecutions } from "./code/select-lines.ts";
 export { groupDigits, pluralize } from "./format.ts";
 export type { Headline, PageData } from "./page-data.ts";
 export { buildPageData, buildShrunkPage, leadWithPart } from "./summary/build-page-data.ts";

@@ -1,7 +1,7 @@
 /** Places the replies that did not arrive while their request's line ran, so that each stands above the lines that use it. */
 import type { ExecutedLine } from "@gossip-glomers/history";
+import type { Excerpt } from "./fold-loops.ts";
 import { listStatements } from "./lines.ts";
-import type { Excerpt } from "./select-lines.ts";
 
 interface PlacedArrival {
   readonly id: number;

@@ -1,6 +1,7 @@
 /** A race or a crash names its lines, so the reader need not search an execution for them. */
+
+import type { Excerpt } from "./fold-loops.ts";
 import { hasFact, isNamed } from "./lines.ts";
-import type { Excerpt } from "./select-lines.ts";
 
 /** These show how the values of a named line came about. */
 const PRECEDING_LINES = 3;

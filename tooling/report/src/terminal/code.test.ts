@@ -296,68 +296,6 @@ it("lists the pass that skipped its work after a message of the story, and not t
   expect(rows).toContain("    a.go:4  read(key)  // offset = 3");
 });
 
-describe("for a wrong reply that is computed from a store", () => {
-  const writer = createExecution("n0", 2, [createLine(5, { role: "major", order: 1 })]);
-  const steps = [createStep({ role: "answer", message: 20, isWrong: true, isGuilty: true })];
-
-  function listHandled(
-    type: string,
-    source = writer,
-    fields: Partial<ExecutedLine> = {},
-    storySteps = steps,
-  ) {
-    const reply = createLine(6, { action: "compute", messages: [20], order: 9, origins: [1], ...fields });
-    const run = runOfEvents([
-      { kind: "send", at: 0, id: 1, src: "c1", dest: "n0", body: { type } },
-      { kind: "send", at: 0, id: 19, src: "seq-kv", dest: "n0", body: { type: "read_ok", value: 5 } },
-      { kind: "send", at: 0, id: 20, src: "n0", dest: "c1", body: { type: `${type}_ok`, value: 5 } },
-    ]);
-    const code = { sources: [], executions: [{ ...source, at: 1 }, createExecution("n0", 1, [reply])] };
-    const [listing = ""] = renderExecutedLines(
-      { steps: storySteps, subject: { value: "27" } },
-      code,
-      run,
-      createStyle(false),
-    );
-    return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
-  }
-
-  it("lists the marked step's execution, and the store too only for a read", () => {
-    expect(listHandled("poll")).toEqual(["1"]);
-    expect(listHandled("read")).toEqual(["2", "1"]);
-  });
-
-  it.each([
-    { before: "[5, 27]", handled: "2" },
-    { before: "[5, 127]", handled: "1" },
-  ])(
-    "lists the execution that cleared a queue only if that held the value: $before",
-    ({ before, handled }) => {
-      const lines = writer.lines.map((line) => ({
-        ...line,
-        values: [{ name: "queue", text: "[]", before }],
-      }));
-      expect(listHandled("broadcast", { ...writer, lines })).toEqual([handled]);
-    },
-  );
-
-  it("lists only the execution that was seen to drop a value", () => {
-    const facts = [{ kind: "not-decoded", name: "values" }] as const;
-    const lines = writer.lines.map((line) => ({ ...line, facts }));
-    expect(listHandled("read", { ...writer, lines })).toEqual(["2"]);
-  });
-
-  it("never lists a read that only passes on a service's value", () => {
-    expect(listHandled("read", writer, { messages: [19, 20] })).toEqual(["2"]);
-    expect(listHandled("read", writer, { messages: [19, 20], origins: [] })).toEqual([]);
-  });
-
-  it("lists a read that passes on a stale value, which is the marked step", () => {
-    const stale = [createStep({ node: "seq-kv", message: 19, isGuilty: true })];
-    expect(listHandled("read", writer, { messages: [19, 20], origins: [] }, stale)).toEqual(["1"]);
-  });
-});
-
 it("lists the callback of the marked request's reply, and not that of another", () => {
   const call = (thread: number, order: number, arrival: number): ExecutedLine => {
     const arrivals = [{ id: 20 + thread, sentOrder: order + 1, order: arrival }];
@@ -422,19 +360,6 @@ it.each([
   expect(listing?.includes("n1 handles")).toBe(isListed);
 });
 
-it.each([
-  { name: "a timer", fields: { waited: 1e9 }, count: 2 },
-  { name: "the node's start", fields: {}, count: 1 },
-])(
-  "lists $count executions for a lost message, if $name read what its sender stored",
-  ({ fields, count }) => {
-    const reader = { ...createExecution("n0", 0, [createLine(2, { order: 1, ...fields })]), message: null };
-    const sender = createExecution("n0", 1, [createLine(4, { order: 2, messages: [11], retry: 1 })]);
-    const rows = list([createStep({ role: "lost", message: 11, isGuilty: true })], [reader, sender]);
-    expect(rows.filter((row) => row.includes("a.go"))).toHaveLength(count);
-  },
-);
-
 it("counts the messages of a line for which there is no room", () => {
   const ids = [10, 11, 12, 13, 14];
   const body = { type: "read", key: "a key that takes much room" };
@@ -467,20 +392,21 @@ describe("for a value that a read lacks", () => {
       code,
       run,
       createStyle(false),
+      SCREEN,
     );
     return [...listing.matchAll(/handles message (\d+)/g)].map(([, id]) => id);
   }
 
-  it("lists the handler that was given it, or the read if that handler has kept it", () => {
-    expect(listHandled(createCode({}))).toEqual(["1"]);
-    expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["3"]);
+  it("lists the handler that was given it, and the read that computed its reply", () => {
+    expect(listHandled(createCode({ effect: "keeps" }))).toEqual(["1", "3"]);
   });
 
-  it("lists the handler that stored it, and not the read, if the node once returned it", () => {
-    const failure = { steps, subject: { value: "7", wasRead: true } };
-    const [listing] = renderExecutedLines(failure, createCode({ effect: "keeps" }), run, createStyle(false));
-    expect(listing?.match(/handles message \d/g)).toEqual(["handles message 1"]);
-  });
+  it.each([{ action: "guard" }, { facts: [{ kind: "not-decoded", name: "values" }] }] as const)(
+    "leaves out the read if the handler has dropped it: %j",
+    (receipt) => {
+      expect(listHandled(createCode(receipt))).toEqual(["1"]);
+    },
+  );
 
   it("draws the messages that may have erased it only while the one that did is unknown", () => {
     const withSuspects = [...[1, 2].map((message) => createStep({ message, mayHaveErased: true })), ...steps];

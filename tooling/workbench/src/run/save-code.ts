@@ -6,7 +6,6 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import {
   type Finding,
-  findSubject,
   hasExecution,
   isStormFinding,
   listFailedSetupSteps,
@@ -34,7 +33,7 @@ import {
   type TraceEvent,
   typeOf,
 } from "@gossip-glomers/history";
-import { listStepMessages } from "@gossip-glomers/report";
+import { isAboutValue, listShownExecutions, listStepMessages, toFailure } from "@gossip-glomers/report";
 import { seconds } from "@gossip-glomers/simulator";
 import type { ResolvedGuest } from "../program/runtimes/runtime.ts";
 import { writeCodeFile } from "../store/code-file.ts";
@@ -52,6 +51,7 @@ interface Failure {
   readonly run: Run;
   readonly steps: readonly StoryStep[];
   readonly subject: Subject;
+  readonly isAtNamedLines?: boolean;
   readonly isWorthRepeating: boolean;
   /** A storm's handlers need not ever finish, and each further moment of it is slow to repeat. */
   readonly isStorm?: boolean;
@@ -66,12 +66,10 @@ export async function saveCode(completed: CompletedRun, folder: string, signal: 
 export function recordException(
   completed: CompletedRun,
   run: Run,
-  { story }: Finding,
+  finding: Finding,
   signal: AbortSignal,
 ): Promise<RunCode | null> {
-  const { phrases, steps } = story;
-  const subject = findSubject(run, phrases.headline, steps);
-  return collectCode(completed, { run, steps, subject, isWorthRepeating: true }, signal);
+  return collectCode(completed, { ...toFailure(finding, run), run, isWorthRepeating: true }, signal);
 }
 
 async function collectCode(
@@ -82,7 +80,11 @@ async function collectCode(
   const { subject } = completed;
   if (subject.kind !== "guest" || subject.pool.sources.length === 0 || failure === null) return null;
   const { pool } = subject;
-  const executions = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
+  const recorded = failure.isWorthRepeating ? await recordStory(subject, completed, failure, signal) : [];
+  const code = { sources: pool.selectSources(listNamedFiles(failure, recorded)), executions: recorded };
+  if (!isAboutValue(failure, failure.run)) return code;
+  // Following a value takes a large sample of executions. Store only those that a report shows.
+  const executions = listShownExecutions(failure, code, failure.run);
   return { sources: pool.selectSources(listNamedFiles(failure, executions)), executions };
 }
 
@@ -99,7 +101,13 @@ function findFailure(outcome: RunOutcome): Failure | null {
     // Any other crash is a guest that exceeded a limit, and would do so again.
     if (outcome.hasSetupFailed !== true && !outcome.events.some(isFailedStart)) return null;
     const run = runOfEvents(outcome.events);
-    return { run, steps: listFailedSetupSteps(run), subject: {}, isWorthRepeating: true };
+    return {
+      run,
+      steps: listFailedSetupSteps(run),
+      subject: {},
+      isAtNamedLines: true,
+      isWorthRepeating: true,
+    };
   }
   const { judged } = outcome;
   const [first] = judged.findings;
@@ -109,11 +117,9 @@ function findFailure(outcome: RunOutcome): Failure | null {
   const isStorm = first === storm || (storm !== undefined && showsException(first));
   // The story of a storm, or of its first exception, is over before the storm is. Any other may come after all of it.
   const isSlow = !isStorm && (judged.interrupted !== null || storm !== undefined);
-  const { phrases, steps } = first.story;
   return {
     run: judged.run,
-    steps,
-    subject: findSubject(judged.run, phrases.headline, steps),
+    ...toFailure(first, judged.run),
     isWorthRepeating: isFailure && !isSlow,
     isStorm,
   };
@@ -127,17 +133,19 @@ function isFailedStart(event: TraceEvent): boolean {
 async function recordStory(
   { pool, runtime }: ResolvedGuest,
   test: TestCase,
-  { run, steps, subject, isStorm }: Failure,
+  failure: Failure,
   signal: AbortSignal,
 ): Promise<readonly Execution[]> {
+  const { run, steps, subject, isStorm } = failure;
   if (steps.length === 0) return [];
   const storyEnd = Math.max(...steps.map(({ at, arrives }) => arrives ?? at));
   const until = isStorm ? storyEnd : storyEnd + GRACE;
   const cited = new Set(steps.flatMap((step) => listStepMessages(step, run)));
   const messages = new Set([...cited, ...listIgnoredRequests(run)]);
-  const followed = new Set(
-    steps.flatMap((step) => (step.isGuilty || step.isWrong ? (step.message ?? []) : [])),
-  );
+  const wrongSteps = isAboutValue(failure, run)
+    ? steps.filter(({ isGuilty, isWrong }) => isGuilty || isWrong)
+    : [];
+  const followed = new Set(wrongSteps.flatMap(({ message }) => message ?? []));
   const visits = steps.flatMap(({ visit }) => visit ?? []);
   const { key, value } = subject;
   // A story that names a line has said where the node was.

@@ -77,7 +77,9 @@ describe.runIf(isSupported)("a report on Rust", () => {
     const toLabels = ({ file, line }: SourceLocation): string[] =>
       labels.filter((label) => locate(label, SOURCES) === `${file}:${line}`);
     const executions = readCodeFile(join(folder.path, "store/latest"))?.executions ?? [];
-    const [first, ...later] = executions.map(({ lines }) => lines.flatMap(toLabels).join(" "));
+    // Skip the start of the node, and `init`, which is message 0.
+    const requests = executions.filter(({ message }) => message !== null && message > 0);
+    const [first, ...later] = requests.map(({ lines }) => lines.flatMap(toLabels).join(" "));
     expect(first).toBe("decides first-only reuses");
     expect(new Set(later)).toEqual(new Set(["decides reuses"]));
     expect(text).toContain(basename(locate("decides", SOURCES)));

@@ -6,6 +6,7 @@
 import { getOrAdd, type LineAction, type SourceFile, type SourceLine } from "@gossip-glomers/history";
 import { type Statement, toLineKey } from "../../record/drafts.ts";
 import type { Place, Stack } from "./frames.ts";
+import { findStateNames } from "./state-names.ts";
 import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
 
 /** We never know whether a condition held or a loop had a pass, so no line is a `guard`, a `check` or a `loop`. */
@@ -44,7 +45,7 @@ export class StatementTable {
 function createStatement({ file, line, text }: SourceLine): Statement {
   const action = ACTIONS.find(([pattern]) => pattern.test(text))?.[1] ?? "compute";
   const role = LOGGING.test(text) ? "minor" : "normal";
-  return { file, line, lastLine: line, role, action, reads: [], writes: [], declares: [] };
+  return { file, line, lastLine: line, role, action, ...findStateNames(text) };
 }
 
 export function isInStatement(trees: readonly TokenTree[], offset: number): boolean {

@@ -1,0 +1,52 @@
+/**
+ * Tells which state a line of Rust reads and writes. Debug information does not say, so this reads the line's tokens.
+ * The names only choose which executions a report lists.
+ */
+import type { Statement } from "../../record/drafts.ts";
+import { isOneOf, parseTokenTrees, type TokenTree } from "./token-trees.ts";
+
+/** The methods that change a collection or an atomic value, or lend out a part of it for a change. */
+const MUTATOR =
+  /^(append|clear|drain|entry|extend\w*|fetch_\w+|\w+_mut|insert|pop\w*|push\w*|remove|retain|split_off|store|truncate)$/;
+
+const ASSIGNMENTS = ["=", "+=", "-=", "*=", "/=", "|=", "&="];
+const KEYWORD =
+  /^(as|await|break|continue|else|false|for|if|in|let|loop|match|move|mut|return|self|true|while)$/;
+
+type StateNames = Pick<Statement, "reads" | "writes" | "declares">;
+
+export function findStateNames(line: string): StateNames {
+  const reads = new Set<string>();
+  const writes = new Set<string>();
+  const bound = new Set<string>();
+
+  function visit(trees: readonly TokenTree[], startsInPattern: boolean): void {
+    let isInPattern = startsInPattern;
+    /** The last variable or field, such as `.seen` in `self.seen.lock().unwrap()`. */
+    let target: string | undefined;
+    for (const [index, tree] of trees.entries()) {
+      const isMember = isOneOf(trees[index - 1], ".");
+      const isVariable = tree.kind === "name" && !isOneOf(trees[index + 1], "(", "!", "::");
+      if (tree.kind === "group") {
+        visit(tree.trees, isInPattern);
+      } else if (isOneOf(tree, "let", "for")) {
+        isInPattern = true;
+      } else if (isInPattern && isOneOf(tree, "=", "in")) {
+        isInPattern = false;
+      } else if (isVariable && !KEYWORD.test(tree.text)) {
+        target = isMember ? `.${tree.text}` : tree.text;
+        (isInPattern ? bound : reads).add(target);
+      } else if (isOneOf(tree, ...ASSIGNMENTS) || (isMember && MUTATOR.test(tree.text))) {
+        if (target !== undefined) writes.add(target);
+      }
+    }
+    // Later lines change the state through the guard, under another name.
+    const takesGuard = isOneOf(trees[1], "mut") && trees.some((tree) => isOneOf(tree, "lock", "write"));
+    if (takesGuard && target !== undefined) writes.add(target);
+  }
+
+  visit(parseTokenTrees(line.replace(/^[\s)\]}]+/, "")), false);
+  // After `let seen = seen.lock()`, the name still stands for the shared state.
+  const declares = [...bound].filter((name) => !reads.has(name));
+  return { reads: [...reads], writes: [...writes], declares };
+}

@@ -1,0 +1,139 @@
+/** Finds the data and control dependences between the lines of one execution, whose loops are folded. */
+import { type ExecutedLine, type Execution, getOrAdd, type RunCode } from "@gossip-glomers/history";
+import { type Excerpt, type Focus, foldLoops } from "./fold-loops.ts";
+import { isTurn, toOutcomeKey } from "./lines.ts";
+import { Outline } from "./outline.ts";
+import { restoreHeads } from "./restore-heads.ts";
+
+/** Folds each execution once, so that all of its listed lines come from the same passes. */
+export class Excerpts {
+  readonly focus: Focus;
+  readonly #outline: Outline;
+  readonly #folded = new Map<Execution, FoldedExecution>();
+
+  constructor(focus: Focus, code: RunCode) {
+    this.focus = focus;
+    this.#outline = new Outline(code);
+  }
+
+  /** @param needed - a line whose pass is chosen if the pass that is about the failure did not run it */
+  fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
+    return getOrAdd(this.#folded, execution, () => {
+      const excerpt = foldLoops(execution, this.focus);
+      const isEnough = needed === undefined || excerpt.lines.map(toOutcomeKey).includes(toOutcomeKey(needed));
+      return new FoldedExecution(
+        isEnough ? excerpt : foldLoops(execution, this.focus, needed),
+        this.#outline,
+      );
+    });
+  }
+}
+
+export class FoldedExecution implements Excerpt {
+  readonly execution: Execution;
+  readonly lines: readonly ExecutedLine[];
+  readonly ambiguousLines: ReadonlySet<ExecutedLine>;
+  readonly #outline: Outline;
+  readonly #inputs = new Map<ExecutedLine, readonly ExecutedLine[]>();
+  readonly #called = new Map<ExecutedLine, ExecutedLine[]>();
+  readonly #assigned = new Map<ExecutedLine, readonly string[]>();
+
+  constructor(excerpt: Excerpt, outline: Outline) {
+    this.execution = excerpt.execution;
+    this.lines = restoreHeads(excerpt, outline);
+    this.ambiguousLines = excerpt.ambiguousLines;
+    this.#outline = outline;
+  }
+
+  /** Returns some lines and all that they depend on, the nearest first. */
+  slice(criteria: readonly ExecutedLine[]): ReadonlySet<ExecutedLine> {
+    const slice = new Set(criteria);
+    // The calls that led to the criteria return only after them, so their results do not count.
+    const running = criteria.flatMap((line) => [...this.addContext(line)]);
+    const runningScopes = new Set(running.map((line) => this.#outline.locate(line).scope));
+    for (const line of slice) {
+      const inputs = getOrAdd(this.#inputs, line, () => this.#listInputs(line));
+      const results = this.#listResultLines(line).filter(
+        (each) => !runningScopes.has(this.#outline.locate(each).scope),
+      );
+      for (const input of [...inputs, ...results]) slice.add(input);
+    }
+    return slice;
+  }
+
+  /** Returns the lines of the functions that a line calls directly. */
+  listCalled(line: ExecutedLine): ExecutedLine[] {
+    return getOrAdd(this.#called, line, () => this.lines.filter((other) => this.#calls(line, other)));
+  }
+
+  /** Returns the lines that have decided whether a line ran, or with which values. */
+  #listInputs(line: ExecutedLine): ExecutedLine[] {
+    const { scope, names } = this.#outline.locate(line);
+    const earlier = this.lines.slice(0, this.lines.indexOf(line));
+    const inputs = earlier.filter((other) => {
+      if (other.writes?.some((name) => line.reads?.includes(name))) return true;
+      if (this.#outline.locate(other).scope !== scope) return false;
+      const assigned = getOrAdd(this.#assigned, other, () => this.#listAssigned(other));
+      return other.action === "guard" || assigned.some((name) => names.has(name));
+    });
+    return [...inputs, ...this.#listParents(line)];
+  }
+
+  /**
+   * Returns a line with those that it needs to be read correctly: the calls that led to it, the conditions and loops
+   * around them, and the `return` or `continue` that a condition has led to.
+   */
+  addContext(line: ExecutedLine): ReadonlySet<ExecutedLine> {
+    const context = new Set([line]);
+    for (const member of context) {
+      for (const parent of this.#listParents(member)) context.add(parent);
+    }
+    const isExit = (other: ExecutedLine): boolean =>
+      other.action === "jump" &&
+      other.file === line.file &&
+      this.#outline.locate(other).blocks[0] === line.line;
+    const exit = isTurn(line) ? this.lines.find(isExit) : undefined;
+    return exit === undefined ? context : context.add(exit);
+  }
+
+  #listParents(line: ExecutedLine): ExecutedLine[] {
+    const { blocks } = this.#outline.locate(line);
+    const earlier = this.lines.slice(0, this.lines.indexOf(line));
+    // The second half of a resumed line follows its first.
+    const numbers = line.isResumed ? [line.line, ...blocks] : blocks;
+    const heads = numbers.flatMap(
+      (number) =>
+        earlier.findLast(
+          (other) => other.line === number && other.file === line.file && other.action !== "lock",
+        ) ?? [],
+    );
+    const caller = earlier.findLast((other) => this.#calls(other, line));
+    return caller === undefined ? heads : [...heads, caller];
+  }
+
+  /** Returns the lines of the functions whose result a line uses. Any of them may have shaped that result. */
+  #listResultLines(line: ExecutedLine): ExecutedLine[] {
+    const isPlainCall =
+      line.action === "call" && line.values.length + line.messages.length === 0 && !line.assigns;
+    return isPlainCall ? [] : this.listCalled(line);
+  }
+
+  /** A handler may share its name with a message type, so ignore mentions of the function in which the execution began. */
+  #calls(caller: ExecutedLine, callee: ExecutedLine): boolean {
+    if (!this.#outline.calls(caller, callee)) return false;
+    return this.#outline.locate(callee).scope !== this.#outline.locate(this.lines[0] ?? caller).scope;
+  }
+
+  #listAssigned(line: ExecutedLine): string[] {
+    const { action, assigns = [], values, messages } = line;
+    if (action === "guard" || action === "lock" || (action === "pass" && assigns.length > 0))
+      return [...assigns];
+    const names = [...assigns, ...values.map(({ name }) => name.replace(/\[.*|^[^[]*\./g, ""))];
+    // Assume that a library function without a result, such as `sort.Ints(list)`, changes its arguments.
+    const isOpaque =
+      names.length + messages.length === 0 && !line.writes?.length && this.listCalled(line).length === 0;
+    return isOpaque && action !== "branch" && action !== "check"
+      ? [...this.#outline.locate(line).names]
+      : names;
+  }
+}

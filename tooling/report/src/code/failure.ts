@@ -1,0 +1,60 @@
+/** Matches the steps of a failure's story to the recorded executions. */
+import {
+  type Finding,
+  findSubject,
+  getTraits,
+  type StoryStep,
+  type Subject,
+} from "@gossip-glomers/diagnostics";
+import { type Execution, findLastExchange, type Run, type Visit } from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
+
+/** The failure that a listing explains. */
+export interface Failure {
+  readonly steps: readonly StoryStep[];
+  readonly subject: Subject;
+  /** Whether the failure is a fact at the lines that its steps name, as a race or a crash is. */
+  readonly isAtNamedLines?: boolean;
+}
+
+export function toFailure(finding: Finding, run: Run): Failure {
+  const { steps, phrases } = finding.story;
+  const { question } = getTraits(finding);
+  const isAtNamedLines =
+    question === "crash" || question === "data-race" || finding.kind === "uncaught-error";
+  return { steps, subject: findSubject(run, phrases.headline, steps), isAtNamedLines };
+}
+
+/** Returns the ids of the messages that a step is about. */
+export function listStepMessages({ message, operation, role }: StoryStep, run: Run | null): number[] {
+  const event = operation === undefined ? undefined : run?.operationEvents.get(operation);
+  // An operation may have several requests, of which only the last can lack its reply.
+  const unanswered = run && event && role === "silence" ? findLastExchange(run, event.op).request : undefined;
+  const request = unanswered?.id ?? event?.request;
+  return [message, request].filter((id) => id !== undefined);
+}
+
+/** Returns the executions that ran the step's line, that handled its message, and that sent or awaited it. */
+export function findExecutions(
+  step: StoryStep,
+  executions: readonly Execution[],
+  run: Run | null,
+): Execution[] {
+  const ids = listStepMessages(step, run);
+  const visitors = executions.filter(({ lines }) =>
+    lines.some(({ visits }) => visits.some((visit) => isSameVisit(visit, step.visit))),
+  );
+  const crashed = executions.filter(
+    ({ node, crashedAt }) => step.role === "killed" && node === step.node && crashedAt === step.at,
+  );
+  const handlers = executions.filter(({ message }) => message !== null && ids.includes(message));
+  const senders = executions.filter(({ lines }) =>
+    lines.some(({ messages }) => messages.some((id) => ids.includes(id))),
+  );
+  return [...new Set([...visitors, ...crashed, ...handlers, ...senders])];
+}
+
+export function isSameVisit(a: Visit, b: Visit | undefined): boolean {
+  if (b === undefined || formatSource(a) !== formatSource(b)) return false;
+  return a.node === b.node && a.by === b.by && a.goroutine === b.goroutine;
+}

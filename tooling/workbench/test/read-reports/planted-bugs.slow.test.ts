@@ -1,0 +1,145 @@
+/** Plants one bug in each kind of place that a value passes through, and expects its line on the screen. */
+
+import { readFileSync } from "node:fs";
+import { createProject } from "@gossip-glomers/config/create-project";
+import { expect, test } from "vitest";
+import { fixture, glomers } from "../utils/glomers.ts";
+import { script } from "../utils/lines-of-a-lost-value.ts";
+import { omitListing } from "../utils/one-screen.ts";
+
+const GOSSIP = `import { answer, on, post, self } from "./wire.mjs";
+const seen = new Set();
+const links = new Map();
+on.topology = (request) => {
+  const peers = self.peers.filter((peer) => peer !== self.id);
+  for (const peer of peers) links.set(peer, { outbox: [], acked: 0 });
+  answer(request);
+};
+on.broadcast = (request) => {
+  const { message } = request.body;
+  seen.add(message);
+  for (const link of links.values()) {
+    link.outbox.push(message);
+  }
+  answer(request);
+};
+function isDue(link) {
+  return link.acked < link.outbox.length;
+}
+setInterval(() => {
+  for (const [peer, link] of links) {
+    if (!isDue(link)) continue;
+    const values = link.outbox.slice(link.acked);
+    post(peer, { type: "gossip", values, end: link.outbox.length });
+  }
+}, 300);
+on.gossip = ({ src, body }) => {
+  for (const value of body.values) {
+    if (seen.has(value)) continue;
+    seen.add(value);
+  }
+  post(src, { type: "ack", count: body.end });
+};
+on.ack = ({ src, body }) => {
+  const link = links.get(src);
+  link.acked = Math.max(link.acked, body.count);
+};
+on.read = (request) => {
+  answer(request, { messages: [...seen] });
+};`;
+
+const LOG = `import { answer, ask, on, self } from "./wire.mjs";
+const logs = {};
+function onLeader(handle) {
+  return async (request) => {
+    if (self.id === "n0") return answer(request, handle(request.body));
+    const { type, key, msg, offsets } = request.body;
+    const { body } = await ask("n0", { type, key, msg, offsets });
+    answer(request, { offset: body.offset, msgs: body.msgs });
+  };
+}
+on.send = onLeader(({ key, msg }) => {
+  logs[key] ??= [];
+  logs[key].push([logs[key].length, msg]);
+  return { offset: logs[key].length - 1 };
+});
+on.poll = onLeader(({ offsets }) => {
+  const msgs = {};
+  for (const key in offsets) msgs[key] = (logs[key] ?? []).slice(offsets[key]);
+  return { msgs };
+});
+on.commit_offsets = answer;
+on.list_committed_offsets = (request) => answer(request, { offsets: {} });`;
+
+const COUNTER = `import { answer, ask, on } from "./wire.mjs";
+async function load() {
+  const { body } = await ask("lin-kv", { type: "read", key: "sum" });
+  if (body.type === "error") return 0;
+  return body.value;
+}
+on.add = async (request) => {
+  const from = await load();
+  const to = from + request.body.delta;
+  await ask("lin-kv", { type: "write", key: "sum", value: to });
+  answer(request);
+};
+on.read = async (request) => answer(request, { value: await load() });`;
+
+const REPLICAS = `import { answer, on, post, self } from "./wire.mjs";
+const store = new Map();
+on.txn = (request) => {
+  const writes = {};
+  for (const step of request.body.txn) {
+    const [kind, key, value] = step;
+    if (kind === "r") step[2] = store.get(key) ?? null;
+    else store.set(key, (writes[key] = value));
+  }
+  for (const peer of self.peers) post(peer, { type: "replicate", writes });
+  answer(request, { txn: request.body.txn });
+};
+on.replicate = ({ body }) => {
+  for (const [key, value] of Object.entries(body.writes)) store.set(Number(key), value);
+};`;
+
+const BROADCASTS = ["1s n0 broadcast 50", "2s n0 broadcast 60", "3s n0 broadcast 70", "4s n0 broadcast 80"];
+
+const PROGRAMS = {
+  gossip: { source: GOSSIP, args: ["test", ...script("broadcast", 3, ...BROADCASTS)] },
+  log: { source: LOG, args: ["test", ...script("kafka", 2), "--rate", "20", "--time-limit", "2"] },
+  counter: { source: COUNTER, args: ["test", ...script("g-counter", 2, "1s n0 add 3", "2s n1 add 4")] },
+  replicas: { source: REPLICAS, args: ["challenges", "6b"] },
+};
+
+const MAX_LISTING_ROWS = 30;
+
+test.each([
+  ["the setup", "gossip", "peer !== self.id", 'peer !== "n2"'],
+  ["the handler of the write", "gossip", "outbox.push(message)", "outbox.unshift(message)"],
+  ["a helper that keeps a timer idle", "gossip", "link.acked < link", "link.acked > link"],
+  ["a timer's message", "gossip", "slice(link.acked)", "slice(link.acked + 1)"],
+  ["the receiver's condition", "gossip", "seen.has(value)", "seen.size > 1"],
+  ["the sender of an acknowledgement", "gossip", "count: body.end", "count: body.end + 1"],
+  [
+    "the handler of an acknowledgement",
+    "gossip",
+    "Math.max(link.acked, body.count)",
+    "link.acked + body.count",
+  ],
+  ["the read", "gossip", "[...seen]", "[...seen].slice(1)"],
+  ["a leader's reply to a write", "log", "length - 1", "length"],
+  ["a write to a service", "counter", "from + request.body.delta", "from + 1"],
+  ["the handling of an error", "counter", "return 0", "return 1"],
+  ["a replica's store", "replicas", "Number(key)", "key"],
+] as const)("the screen lists a bug in %s", async (_, program, correct, wrong) => {
+  const { source, args } = PROGRAMS[program];
+  const line = source.split("\n").findIndex((text) => text.includes(correct)) + 1;
+  const folder = createProject({
+    "node.mjs": source.replace(correct, wrong),
+    "wire.mjs": readFileSync(fixture("lost-values/wire.mjs"), "utf8"),
+  });
+  const { code, out } = await glomers(folder, ...args, "--module", "node.mjs", "--seed", "1");
+  expect(code, out).toBe(1);
+  expect(out).toMatch(new RegExp(`^[ ▶] [ ⋮] node\\.mjs:${line} `, "m"));
+  const listingRows = out.split("\n").length - omitListing(out).split("\n").length;
+  expect(listingRows, out).toBeLessThanOrEqual(MAX_LISTING_ROWS);
+});
