@@ -4,7 +4,7 @@ import { TxnRunBuilder } from "../../test/transactions/txn-run-builder.ts";
 import { expandAroundSubject } from "./whole-run.ts";
 
 /** n1 writes key 7 and replicates it, and then n0 reads from key 5 a value that nobody wrote. */
-function drawRun(isFinalPhase: boolean) {
+function drawRun(isFinalPhase: boolean, { losesWrite = false } = {}) {
   const builder = new TxnRunBuilder();
   builder.execute("n1", ["w", 5, 50]);
   const write = builder.begin("n1", ["w", 7, 70]);
@@ -15,6 +15,7 @@ function drawRun(isFinalPhase: boolean) {
   const opaque = builder.send("n1", "n0", { type: "blob", data: "AAEC" });
   const lost = builder.sendInFlight("n1", "n2", { type: "copy", writes: [[7, 70]] });
   builder.drop(lost);
+  if (losesWrite) builder.execute("n1", ["r", 5, null]);
   builder.execute("n0", ["r", 5, 99]);
 
   const [finding = expect.unreachable()] = builder.diagnoseUnder("read-committed");
@@ -32,4 +33,8 @@ test("the final phase's write to another key is omitted, with the messages that 
 
 test("a write to another key stays if the shrinker could not remove it", () => {
   expect(drawRun(false)).toEqual(["write", "copy", "ack", "batch", "opaque", "lost"]);
+});
+
+test("nothing is omitted if a node has lost a write, which any message may have erased", () => {
+  expect(drawRun(true, { losesWrite: true })).toEqual(["write", "copy", "ack", "batch", "opaque", "lost"]);
 });

@@ -4,9 +4,16 @@
  * An operation that survived shrinking is part of the cause, whatever its key. But the shrinker cannot remove single
  * operations of the final phase, which writes and reads one key for each node. Those are left out of the story here.
  */
-import { findDisturbance, involvesClient, Journal, type Run, type SendEvent } from "@gossip-glomers/history";
+import {
+  type Datum,
+  findDisturbance,
+  involvesClient,
+  Journal,
+  type Run,
+  type SendEvent,
+} from "@gossip-glomers/history";
 import { mayCarry } from "../evidence/carriers.ts";
-import { type KeyedDatum, listKeys, valuesWrittenBy } from "../evidence/operation-values.ts";
+import { type KeyedDatum, listKeys, valuesReadBy, valuesWrittenBy } from "../evidence/operation-values.ts";
 import type { Story } from "../finding/story.ts";
 import { findSubject } from "../finding/subject.ts";
 
@@ -19,7 +26,8 @@ interface Write {
 export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story): ReadonlySet<number> {
   const ids = new Set<number>();
   const { key } = findSubject(run, phrases.headline, steps);
-  if (key === undefined) return ids;
+  // Omit nothing if a node has lost a write, because a message about any key may have erased it.
+  if (key === undefined || hasNodeLostWrite(run, key)) return ids;
   const cited = steps.flatMap(({ operation }) => run.operationEvents.get(operation ?? -1) ?? []);
   const storyKeys = [key, ...cited.flatMap(({ op }) => listKeys(op))];
 
@@ -45,6 +53,24 @@ export function findMessagesAboutOtherKeys(run: Run, { phrases, steps }: Story):
     if (isOmitted) ids.add(message.id);
   }
   return ids;
+}
+
+/** Whether a node has returned an older value of the key than one that it had already written or returned. */
+function hasNodeLostWrite(run: Run, key: string): boolean {
+  const selectValues = (data: readonly KeyedDatum[]): readonly Datum[] =>
+    data.filter(([, other]) => other === key).map(([value]) => value);
+  const versions: Datum[] = [];
+  const newestByNode = new Map<string | undefined, number>();
+  for (const { op, node } of run.operationEvents.values()) {
+    if (op.type !== "ok" || !listKeys(op).includes(key)) continue;
+    const written = selectValues(valuesWrittenBy(op));
+    versions.push(...written);
+    const seen = [...written, ...selectValues(valuesReadBy(op, true))];
+    const newest = versions.findLastIndex((version) => seen.includes(version));
+    if (newest < (newestByNode.get(node) ?? -1)) return true;
+    newestByNode.set(node, newest);
+  }
+  return false;
 }
 
 function mayCarryAny(message: SendEvent, writes: readonly Write[]): boolean {
