@@ -19,6 +19,7 @@ import {
   isIgnored,
   isService,
   Journal,
+  listFaults,
   mayBeUnread,
   perRun,
   printExactJson,
@@ -37,6 +38,8 @@ export interface ConversationRow {
   readonly sent: number;
   /** The messages of which no copy arrived, because a fault dropped it. */
   readonly lost: number;
+  /** The other messages that never arrived, in a Maelstrom run with partitions. They were dropped or still queued. */
+  readonly possiblyLost?: number;
   /** The messages that the network delivered twice. */
   readonly repeated: number;
   /**
@@ -78,6 +81,7 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
   const rows = new Map<string, Counts>();
   // Between nodes, any message without `in_reply_to` may be an acknowledgement.
   const possibleAcks = new Set<Counts>();
+  const mayLackDrops = run.isReconstructed && listFaults(run).some(({ kind }) => kind === "partition");
   for (const message of messages) {
     const type = typeOf(message);
     const from = nameParty(senderOf(message));
@@ -101,6 +105,8 @@ function countMessages(run: Run, messages: Iterable<SendEvent>): readonly Conver
     if (!isReply && isBetweenNodes(message)) possibleAcks.add(row);
     const fate = findFate(run, message);
     if (fate.kind === "dropped") row.lost += 1;
+    if (fate.kind === "in-flight" && mayLackDrops && isBetweenNodes(message))
+      row.possiblyLost = (row.possiblyLost ?? 0) + 1;
     if (fate.kind !== "delivered") continue;
     if (fate.repeatedAt !== null) row.repeated += 1;
     if (isReply) continue;

@@ -132,9 +132,10 @@ export function verifyConversation(rows: readonly ConversationRow[], raw: RawTra
     // A reply to a reused id may be for any request that has it, so the trace only bounds the counts.
     const answered = countDistinct(replies.filter((named) => named.every(isSuccess)));
     const refused = countDistinct(replies.filter((named) => !named.some(isSuccess)));
+    const lost = sent.filter((message) => isLost(raw, message)).length;
     const checks = {
       sent: row.sent === sent.length,
-      lost: row.lost === sent.filter((message) => isLost(raw, message)).length,
+      lost: row.lost <= lost && lost <= row.lost + (row.possiblyLost ?? 0),
       repeated: row.repeated === sent.filter(({ arrivalPositions }) => arrivalPositions.length > 1).length,
       awaited: row.awaited <= requests.length,
       answered: row.answered >= answered,

@@ -1,6 +1,6 @@
-import type { Datum, Operation, SendEvent } from "@gossip-glomers/history";
+import type { Datum, DropEvent, Operation, SendEvent, TraceEvent } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
-import { inferDrops } from "./infer-drops.ts";
+import { inferDrops, omitPossiblyQueued } from "./infer-drops.ts";
 
 function act(time: number, f: string, value: Datum): Operation {
   return { index: time, time, process: "nemesis", type: "info", f, value };
@@ -25,4 +25,13 @@ test.each([
     (at): SendEvent => ({ kind: "send", at, id: at, src: "n1", dest: "n0", body: {} }),
   );
   expect(inferDrops(HISTORY, messages, new Set(received)).map(({ id }) => id)).toEqual(dropped);
+});
+
+test("a message is not called dropped if the run ended sooner than another took to arrive", () => {
+  const events: TraceEvent[] = [
+    { kind: "send", at: 80, id: 80, src: "n2", dest: "n0", body: {} },
+    { kind: "recv", at: 100, id: 80 },
+  ];
+  const drops = [70, 90].map((at): DropEvent => ({ kind: "drop", at, id: at, reason: "partition" }));
+  expect(omitPossiblyQueued(drops, events).map(({ id }) => id)).toEqual([70]);
 });

@@ -10,9 +10,11 @@ import {
   type Fault,
   groupBy,
   listFaults,
+  type Nanoseconds,
   type Operation,
   runOfHistory,
   type SendEvent,
+  type TraceEvent,
 } from "@gossip-glomers/history";
 
 /** @param sent - in the order of sending, with times on the history's clock */
@@ -25,6 +27,25 @@ export function inferDrops(
   if (faults.length === 0) return [];
   const queues = [...groupBy(sent, ({ dest }) => dest).values()];
   return queues.flatMap((queue) => inferDropsInQueue(queue, faults, receivedIds));
+}
+
+/** Omits messages that may still have been queued when the run ended, because others took that long to arrive. */
+export function omitPossiblyQueued(
+  drops: readonly DropEvent[],
+  events: readonly TraceEvent[],
+): readonly DropEvent[] {
+  if (drops.length === 0) return drops;
+  const sendTimes = new Map<number, Nanoseconds>();
+  let longestTransit = 0;
+  let end = 0;
+  for (const event of events) {
+    end = Math.max(end, event.at);
+    if (event.kind === "send") sendTimes.set(event.id, event.at);
+    if (event.kind !== "recv") continue;
+    longestTransit = Math.max(longestTransit, event.at - (sendTimes.get(event.id) ?? event.at));
+    sendTimes.delete(event.id);
+  }
+  return drops.filter(({ at }) => at + longestTransit < end);
 }
 
 function inferDropsInQueue(

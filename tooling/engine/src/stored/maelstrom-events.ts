@@ -14,7 +14,7 @@ import {
   type SendEvent,
   type TraceEvent,
 } from "@gossip-glomers/history";
-import { inferDrops } from "./infer-drops.ts";
+import { inferDrops, omitPossiblyQueued } from "./infer-drops.ts";
 import { matchOperationMessages, type OperationMessages } from "./operation-messages.ts";
 
 export function reconstructTrace(
@@ -39,7 +39,8 @@ export function reconstructTrace(
     events.push(type === "recv" ? { kind: "recv", at, id: message.id } : toSendEvent(message, at));
   }
   const shifted = events.filter((event) => event.kind === "send");
-  for (const drop of inferDrops(history, shifted, received)) events.push(drop);
+  const drops = omitPossiblyQueued(inferDrops(history, shifted, received), events);
+  for (const drop of drops) events.push(drop);
   // The sort is stable, so an invocation stays before a request with the same time.
   return events.sort((a, b) => a.at - b.at);
 }

@@ -42,7 +42,7 @@ export function listConversationCells(row: ConversationRow): readonly Conversati
     label(formatType(type)),
     label(`${from} → ${to}`),
     label(groupDigits(sent)),
-    cell("always-lost", "all", lost, groupDigits(lost)),
+    cell("always-lost", "all", lost, formatLost(row)),
     cell("always-repeated", "all", repeated, groupDigits(repeated)),
     cell("never-answered", "none", answered, isRequest ? groupDigits(answered) : NOT_APPLICABLE),
     cell("always-refused", describeTotalRefusal(row), refused.size, isRequest ? refusals : NOT_APPLICABLE),
@@ -54,6 +54,12 @@ function describeTotalRefusal(row: ConversationRow): string {
   const [code, ...otherCodes] = row.refused.keys();
   if (code === undefined || otherCodes.length > 0) return `all: ${formatRefusals(row)}`;
   return `all, with error code ${truncate(code, MAX_CODE_LENGTH)}`;
+}
+
+/** `12`, or `12 to 14` if the run does not show what became of two messages. */
+export function formatLost({ lost, possiblyLost }: ConversationRow): string {
+  if (possiblyLost === undefined) return groupDigits(lost);
+  return `${groupDigits(lost)} to ${groupDigits(lost + possiblyLost)}`;
 }
 
 export function formatType(type: string): string {

@@ -12,6 +12,7 @@ import { groupDigits } from "../format.ts";
 import {
   CONVERSATION_HEADINGS,
   type ConversationCell,
+  formatLost,
   formatRefusals,
   formatType,
   listConversationCells,
@@ -54,8 +55,8 @@ export function renderConversation(
 
 /** `Of 172 "bump" between nodes in the whole run: 0 lost, 161 answered, 11 refused with code 11.` */
 export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
-  const { type, sent, lost, answered, refused, ignored } = row;
-  const counts = [`${groupDigits(lost)} lost`, `${groupDigits(answered)} answered`];
+  const { type, sent, answered, refused, ignored } = row;
+  const counts = [`${formatLost(row)} lost`, `${groupDigits(answered)} answered`];
   // An overloaded node may not have read them yet, so the trace does not prove that it ignored them.
   if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
   if (refused.size > 0) counts.push(formatRefusals(row, "refused with"));

@@ -4,8 +4,7 @@
  * Each simulated run is reduced to the files that Maelstrom would have stored. The report on those files is then
  * verified against the full trace. It may say less than the report on the full trace, but nothing false.
  *
- * `CLAIM_SEEDS=20` runs each node with that many seeds. That can hit a known limit: a message that is still queued on
- * a cut link when the run ends is counted as lost, because the journal looks the same either way.
+ * `CLAIM_SEEDS=20` runs each node with that many seeds.
  */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
