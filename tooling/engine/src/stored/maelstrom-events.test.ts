@@ -70,6 +70,19 @@ describe("reconstructTrace", () => {
     expect(operationEvents.get(30)).toMatchObject({ client: "c4", request: 4 });
   });
 
+  it("tells threads apart when the first operation of each times out", () => {
+    const timedOut = [
+      operation(10, 0, "invoke", "read"),
+      operation(20, 1, "invoke", "add"),
+      operation(30, 0, "info", "read"),
+      operation(40, 1, "info", "add"),
+      operation(50, 2, "invoke", "add"),
+    ];
+    const second: Line = ["send", 51, 4, "c4", "n0", { type: "add", msg_id: 2 }];
+    const { operationEvents } = runOfEvents(reconstructTrace(timedOut, journal(init, read, add, second)));
+    expect([10, 20, 50].map((index) => operationEvents.get(index)?.request)).toEqual([1, 2, 4]);
+  });
+
   it.each([
     { sentAt: 35, linked: 4 },
     { sentAt: 50, linked: undefined },

@@ -186,7 +186,9 @@ function inferThreadCount(processes: CallsByProcess): number {
     const lastCall = processes.get(process - threadCount)?.at(-1);
     const firstCall = processes.get(process)?.[0];
     const hasCrashed = lastCall !== undefined && (lastCall.completion?.type ?? "info") === "info";
-    return hasCrashed && lastCall.invocation.time < (firstCall?.invocation.time ?? 0);
+    return (
+      hasCrashed && (lastCall.completion ?? lastCall.invocation).time <= (firstCall?.invocation.time ?? 0)
+    );
   }
 
   const ids = [...processes.keys()];
