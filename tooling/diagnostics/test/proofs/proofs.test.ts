@@ -38,3 +38,24 @@ test("demands a proof of a fact that speaks of all events, but not of one that q
   const step = phrase("step-no-reply", { node: "n0" });
   expect(verifyFact(step, raw)).toEqual([expect.stringMatching(/^No proof: /)]);
 });
+
+test.each([1, 2])("rejects a slightly wrong repeated-call while %d requests are open", (openCount) => {
+  const run = new RunBuilder();
+  for (let delta = 0; delta < openCount; delta++) run.callAdd("n0", delta);
+  for (const id of [1, 2, 3]) {
+    run.wait(10).send("n0", "lin-kv", { type: "cas", key: "sum", msg_id: id });
+    run.send("lin-kv", "n0", { type: "error", code: 22, in_reply_to: id });
+  }
+  const raw = readRawTrace(run.events, () => []);
+  const lastAt = run.events.at(-1)?.at ?? 0;
+  const fact = { node: "n0", callee: "lin-kv", type: "cas", count: 3, lastAt, isAnswered: true, code: 22 };
+  const holds = (change: Partial<typeof fact>) =>
+    verifyFact(phrase("repeated-call", { ...fact, ...change }), raw, raw.to("lin-kv").slice(0, 1)).length ===
+    0;
+  expect(holds({})).toBe(true);
+  expect([{ count: 4 }, { lastAt: lastAt + 1 }, { isAnswered: false }, { code: 20 }].filter(holds)).toEqual(
+    [],
+  );
+  // The third call may be for the second request.
+  expect(holds({ count: 2 })).toBe(openCount > 1);
+});
