@@ -41,8 +41,12 @@ export interface LastWords {
   readonly isInTimer: boolean;
 }
 
-/** The start of a message as the node received it, in JSON or as a Python dictionary. */
-const QUOTED_ENVELOPE = /["']id["']: ?(\d+), ?["']src["']: ?["']([^"']+)/;
+/** The start of a message as the node received it, in JSON or as Python, Ruby, JavaScript or Clojure prints it. */
+const QUOTED_ENVELOPE = /\bid\W{1,5}(\d+),\W{0,3}src\W{1,6}([\w-]+)/;
+
+/** The words with which dispatchers reject a type of message. */
+const REJECTION =
+  /\b(handler|unknown|unexpected|unhandled|unsupported|unrecogni[sz]ed|(un|not )implemented)\b/i;
 
 /** The lookahead lets matches overlap, so that an apostrophe cannot hide the quote after it. */
 const QUOTED_TEXT = /(["'`])(?=([^"'`]+)\1)/g;
@@ -70,9 +74,13 @@ export function findFatalMessage(run: Run, node: string, lastWords: LastWords): 
   const [error = ""] = lastWords.lines;
   const lastAnswered = received.findLastIndex((message) => journal.mayBeAnswered(message));
   const unhandled = received.slice(lastAnswered + 1);
-  const quotedMessage = findByQuotedType(unhandled, error);
+  // Without the time of the exit, only the first of several such messages has certainly reached the process.
+  const quotedMessage = findByQuotedType(run.hasUntimedExits ? unhandled : unhandled.toReversed(), error);
   if (quotedMessage !== undefined) return blame(quotedMessage, error);
-  if (run.hasUntimedExits) return null;
+  if (run.hasUntimedExits) {
+    const rejected = findByRejectedType(received, error);
+    return rejected !== undefined && unhandled.includes(rejected) ? blame(rejected, null) : null;
+  }
 
   const frameWords = splitIdentifiers(lastWords.frame);
   const batch = lastWords.isInTimer ? [] : listLastBatch(journal, unhandled);
@@ -109,10 +117,18 @@ function findQuotedMessage(received: readonly SendEvent[], line: string): SendEv
 /** The first type counts, because an error such as `unknown variant "x", expected "y"` goes on to list valid ones. */
 function findByQuotedType(messages: readonly SendEvent[], line: string): SendEvent | undefined {
   for (const [, , quoted] of line.matchAll(QUOTED_TEXT)) {
-    const message = messages.findLast((each) => typeOf(each) === quoted);
+    const message = messages.find((each) => typeOf(each) === quoted);
     if (message !== undefined) return message;
   }
   return undefined;
+}
+
+/** Returns the first message of the type that an error such as `unknown message type: read` names without quotes. */
+function findByRejectedType(received: readonly SendEvent[], line: string): SendEvent | undefined {
+  if (!REJECTION.test(line)) return undefined;
+  // Elsewhere in a sentence, "read" or "send" is more likely a verb.
+  const lastWord = line.match(/[\w-]+/g)?.at(-1);
+  return received.find((message) => typeOf(message) === lastWord);
 }
 
 /**

@@ -27,7 +27,7 @@ import { quoteHandlers } from "./handler-steps.ts";
 import { addKeyChanges, quoteUndrawnChanges } from "./key-changes.ts";
 import { quotedStep } from "./quoted-steps.ts";
 import { describeReusedId } from "./reused-ids.ts";
-import { annotateUndrawnHeals, findStoryFaults } from "./story-faults.ts";
+import { annotateEarlyCuts, annotateUndrawnHeals, findStoryFaults } from "./story-faults.ts";
 
 interface CompletedStory {
   /** In order, and with a root cause marked. */
@@ -60,7 +60,8 @@ export function completeStory(
     ...past,
   ]);
   const sorted = sortSteps(run, addKeyChanges(run, selected, subject.key));
-  const steps = markRootCause(annotateArrivals(run, annotateUndrawnHeals(run, sorted)));
+  const withCutTimes = annotateUndrawnHeals(run, annotateEarlyCuts(run, sorted));
+  const steps = markRootCause(annotateArrivals(run, withCutTimes));
   const omissions = [
     ...describeReusedId(run, steps),
     ...warnOfOtherRequests(run, selected, withChanges),

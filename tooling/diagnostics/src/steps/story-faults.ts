@@ -88,6 +88,19 @@ export function annotateUndrawnHeals(run: Run, steps: readonly Step[]): readonly
   });
 }
 
+/** A cut is drawn when the nemesis completes it, but Maelstrom's may drop messages from its invocation on. */
+export function annotateEarlyCuts(run: Run, steps: readonly Step[]): readonly Step[] {
+  if (!run.isReconstructed) return steps;
+  const lost = listStepMessages(run, steps).filter(({ id }) => run.drops.has(id));
+  const earlyCuts = lost.flatMap((message) =>
+    listFaultsOnMessage(run, message).filter(({ from }) => message.at < from),
+  );
+  return steps.map((step) => {
+    const start = earlyCuts.find(({ from }) => step.role === "cut" && from === step.at)?.startedBy;
+    return start ? addClause(step, "step-starting-after", { at: start.invokedAt }) : step;
+  });
+}
+
 function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): readonly Fault[] {
   const nodes = new Set(steps.flatMap(({ node, to }) => [node, to]));
   const onMessages = listStepMessages(run, steps).flatMap((message) => listFaultsOnMessage(run, message));

@@ -7,7 +7,7 @@ import { findSubject } from "../finding/subject.ts";
 import { explainLocalAnswer } from "../linearizability/local-answer.ts";
 import { listRegisterCalls } from "../linearizability/operations.ts";
 import { completeStory } from "../steps/complete-story.ts";
-import { replyStep } from "../steps/steps.ts";
+import { messageStep, replyStep } from "../steps/steps.ts";
 import { explainMissingReplies } from "../triage/no-reply.ts";
 import { phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
@@ -87,4 +87,50 @@ test.each([
   expect(steps.map((step) => render(step.phrase))).toEqual([`${replier} answers 2`]);
   const { quotes } = completeStory(run, steps, findSubject(run, phrase("case-unexplained"), steps), false);
   expect(quotes.some(({ id }) => id === "detail-unproven-replier")).toBe(replier !== "n1");
+});
+
+function listDrawnMessages(builder: RunBuilder, line: string): readonly unknown[] {
+  const crash = { kind: "node-exited", node: "n0", status: 1, stdout: [], stderr: [line] } as const;
+  const [finding] = explainMaelstromCrash(crash, { run: reconstruct(builder), nodeLogs: new Map() });
+  return finding?.story.steps.map(({ message }) => message) ?? [];
+}
+
+test.each([
+  ["panic: unknown message type: read", true],
+  ["Error: No handler for read", true],
+  ['Error: Unsupported("type \\"read\\"")', true],
+  ["Unhandled TypeError: Cannot read properties of undefined", false],
+  ["panic: failed to read", false],
+])("an exit with %s names the open read: %s", (line, isNamed) => {
+  const builder = new RunBuilder();
+  builder.reply(builder.callBroadcast("n0", 1), { type: "broadcast_ok" });
+  const { request } = builder.call("n0", { type: "read" });
+  expect(listDrawnMessages(builder, line)).toEqual(isNamed ? [request] : []);
+});
+
+test.each([
+  ['{:id=>3, :src=>"n2", :body=>{:type=>"sync"}}', 3],
+  ["{ id: 3, src: 'n2', body: { type: 'sync' } }", 3],
+  ['{:id 3, :src "n2", :body {:type "sync"}}', 3],
+  ['"sync"', 2],
+])("of several messages without a handler, %s identifies message %d", (quoted, id) => {
+  const builder = new RunBuilder();
+  builder.reply(builder.callBroadcast("n0", 1), { type: "broadcast_ok" });
+  for (const peer of ["n1", "n2", "n3"]) builder.wait(1).send(peer, "n0", { type: "sync" });
+  expect(listDrawnMessages(builder, `No handler for ${quoted}`)).toEqual([id]);
+});
+
+test.each([true, false])("a cut says when it began if it is drawn after its drop (%s)", (isEarly) => {
+  const builder = new RunBuilder();
+  const gossip = () => builder.wait(1).sendInFlight("n1", "n0", { type: "gossip" });
+  builder.nemesis("start-partition", null);
+  const early = gossip();
+  builder.nemesis("start-partition", ["isolated", new Map([["n0", new Set(["n1"])]])]);
+  const lost = isEarly ? early : gossip();
+  builder.drop(lost);
+  const run = reconstruct(builder);
+  const own = [messageStep(run, lost)];
+  const { steps } = completeStory(run, own, findSubject(run, phrase("case-unexplained"), own), false);
+  const cut = steps.find(({ role }) => role === "cut");
+  expect(cut?.phrase.id === "step-starting-after").toBe(isEarly);
 });

@@ -178,6 +178,8 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, msg_id ${p.msgId}`,
   "step-with-outcome": (p: InnerStep & { to: string; outcome: StepOutcome }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, ${formatOutcome(p.outcome, p.to)}`,
+  "step-starting-after": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
+    `${renderer.phrase(p.step)}, possibly as early as ${formatTime(p.at)}`,
   "step-lasting-until": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, until ${formatTime(p.at)}`,
   "step-arriving-at": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
