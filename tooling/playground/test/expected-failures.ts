@@ -209,7 +209,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
       ["txn({ txn })", "async txn({ txn })"],
       ["peers) sendUntilAcknowledged(peer, write)", "peers) await node.rpc(peer, replicate, write)"],
     ],
-    failure: /failed, though every one must succeed/,
+    failure: /did not succeed, though every one must/,
   },
   {
     step: "6c",

@@ -1,7 +1,7 @@
 import { type ExactJson, runOfEvents } from "@gossip-glomers/history";
 import { expect, test } from "vitest";
 import { RunBuilder } from "../../test/run-builder.ts";
-import { listServiceCalls } from "../evidence/service-calls.ts";
+import { listChangesBefore, listServiceCalls } from "../evidence/service-calls.ts";
 import { render } from "../wording/render.ts";
 import { explainForwardedRefusal, explainOverwrite } from "./service-updates.ts";
 
@@ -44,3 +44,20 @@ test.each([
     expect(cause?.advice).toBeUndefined();
   },
 );
+
+test("a cas that succeeds against an old state of seq-kv is neither a change nor the value held", () => {
+  const run = new RunBuilder();
+  const calls = [
+    { type: "cas", from: 0, to: 1 },
+    { type: "cas", from: 1, to: 2 },
+    { type: "cas", from: 1, to: 1 },
+    { type: "cas", from: 2, to: 3 },
+  ];
+  for (const [index, call] of calls.entries()) {
+    run.send(`n${index}`, "seq-kv", { ...call, key: "sum", msg_id: 1 });
+    run.send("seq-kv", `n${index}`, { type: "cas_ok", in_reply_to: 1 });
+  }
+  const last = listServiceCalls(runOfEvents(run.events)).at(-1);
+  expect(last?.previousUpdate?.value).toBe(2);
+  expect(last && listChangesBefore(last).map(({ value }) => value)).toEqual([2, 1]);
+});

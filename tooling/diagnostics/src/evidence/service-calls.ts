@@ -85,12 +85,18 @@ export const listServiceCalls: (run: Run) => readonly ServiceCall[] = perRun((ru
       // Replies can overtake each other, so the reads are kept in the order in which the node received them.
       const index = countBefore(reads, ({ receivedAt }) => receivedAt, call.receivedAt);
       reads.splice(index, 0, call);
-    } else if (call.isOk) {
+    } else if (call.isOk && !isNoOpOnOldState(call)) {
       lastUpdateByKey.set(serviceKey, call);
     }
   }
   return calls;
 });
+
+/** seq-kv may apply a cas from 3 to 3 to an old state. The key then keeps its newer value. */
+function isNoOpOnOldState({ service, type, from, value, previousUpdate }: ServiceCall): boolean {
+  if (service !== "seq-kv" || type !== "cas" || previousUpdate === undefined) return false;
+  return isSameDatum(from, value) && !isSameDatum(value, previousUpdate.value);
+}
 
 const indexServiceCalls = perRun((run): ReadonlyMap<SendEvent | undefined, ServiceCall> => {
   const calls = new Map<SendEvent, ServiceCall>();

@@ -66,7 +66,7 @@ describe("checkAvailability", () => {
   test("names the first operation that did not succeed", () => {
     expect(checkAvailability(nineOfTen, "total").findings[0]).toMatchObject({
       summary:
-        "1 operation of 10 failed, though every one must succeed. The first to fail is a read. It gave no answer.",
+        "1 operation of 10 did not succeed, though every one must. The first to fail is a read. It gave no answer.",
       operations: [9],
     });
   });

@@ -6,8 +6,10 @@ import {
   runOfEvents,
   type StoredRun,
 } from "@gossip-glomers/history";
+import { abbreviateError } from "../crashes/crash.ts";
 import type { Finding } from "../finding/finding.ts";
-import { describeLoggedErrors, type ErrorNote } from "../logs/logged-errors.ts";
+import { listEntries } from "../logs/entries.ts";
+import { describeLoggedErrors, type ErrorNote, identifyError } from "../logs/logged-errors.ts";
 import { describeOptionWarnings } from "../logs/option-warnings.ts";
 import { truncateLine } from "../wording/excerpts.ts";
 import { type Phrase, phrase } from "../wording/phrase.ts";
@@ -22,6 +24,16 @@ const INTERRUPT = /\b(Keyboard)?Interrupt\b/;
 /** Names the exceptions that the nodes logged, except one that `finding` states. */
 export function describeErrorsInLogs(nodeLogs: StoredRun["nodeLogs"], finding?: Finding): readonly Phrase[] {
   return listErrors(nodeLogs, finding).map(({ sentence }) => sentence);
+}
+
+/** Names a node's last exception, unless `describeErrorsInLogs` starts with it. The node survived all earlier ones. */
+export function describeLastError(node: string, log: readonly string[]): readonly Phrase[] {
+  const nodeLogs = new Map([[node, log]]);
+  const last = listEntries(toRun(nodeLogs), node).findLast(({ exception }) => exception)?.exception;
+  if (last === undefined || INTERRUPT.test(last.message)) return [];
+  const [first] = listErrors(nodeLogs);
+  if (first !== undefined && identifyError(first.error) === identifyError(last)) return [];
+  return [phrase("last-error-logged", { text: abbreviateError(last) })];
 }
 
 /** Quotes the first of the exceptions that `describeErrorsInLogs` names. */

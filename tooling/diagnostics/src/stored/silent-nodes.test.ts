@@ -56,6 +56,30 @@ describe("in a journal", () => {
     expect(finding?.summary).toMatch(/^n0 sent nothing more after 1\.000 s\. .*KeyError: 3.*node\.py:4/);
   });
 
+  test.each([
+    [
+      "one that the node survived",
+      [
+        "TypeError: no sum",
+        "    at add (/me/node.js:4:1)",
+        "",
+        "Error: fatal",
+        "    at main (/me/node.js:9:1)",
+      ],
+      ["error-logged", "last-error-logged"],
+    ],
+    [
+      "none",
+      ["UnhandledPromiseRejection: fatal", "    at run (node:internal/process/promises:389:7)"],
+      ["last-error-logged"],
+    ],
+  ])("a silence names the last exception, after %s", (_, log, ids) => {
+    const journal = [event("recv", 4, "c1", "n0"), event("send", 9, "c1", "n0")];
+    const [finding] = findSilentNodes({ journal, nodeLogs: new Map([["n0", log]]) }, NO_NODES);
+    expect(finding?.story.phrases.because.slice(1).map(({ id }) => id)).toEqual(ids);
+    expect(finding?.summary).toContain("fatal");
+  });
+
   test("a request in the last second does not count as unanswered", () => {
     const answered = [
       event("recv", 1, "c1", "n0"),

@@ -14,7 +14,7 @@ import {
 } from "@gossip-glomers/history";
 import { type Finding, plainFinding } from "../finding/finding.ts";
 import { phrase } from "../wording/phrase.ts";
-import { describeErrorsInLogs } from "./node-logs.ts";
+import { describeErrorsInLogs, describeLastError } from "./node-logs.ts";
 
 /** A request only counts as unanswered if the journal continues this long. A healthy node replies sooner. */
 const MIN_SILENCE_NS = 1e9;
@@ -70,12 +70,15 @@ function findFinalSilences(
 
 function explainSilence(node: string, { since, unanswered }: Silence, log: readonly string[]): Finding {
   // Maelstrom's log names only one of the nodes that exited.
-  const [error] = describeErrorsInLogs(new Map([[node, log]]));
+  const errors = [
+    ...describeErrorsInLogs(new Map([[node, log]])).slice(0, 1),
+    ...describeLastError(node, log),
+  ];
   return plainFinding("silent-node", "warning", {
     headline: phrase("fell-silent", { node, since }),
     because: [
       phrase("requests-after-silence", { count: unanswered.length }),
-      error ?? phrase("advice-see-maelstrom-logs"),
+      ...(errors.length > 0 ? errors : [phrase("advice-see-maelstrom-logs")]),
     ],
     node,
     messages: unanswered.slice(0, MAX_SHOWN_REQUESTS).map(({ message }) => message.id),

@@ -12,18 +12,21 @@ import type { TransactionContext } from "./context.ts";
 
 export function findCause(context: TransactionContext, anomaly: Anomaly): CauseWithFaults | undefined {
   for (const miss of anomaly.missedWrites ?? []) {
-    const cause = explainMiss(context, miss);
+    const cause = explainMiss(context, anomaly, miss);
     if (cause !== undefined) return cause;
   }
   return undefined;
 }
 
-function explainMiss(context: TransactionContext, miss: Miss): CauseWithFaults | undefined {
+function explainMiss(context: TransactionContext, anomaly: Anomaly, miss: Miss): CauseWithFaults | undefined {
   const { run } = context;
   const { from: reader, to: writer, toStep: step } = miss;
   const key = String(step.key);
   const missed = { write: writer.completion, read: reader.completion, key, value: step.value };
-  return explainMissedWrite(run, missed) ?? explainLostUpdate(run, [missed.read, missed.write], key);
+  const cause = explainMissedWrite(run, missed);
+  // An overwrite can hide a write, but does not explain why an intermediate value was visible.
+  if (cause !== undefined || anomaly.phenomenon === "intermediate-read") return cause;
+  return explainLostUpdate(run, [missed.read, missed.write], key);
 }
 
 /** If the victim saw a part of a transaction, finds the message from a peer that brought only that part. */

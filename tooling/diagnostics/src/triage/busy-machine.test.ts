@@ -61,6 +61,6 @@ test("a timeout is blamed on the machine if it stalled for longer than the clien
 
 test("a timeout is blamed on the node if the timers were only slightly late", () => {
   expect(listHeadlines(scriptMissingReply(), { latenessMs: 600 })).toEqual([
-    "error: 1 operation of 2 failed, though every one must succeed.",
+    "error: 1 operation of 2 did not succeed, though every one must.",
   ]);
 });

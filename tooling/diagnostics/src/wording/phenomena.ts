@@ -43,6 +43,7 @@ const WORDS_BY_CODE_PREFIX = [
   ["G-nonadjacent", "non-adjacent anti-dependency cycle"],
   ["G2", "anti-dependency cycle"],
   ["PL-", "dependency cycle"],
+  ["unseen", "records that no poll returned"],
 ] as const;
 
 /** Puts words to an anomaly's code, as in "intermediate read (G1b)". A name such as "lost-update" needs none. */

@@ -56,7 +56,7 @@ interface FailureReply {
 export const REPLY_WORDING = {
   "too-few-succeeded": (p: { failedCount: number; totalCount: number; requiredShare: number }): string => {
     const required = p.requiredShare === 1 ? "every one" : `a share of ${p.requiredShare}`;
-    return `${pluralize(p.failedCount, "operation")} of ${p.totalCount} failed, though ${required} must succeed.`;
+    return `${pluralize(p.failedCount, "operation")} of ${p.totalCount} did not succeed, though ${required} must.`;
   },
   "first-to-fail": (p: { type: string; node?: string }): string =>
     `The first to fail is ${withArticle(p.type)}${p.node === undefined ? "" : ` at ${p.node}`}.`,
