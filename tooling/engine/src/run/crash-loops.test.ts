@@ -16,12 +16,13 @@ async function retry({
   maxAttempts = Number.POSITIVE_INFINITY,
   startGapSeconds = 0,
   getValue = (_loop: number, _attempt: number): number => 0,
+  peers = ["n1"],
 }) {
   const clock = new VirtualClock();
-  const limit = new StormLimit({ nodeCount: 2, latencyMs, isRealTime: false });
+  const limit = new StormLimit({ nodeCount: 1 + peers.length, latencyMs, isRealTime: false });
   const latency = { distribution: "constant", mean: latencyMs } as const;
   const network = new SimulatedNetwork({ clock, latency, random: Random.fromSeed(1), trace: limit });
-  limit.attach({ clock, network, nodes: ["n0", "n1"] });
+  limit.attach({ clock, network, nodes: ["n0", ...peers] });
   const op = {
     index: 0,
     time: 0,
@@ -43,7 +44,7 @@ async function retry({
     }
     retries.set(++requestCount, () => request(loop, attempt + 1));
     const body = { type: "gossip", msg_id: requestCount, value: getValue(loop, attempt) };
-    network.send({ src: "n0", dest: "n1", body });
+    network.send({ src: "n0", dest: peers[attempt % peers.length] ?? "n1", body });
   }
   network.attach("c0", () => {});
   network.attach("n0", (message) => {
@@ -52,15 +53,17 @@ async function retry({
     else if (bodyField(message, "type") === "gossip_ok") acknowledgedAt.push(clock.now());
     else if (!limit.signal.aborted) clock.schedule(clock.now() + getPause(clock.now()), resend);
   });
-  network.attach("n1", (message) => {
-    const isReady = clock.now() >= seconds(refusesForSeconds);
-    const reply: ExactRecord = isReady ? { type: "gossip_ok" } : { type: "error", code };
-    network.send({
-      src: "n1",
-      dest: "n0",
-      body: { ...reply, in_reply_to: bodyField(message, "msg_id") ?? null },
+  for (const peer of peers) {
+    network.attach(peer, (message) => {
+      const isReady = clock.now() >= seconds(refusesForSeconds);
+      const reply: ExactRecord = isReady ? { type: "gossip_ok" } : { type: "error", code };
+      network.send({
+        src: peer,
+        dest: "n0",
+        body: { ...reply, in_reply_to: bodyField(message, "msg_id") ?? null },
+      });
     });
-  });
+  }
   for (let loop = 0; loop < loopCount; loop++) {
     const ask = () => network.send({ src: "c0", dest: "n0", body: { type: "add", loop } });
     clock.schedule(seconds(loop * startGapSeconds), ask);
@@ -107,6 +110,21 @@ test.each(BODIES)("endless loops are a storm, with $bodies", async ({ getValue }
   const { isStopped, requestCount } = await retry({ loopCount: 200, startGapSeconds: 0.0713, getValue });
   expect(isStopped).toBe(true);
   expect(requestCount).toBeLessThan(15_000);
+});
+
+test.each([
+  { habit: "try one peer after another", peers: ["n1", "n2", "n3"], getValue: (loop: number) => loop },
+  {
+    habit: "pause, and then send another body",
+    getPause: () => seconds(0.001),
+    getValue: (_: number, attempt: number) => Math.floor(attempt / 100),
+  },
+])("loops that $habit are a storm only if they are endless", async (habit) => {
+  const loops = { ...habit, loopCount: 200, startGapSeconds: 0.0713 };
+  const endless = await retry(loops);
+  expect(endless.isStopped).toBe(true);
+  expect(endless.requestCount).toBeLessThan(15_000);
+  expect((await retry({ ...loops, maxAttempts: 150 })).isStopped).toBe(false);
 });
 
 test.each([0, 1])(

@@ -11,27 +11,34 @@ export interface RetryLoop {
   failedAt: Nanoseconds | null;
 }
 
-interface Link {
-  /** The loops of each request body, in the order of their errors. */
-  readonly queuesByContent: Map<string, RetryLoop[]>;
-  /** The queue that received the latest error. */
-  latestQueue: RetryLoop[];
+/** The waiting loops of one node. Each set is in the order of the errors. */
+interface Sender {
+  readonly loopsByContent: Map<string, Set<RetryLoop>>;
+  readonly loopsByErrorTime: Map<Nanoseconds, Set<RetryLoop>>;
+  /** How long the node waited before its latest delayed retry. */
+  latestPause: Nanoseconds;
+  /** The latest pause that occurred twice in a row. A single one may come from a wrong match. */
+  usualPause: Nanoseconds;
 }
 
 /** The loops that have received an error, and have not retried yet. */
 export class WaitingLoops {
-  readonly #links = new Map<string, Link>();
+  readonly #senders = new Map<string, Sender>();
 
   add(loop: RetryLoop, failedAt: Nanoseconds): void {
-    const { src, dest } = loop.request;
-    const link = getOrAdd(
-      this.#links,
-      `${src} ${dest}`,
-      (): Link => ({ queuesByContent: new Map(), latestQueue: [] }),
+    const sender = getOrAdd(
+      this.#senders,
+      loop.request.src,
+      (): Sender => ({
+        loopsByContent: new Map(),
+        loopsByErrorTime: new Map(),
+        latestPause: 0,
+        usualPause: 0,
+      }),
     );
     loop.failedAt = failedAt;
-    link.latestQueue = getOrAdd(link.queuesByContent, printWithoutIds(loop.request), (): RetryLoop[] => []);
-    link.latestQueue.push(loop);
+    getOrAdd(sender.loopsByContent, printContent(loop.request), () => new Set<RetryLoop>()).add(loop);
+    getOrAdd(sender.loopsByErrorTime, failedAt, () => new Set<RetryLoop>()).add(loop);
   }
 
   /**
@@ -41,13 +48,46 @@ export class WaitingLoops {
    * mistaken for a late retry of the first.
    */
   take(request: SendEvent, isForClient: boolean): RetryLoop | undefined {
-    const link = this.#links.get(`${request.src} ${request.dest}`);
-    if (link === undefined) return undefined;
-    const sameContent = link.queuesByContent.get(printWithoutIds(request)) ?? [];
-    // Accept another body in an immediate retry, because a node may send its current state each time.
-    for (const queue of [sameContent, link.latestQueue]) {
-      if (queue.at(-1)?.failedAt === request.at) return queue.pop();
-    }
-    return isForClient ? undefined : sameContent.shift();
+    const sender = this.#senders.get(request.src);
+    if (sender === undefined) return undefined;
+    const loop = findLoop(sender, request, isForClient);
+    if (loop === undefined || loop.failedAt === null) return undefined;
+    if (request.at > loop.failedAt) notePause(sender, request.at - loop.failedAt);
+    removeLoop(sender.loopsByContent, printContent(loop.request), loop);
+    removeLoop(sender.loopsByErrorTime, loop.failedAt, loop);
+    return loop;
   }
+}
+
+/**
+ * Prefers a loop whose retry is due now: after the node's usual pause, or immediately. Such a retry may differ from
+ * the last attempt, because a node may send its current state each time, or try the next peer.
+ */
+function findLoop(sender: Sender, request: SendEvent, isForClient: boolean): RetryLoop | undefined {
+  const sameContent = sender.loopsByContent.get(printContent(request));
+  // A client's request may arrive together with an error. In a node that pauses, what follows immediately is no retry.
+  const pauses = isForClient ? [sender.usualPause] : [sender.usualPause, 0];
+  for (const pause of pauses) {
+    const due = [...(sender.loopsByErrorTime.get(request.at - pause) ?? [])];
+    // Timers fire in the order of the errors, whereas an immediate retry follows the latest error.
+    if (pause === 0) due.reverse();
+    if (due.length > 0) return due.find((loop) => sameContent?.has(loop)) ?? due[0];
+  }
+  const [oldest] = sameContent ?? [];
+  return isForClient ? undefined : oldest;
+}
+
+function notePause(sender: Sender, pause: Nanoseconds): void {
+  if (pause === sender.latestPause) sender.usualPause = pause;
+  sender.latestPause = pause;
+}
+
+function removeLoop<Key>(index: Map<Key, Set<RetryLoop>>, key: Key, loop: RetryLoop): void {
+  const loops = index.get(key);
+  loops?.delete(loop);
+  if (loops?.size === 0) index.delete(key);
+}
+
+function printContent(request: SendEvent): string {
+  return `${request.dest} ${printWithoutIds(request)}`;
 }
