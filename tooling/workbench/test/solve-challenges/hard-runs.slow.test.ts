@@ -18,13 +18,14 @@ afterAll(() => directory.remove());
 it.each([
   { id: "3a", mode: "unwritten", name: "smoke" },
   { id: "3c", mode: "no-retry", name: "healed partition" },
+  { id: "3c", mode: "drops-silent-peer", name: "final partition" },
   { id: "3c", mode: "removes-by-stale-index", name: "rolling partition" },
   { id: "3c", mode: "credits-last-neighbour", name: "rolling partition" },
-  { id: "4", mode: "counts-resent-adds", name: "final partition" },
+  { id: "4", mode: "counts-resent-adds", name: "healed partition" },
   { id: "4", mode: "plain-read", name: "stale reads", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "gives-up-on-cas", name: "last add", seed: LUCKY_COUNTER_SEED },
   { id: "4", mode: "drops-first-add", name: "stale reads" },
-  { id: "4", mode: "waits-for-heal", name: "healed partition" },
+  { id: "4", mode: "waits-for-heal", name: "final partition" },
   { id: "5b", mode: "steps-over-gap", name: "slow node" },
 ])("the $name run of $id is the first to catch $mode", async ({ id, mode, name, seed = 1 }) => {
   const completed = await runHardOnly(id, mode, { seed });
