@@ -20,6 +20,8 @@ concurrency:
 jobs:
   list:
     name: Find the solutions
+    # Scheduled runs are opt-in, so that an idle copy of this repository uses no minutes.
+    if: github.event_name != 'schedule' || vars.SCHEDULES == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
@@ -98,8 +100,8 @@ jobs:
   all:
     name: All solutions
     needs: solution
-    # GitHub would count a skipped job as passed.
-    if: always()
+    # Run after a failure too, because GitHub would count a skipped job as passed.
+    if: always() && (github.event_name != 'schedule' || vars.SCHEDULES == 'true')
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:

@@ -1,10 +1,10 @@
-# Runs `.ci/run` and `.ci/nightly` on the newest release of each toolchain. Nothing depends on this workflow. Its
+# Runs `.ci/run` and `.ci/nightly` weekly on the newest release of each toolchain. Nothing depends on this workflow. Its
 # failure says what users will meet, and what must be fixed before `.github/actions/toolchains` can be updated.
 name: Newest toolchains
 
 on:
   schedule:
-    - cron: "47 4 * * *"
+    - cron: "47 4 * * 0"
   workflow_dispatch:
 
 permissions:
@@ -13,6 +13,8 @@ permissions:
 jobs:
   newest:
     name: ${{ matrix.script }} (${{ matrix.os }})
+    # Scheduled runs are opt-in, so that an idle copy of this repository uses no minutes.
+    if: github.event_name != 'schedule' || vars.SCHEDULES == 'true'
     runs-on: ${{ matrix.os }}
     timeout-minutes: 120
     strategy:

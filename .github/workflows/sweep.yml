@@ -20,6 +20,8 @@ concurrency:
 jobs:
   sweep:
     name: ${{ matrix.challenge }} ${{ matrix.part }}/2
+    # Scheduled runs are opt-in, so that an idle copy of this repository uses no minutes.
+    if: github.event_name != 'schedule' || vars.SCHEDULES == 'true'
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
