@@ -58,7 +58,9 @@ const jobsWithTests = ["ci.yml", "newest.yml", "nightly.yml", "release.yml"]
     const { jobs } = parse(readFileSync(join(root, ".github/workflows", file), "utf8"));
     return Object.entries<{ steps?: Step[] }>(jobs).map(([name, job]) => ({ name: `${file} ${name}`, job }));
   })
-  .filter(({ job }) => /\.ci\/(run|nightly)\b|test:all|changeset/.test(collectRunScripts(job).join("\n")));
+  .filter(({ job }) =>
+    /\.ci\/(run|nightly)\b|test:all|[ :]changeset/.test(collectRunScripts(job).join("\n")),
+  );
 
 test.each(jobsWithTests)(
   "$name has the whole history, as the clones in which we try its scripts",

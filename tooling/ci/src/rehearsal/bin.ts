@@ -1,12 +1,14 @@
 /**
  * Rehearses two releases of HEAD against a registry on loopback. Users of npm and of pnpm install the first. The second
- * has a minor change to protocol, which before 1.0.0 may break them, and they update.
+ * has a minor change to protocol, which before 1.0.0 may break them, and they update. Each time, a fix with an empty
+ * changeset arrives before the new versions are published.
  */
 import assert from "node:assert/strict";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 import { publishedPackages } from "@gossip-glomers/config/published";
+import { parse } from "yaml";
 import { findRegistryInstall } from "../documented-installs.ts";
 import { consumerEnv } from "../packages/consumer.ts";
 import { startRegistry } from "./registry.ts";
@@ -91,9 +93,13 @@ print("npm upgrades a global solution to the second release");
 
 /** Takes the steps of the workflow Release. */
 async function release(): Promise<void> {
-  const hasChangesets = readdirSync(join(clone.cwd, ".changeset")).some((file) => file.endsWith(".md"));
-  if (hasChangesets) await run(clone, "pnpm", "changeset", "version");
-  await run(clone, "git", "add", "--all");
+  if (await hasPendingChangesets()) {
+    await assert.rejects(run(clone, "bash", ".ci/ready-to-publish"), /there are changesets/);
+    await run(clone, "git", "restore", ".");
+    await run(clone, "pnpm", "changeset", "version");
+  }
+  await run(clone, "pnpm", "changeset", "--empty");
+  assert.equal(await hasPendingChangesets(), false, "An empty changeset stops the release.");
   await run(clone, "bash", ".ci/ready-to-publish");
   const publisher = { ...clone, env: registry.env };
   // Whatever else configures this machine, the rehearsal must not publish for real.
@@ -107,6 +113,20 @@ async function release(): Promise<void> {
   await run(publisher, "pnpm", "changeset", "publish", "--no-git-tag");
   // The edits of ready-to-publish are not part of the release's commit.
   await run(clone, "git", "restore", ".");
+}
+
+/** Runs the scripts of the workflow's first job. Its last step chooses to publish only if they leave no changeset. */
+async function hasPendingChangesets(): Promise<boolean> {
+  const workflow = parse(readFileSync(join(clone.cwd, ".github/workflows/release.yml"), "utf8"));
+  const steps: readonly { readonly run?: string }[] = workflow.jobs.mode.steps;
+  await run(clone, "git", "add", "--all");
+  for (const step of steps) {
+    if (step.run !== undefined) await run(clone, "bash", "-ec", step.run);
+  }
+  const files = readdirSync(join(clone.cwd, ".changeset"));
+  // Undo the scripts' edits, because the next job gets a fresh checkout.
+  await run(clone, "git", "restore", ".");
+  return files.some((file) => file.endsWith(".md"));
 }
 
 /** Types the command of each package's page, as npm shows it, in an empty project. */
