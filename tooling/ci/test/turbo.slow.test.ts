@@ -179,6 +179,12 @@ test.each(["typecheck", "test", "test:slow", "test:real"])(
   },
 );
 
+test.each(["test:slow", "test:real"])("bumping a pinned language reruns %s", (name) => {
+  for (const task of tasks.filter(({ task }) => task === name)) {
+    expect(collectHashedFiles(task).has(".github/actions/toolchains/action.yml"), task.taskId).toBe(true);
+  }
+});
+
 /** Returns the files that a task's hash covers, itself or through its dependencies, as paths from the root. */
 function collectHashedFiles(task: Task): ReadonlySet<string> {
   const files = new Set(globalFiles);
