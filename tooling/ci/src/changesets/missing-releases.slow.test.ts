@@ -83,6 +83,12 @@ test("a change to a private package needs a release of the command line, but of 
   expect(await listMissing()).toEqual([]);
 });
 
+test("correcting a changelog does not hide an unreleased change", async () => {
+  change("packages/echo/src/server.ts");
+  change("packages/echo/CHANGELOG.md", "## 1.0.0\n\n- A corrected entry.\n");
+  expect(await listMissing()).toContain("echo");
+});
+
 test("tests and documentation need no release", async () => {
   change("packages/protocol/src/node.test.ts");
   change("packages/protocol/README.md");
