@@ -24,5 +24,5 @@ export const getReleaseLine: Changelog["getReleaseLine"] = ({ commit, ...changes
   return defaultChangelog.getReleaseLine(cited, type, options);
 };
 
-/** "Updated dependencies" would add nothing, because an inherited changeset already describes each change of a peer. */
+/** "Updated dependencies" would add nothing, because an inherited changeset already names each changed peer. */
 export const getDependencyReleaseLine: Changelog["getDependencyReleaseLine"] = () => "";

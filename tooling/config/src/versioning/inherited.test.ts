@@ -55,8 +55,46 @@ test("an inherited changeset names the change, and the packages that have change
   ]);
 });
 
-test("no changeset is inherited twice", () => {
-  const changesets = [createChangeset({ name: "protocol", type: "minor" })];
+function listSummaries(heir: string, changesets: readonly Changeset[]): readonly string[] {
+  const inherited = listInheritedChangesets(changesets, WORKSPACE);
+  return inherited.filter(({ releases }) => releases[0]?.name === heir).map(({ summary }) => summary);
+}
+
+const PATCHES: readonly Changeset[] = [
+  { id: "a", summary: "Fix A.", releases: [{ name: "protocol", type: "patch" }] },
+  { id: "b", summary: "Fix B.", releases: [{ name: "protocol", type: "patch" }] },
+  { id: "c", summary: "Fix C.", releases: [{ name: "client", type: "patch" }] },
+];
+
+test("a solution or library gets one line for all inherited patches", () => {
+  expect(listSummaries("echo", PATCHES)).toEqual(["Update `protocol`."]);
+  expect(listSummaries("client", PATCHES)).toEqual(["Update `protocol`."]);
+  expect(listSummaries("counter", PATCHES)).toEqual(["Update `client`, `protocol`."]);
+});
+
+test("the CLI keeps the full text of inherited patches", () => {
+  expect(listSummaries("cli", PATCHES)).toEqual([
+    "From `protocol`: Fix A.",
+    "From `protocol`: Fix B.",
+    "From `client`: Fix C.",
+  ]);
+});
+
+test.each(["minor", "major"] as const)("a solution keeps the full text of an inherited %s", (type) => {
+  const changesets = [...PATCHES, createChangeset({ name: "protocol", type })];
+  expect(listSummaries("echo", changesets)).toEqual([
+    "From `protocol`: Add a function.",
+    "Update `protocol`.",
+  ]);
+});
+
+test("a library patch that also names the solution gets no second line", () => {
+  const changeset = createChangeset({ name: "protocol", type: "patch" }, { name: "echo", type: "patch" });
+  expect(listSummaries("echo", [changeset])).toEqual([]);
+});
+
+test.each(["patch", "minor"] as const)("no %s is inherited twice", (type) => {
+  const changesets = [createChangeset({ name: "protocol", type })];
   const inherited = listInheritedChangesets(changesets, WORKSPACE);
   expect(listInheritedChangesets([...changesets, ...inherited], WORKSPACE)).toEqual([]);
 });

@@ -18,6 +18,9 @@ const BUMPS: readonly Release["type"][] = ["none", "patch", "minor", "major"];
 /** Separates the id of the original changeset from the folder of the package that inherits it. */
 const ID_SEPARATOR = ".inherited-by-";
 
+/** Replaces the original's id in a summary of patches. It contains the separator, so no original can have this id. */
+const PATCHES_ID = `patches${ID_SEPARATOR}summary`;
+
 /** Lists the inherited changesets that are not among `changesets` yet. */
 export function listInheritedChangesets(
   changesets: readonly Changeset[],
@@ -27,13 +30,31 @@ export function listInheritedChangesets(
   const originals = changesets.filter(({ id }) => !id.includes(ID_SEPARATOR));
   // A first release has no users to break, and its changelog only says what the package is.
   const heirs = workspace.filter((heir) => heir.packageJson.private !== true && !isUnreleased(heir));
+  return heirs.flatMap((heir) => inherit(originals, heir, workspace)).filter(({ id }) => !ids.has(id));
+}
+
+/** Inherits each changeset that gives one of the heir's sources a greater bump than the heir itself. */
+function inherit(
+  originals: readonly Changeset[],
+  heir: Package,
+  workspace: readonly Package[],
+): readonly Changeset[] {
+  const sources = listSources(heir, workspace);
+  // Summarize patches in `packages/`, because most library notes do not concern a dependent's users. The CLI keeps
+  // the full text, because it gives its users the libraries and solutions themselves.
+  const summarizesPatches = heir.relativeDir.startsWith("packages");
   const inherited: Changeset[] = [];
-  for (const heir of heirs) {
-    const sources = listSources(heir, workspace);
-    for (const original of originals) {
-      const changeset = inherit(original, heir, sources);
-      if (changeset !== null && !ids.has(changeset.id)) inherited.push(changeset);
-    }
+  const patches: Release[] = [];
+  for (const { id, releases, summary } of originals) {
+    const changed = releases.filter(({ name }) => sources.has(name));
+    const type = findGreatestBump(changed);
+    const ownType = findGreatestBump(releases.filter(({ name }) => name === heir.packageJson.name));
+    if (BUMPS.indexOf(type) <= BUMPS.indexOf(ownType)) continue;
+    if (type === "patch" && summarizesPatches) patches.push(...changed);
+    else inherited.push(createChangeset(id, heir, type, `From ${formatNames(changed)}: ${summary}`));
+  }
+  if (patches.length > 0) {
+    inherited.push(createChangeset(PATCHES_ID, heir, "patch", `Update ${formatNames(patches)}.`));
   }
   return inherited;
 }
@@ -44,19 +65,17 @@ function listSources(heir: Package, workspace: readonly Package[]): ReadonlySet<
   return new Set([...bundled.map(({ packageJson }) => packageJson.name), ...peers]);
 }
 
-/** Returns null unless the changeset gives one of the sources a greater bump than the heir. */
-function inherit(original: Changeset, heir: Package, sources: ReadonlySet<string>): Changeset | null {
-  const { name } = heir.packageJson;
-  const changed = original.releases.filter((release) => sources.has(release.name));
-  const type = findGreatestBump(changed);
-  const ownType = findGreatestBump(original.releases.filter((release) => release.name === name));
-  if (BUMPS.indexOf(type) <= BUMPS.indexOf(ownType)) return null;
-  const names = changed.map((release) => `\`${release.name}\``).join(", ");
+function createChangeset(id: string, heir: Package, type: Release["type"], summary: string): Changeset {
   return {
-    id: `${original.id}${ID_SEPARATOR}${basename(heir.dir)}`,
-    releases: [{ name, type }],
-    summary: `From ${names}: ${original.summary}`,
+    id: `${id}${ID_SEPARATOR}${basename(heir.dir)}`,
+    releases: [{ name: heir.packageJson.name, type }],
+    summary,
   };
+}
+
+function formatNames(releases: readonly Release[]): string {
+  const names = new Set(releases.map(({ name }) => `\`${name}\``));
+  return [...names].sort().join(", ");
 }
 
 function findGreatestBump(releases: readonly Release[]): Release["type"] {
