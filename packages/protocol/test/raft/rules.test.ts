@@ -1,18 +1,14 @@
-/** The rules of the example Raft that random faults seldom reach. The workbench's tests sweep it as a program. */
-import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+/** The rules of the example Raft that the random faults of `model.test.ts` seldom reach. */
 import { kafka, linKvWorkload, type Node, txnRwRegister } from "@gossip-glomers/protocol";
 import { cluster, probe } from "@gossip-glomers/protocol/testing";
-import { expect, onTestFinished, test } from "vitest";
-import { openFileStorage } from "../examples/raft/file-storage.ts";
-import { serveKafka } from "../examples/raft/kafka.ts";
-import { serveLinKv } from "../examples/raft/lin-kv.ts";
-import { appendEntries, requestVote } from "../examples/raft/messages.ts";
-import { startRaft } from "../examples/raft/raft.ts";
-import { Replica } from "../examples/raft/replica.ts";
-import type { Change, Storage } from "../examples/raft/state.ts";
-import { serveTxn } from "../examples/raft/txn.ts";
+import { expect, test } from "vitest";
+import { serveKafka } from "../../examples/raft/kafka.ts";
+import { serveLinKv } from "../../examples/raft/lin-kv.ts";
+import { appendEntries, requestVote } from "../../examples/raft/messages.ts";
+import { startRaft } from "../../examples/raft/raft.ts";
+import { Replica } from "../../examples/raft/replica.ts";
+import type { Change, Storage } from "../../examples/raft/state.ts";
+import { serveTxn } from "../../examples/raft/txn.ts";
 
 const { read, write, cas } = linKvWorkload;
 
@@ -74,6 +70,14 @@ async function startLeader(disk: Change[] = []) {
 function buildAppend(...commands: readonly string[]) {
   const entries = commands.map((command) => ({ term: 1, command }));
   return { term: 1, prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
+}
+
+/** The disk of a node that has not voted in `currentTerm`. */
+function buildDisk(currentTerm: number, entryTerms: readonly number[]): Change[] {
+  return [
+    { kind: "term", term: currentTerm, votedFor: null },
+    { kind: "entries", index: 1, entries: entryTerms.map((term) => ({ term, command: "old" })) },
+  ];
 }
 
 test("a node votes once per term, also across a restart", async () => {
@@ -179,6 +183,168 @@ test("a follower that is far behind gets one request per reply, and none per bat
   expect(listSent("n2")).toHaveLength(1);
 });
 
+test.each([
+  { term: 3, lastLogTerm: 2, lastLogIndex: 2, voteGranted: true },
+  { term: 4, lastLogTerm: 3, lastLogIndex: 1, voteGranted: true },
+  { term: 4, lastLogTerm: 2, lastLogIndex: 1, voteGranted: false },
+  { term: 4, lastLogTerm: 1, lastLogIndex: 9, voteGranted: false },
+  { term: 2, lastLogTerm: 2, lastLogIndex: 2, voteGranted: false },
+])(
+  "a voter in term 3 with two entries of term 2 decides %j, also if asked again",
+  async ({ voteGranted, ...request }) => {
+    const { node } = await startNode(buildDisk(3, [2, 2]));
+    const reply = { term: Math.max(3, request.term), voteGranted };
+    expect(await node.request("n1", requestVote, request)).toEqual(reply);
+    expect(await node.request("n1", requestVote, request)).toEqual(reply);
+  },
+);
+
+test("a candidate that has become a follower ignores a late vote", async () => {
+  const { node, waitFor, answer } = await startNode();
+  await waitFor("request_vote", 1);
+  await node.request("n2", appendEntries, { ...buildAppend(), term: 2 });
+  await answer("request_vote", 1, { voteGranted: true });
+  expect(node.sent.filter(({ body }) => body.type === "append_entries")).toEqual([]);
+});
+
+test("a candidate follows the winner of its term, even if their logs differ", async () => {
+  const { node, waitFor, forward } = await startNode();
+  await waitFor("request_vote", 1);
+  await node.request("n2", appendEntries, { ...buildAppend(), prevLogIndex: 1, prevLogTerm: 1 });
+  forward("a");
+  expect(node.sent.at(-1)).toMatchObject({ dest: "n2", body: { type: "forward" } });
+});
+
+test("a follower neither obeys nor follows a deposed leader", async () => {
+  const { node, forward } = await startNode();
+  await node.request("n2", appendEntries, { ...buildAppend(), term: 2 });
+  expect(await node.request("n1", appendEntries, buildAppend("a"))).toMatchObject({
+    term: 2,
+    success: false,
+  });
+  forward("b");
+  expect(node.sent.at(-1)).toMatchObject({ dest: "n2", body: { type: "forward" } });
+});
+
+test("a candidate and a leader adopt a later term from a reply", async () => {
+  const disk: Change[] = [];
+  const { answer } = await startNode(disk);
+  await answer("request_vote", 1, { term: 5, voteGranted: false });
+  expect(disk.at(-1)).toEqual({ kind: "term", term: 5, votedFor: null });
+  await answer("request_vote", 6, { voteGranted: true });
+  await answer("append_entries", 6, { term: 9, success: false, retryIndex: 1 });
+  expect(disk.at(-1)).toEqual({ kind: "term", term: 9, votedFor: null });
+});
+
+test.each([
+  {
+    name: "a granted vote",
+    body: { type: "request_vote", lastLogIndex: 1, lastLogTerm: 1 },
+    postpones: true,
+  },
+  {
+    name: "a refused vote",
+    body: { type: "request_vote", lastLogIndex: 0, lastLogTerm: 0 },
+    postpones: false,
+  },
+  {
+    name: "a log mismatch",
+    body: { type: "append_entries", prevLogIndex: 5, prevLogTerm: 1 },
+    postpones: true,
+  },
+  { name: "a deposed leader", body: { type: "append_entries", term: 1 }, postpones: false },
+])("$name postpones an election: $postpones", async ({ body, postpones }) => {
+  const { node } = await startNode(buildDisk(2, [1]));
+  for (let term = 2; term < 20; term++) {
+    await node.request("n1", { ...buildAppend(), term, ...body });
+    await node.world.advance(250);
+  }
+  expect(node.sent.every((message) => message.body.type !== "request_vote")).toBe(postpones);
+});
+
+test("a re-elected leader ignores a confirmation from its earlier term", async () => {
+  const { node, applied, answer, forward } = await startLeader();
+  forward("a", "b");
+  await node.world.advance(AFTER_BATCH_MS);
+  await node.request("n2", appendEntries, {
+    ...buildAppend(),
+    term: 3,
+    entries: [{ term: 2, command: "c" }],
+  });
+  await answer("request_vote", 4, { voteGranted: true });
+  forward("d");
+  await node.world.advance(AFTER_BATCH_MS);
+  await answer("append_entries", 1, { success: true });
+  expect(applied).toEqual([]);
+});
+
+test("a leader retries a refusal at once, and late replies do not move it back", async () => {
+  const { node, answer, findLast, forward } = await startNode(buildDisk(1, [1, 1, 1]));
+  await answer("request_vote", 2, { voteGranted: true });
+  const lateReplies = [];
+  for (const fields of [{ success: true }, { success: false, retryIndex: 1 }]) {
+    lateReplies.push({ ...fields, in_reply_to: Number(findLast("append_entries", 2)?.body.msg_id) });
+    forward("a");
+    await node.world.advance(AFTER_BATCH_MS);
+  }
+  await answer("append_entries", 2, { success: false, retryIndex: 2 });
+  expect(findLast("append_entries", 2)?.body.prevLogIndex).toBe(1);
+  await answer("append_entries", 2, { success: true });
+  for (const reply of lateReplies) node.deliver("n1", { type: "append_entries_ok", term: 2, ...reply });
+  await node.world.advance(200);
+  expect(findLast("append_entries", 2)?.body.prevLogIndex).toBe(5);
+});
+
+test.each([
+  { prevLogIndex: 9, retryIndex: 5 },
+  { prevLogIndex: 4, retryIndex: 2 },
+])(
+  "a refusal at $prevLogIndex skips back to $retryIndex, and commits nothing",
+  async ({ prevLogIndex, retryIndex }) => {
+    const { node, applied } = await startNode(buildDisk(2, [1, 2, 2, 2]));
+    const request = { term: 3, prevLogIndex, prevLogTerm: 3, entries: [], leaderCommit: 4 };
+    expect(await node.request("n1", appendEntries, request)).toEqual({ term: 3, success: false, retryIndex });
+    expect(applied).toEqual([]);
+  },
+);
+
+test("a consumer reads a long log in several polls, without gaps", async () => {
+  const node = await startAlone();
+  const entries = Array.from({ length: 1100 }, (_, offset) => [offset, offset]);
+  for (const [, msg] of entries) node.deliver(`c${msg}`, { type: "send", msg_id: 0, key: "k", msg });
+  await node.world.advance(AFTER_BATCH_MS);
+  const poll = (offset: number) => node.request("c1", kafka.poll, { offsets: { k: offset } });
+  expect(await poll(-1)).toEqual({ msgs: { k: entries.slice(0, 1000) } });
+  expect(await poll(1000)).toEqual({ msgs: { k: entries.slice(1000) } });
+});
+
+test("a node that has committed nothing in its term does not answer a poll from its own state", async () => {
+  const node = await probe((self) => serve(self));
+  const poll = () => node.request("c1", kafka.poll, { offsets: { k: 0 } });
+  await expect(poll()).rejects.toMatchObject({ definite: true });
+  await node.world.advance(1000);
+  await poll();
+  await node.request("n1", requestVote, { term: 2, lastLogIndex: 0, lastLogTerm: 0 });
+  await expect(poll()).rejects.toMatchObject({ definite: true });
+});
+
+test("a request that is not committed fails indefinitely, before its client gives up", async () => {
+  const node = await probe((self) => serve(self), { nodeIds: ["n0", "n1", "n2"] });
+  await node.request("n1", appendEntries, buildAppend());
+  await expect(node.request("c1", write, { key: 1, value: 1 })).rejects.toMatchObject({ definite: false });
+  expect(node.world.now).toBeLessThan(1000);
+});
+
+test.each([
+  { type: "send", key: "k", msg: 2 ** 60 },
+  { type: "txn", txn: [["w", 1, 2 ** 60]] },
+])("a $type with a number that may have been rounded is refused", async (body) => {
+  const node = await startAlone();
+  node.node.receive({ src: "c1", dest: "n0", body: { ...body, msg_id: 1 } });
+  await node.world.advance(AFTER_BATCH_MS);
+  expect(node.sent).toMatchObject([{ body: { type: "error" } }]);
+});
+
 test("a send that is forwarded twice is appended once", async () => {
   const node = await startAlone();
   const command = JSON.stringify({ client: "c1", serial: 1, operation: { kind: "send", key: "k", msg: 1 } });
@@ -262,16 +428,4 @@ test("any two of three nodes serve, and the third refuses until it has caught up
     await expect(node(cutOff).request(`c${index}`, read, { key: "x" })).rejects.toThrow(/leader|in time/);
   }
   expect(await node("n0").request("c0", read, { key: "x" })).toEqual({ value: 3 });
-});
-
-test("the file drops a torn last line, and can be appended to afterwards", () => {
-  const directory = mkdtempSync(join(tmpdir(), "raft-test-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
-  const open = () => openFileStorage(directory, () => expect.unreachable());
-  const first: Change = { kind: "entries", index: 1, entries: [{ term: 1, command: "größer" }] };
-  const second: Change = { kind: "term", term: 2, votedFor: "n1" };
-  open().save(first);
-  appendFileSync(join(directory, "raft.jsonl"), '{"kind":"te');
-  open().save(second);
-  expect(open().recovered).toEqual([first, second]);
 });
