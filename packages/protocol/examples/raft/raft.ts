@@ -7,7 +7,11 @@
  * the committed commands in the order of the log, and so go through the same states.
  *
  * This file connects messages and the election timer to the rules. There are no snapshots (§7) and no changes
- * of membership (§6).
+ * of membership (§6). Two more limits can stop progress, although neither affects safety:
+ *
+ * - There is no check-quorum or pre-vote (Ongaro's dissertation, 6.2 and 9.6). A leader that can send but not
+ *   receive commits nothing, while its heartbeats keep the others from electing a new one.
+ * - The election timeout is fixed at 300 to 600 ms. If a round trip takes about that long, elections keep failing.
  */
 import type { Node, Timer } from "@gossip-glomers/protocol";
 import { campaign, handleRequestVote } from "./election.ts";
