@@ -74,3 +74,21 @@ test.skipIf(!hasGo)(
     expect(out).toMatch(/from c\d: read\b.*time\.AfterFunc.*n0 runs at .*wrong := sum \+ 100/s);
   },
 );
+
+test.skipIf(!hasGo)(
+  "in Go, a program that sends in the order of a map has a listing",
+  { timeout: GO_BUILD_TIMEOUT_MS },
+  async () => {
+    const edit = (source: string) =>
+      source.replace(
+        "for _, peer := range n.NodeIDs() {",
+        `peers := map[string]map[int]bool{}
+        for _, id := range n.NodeIDs() {
+          peers[id] = map[int]bool{value: true}
+        }
+        for peer := range peers {`,
+      );
+    const { recorded } = await runFixture("main.go", [...DESCENDING, "--node-count", "5"], edit);
+    expect(recorded.executions).not.toEqual([]);
+  },
+);
