@@ -8,12 +8,12 @@ import { restoreHeads } from "./restore-heads.ts";
 /** Folds each execution once, so that all of its listed lines come from the same passes. */
 export class Excerpts {
   readonly focus: Focus;
-  readonly #outline: Outline;
+  readonly outline: Outline;
   readonly #folded = new Map<Execution, FoldedExecution>();
 
   constructor(focus: Focus, code: RunCode) {
     this.focus = focus;
-    this.#outline = new Outline(code);
+    this.outline = new Outline(code);
   }
 
   /** @param needed - a line whose pass is chosen if the pass that is about the failure did not run it */
@@ -21,10 +21,7 @@ export class Excerpts {
     return getOrAdd(this.#folded, execution, () => {
       const excerpt = foldLoops(execution, this.focus);
       const isEnough = needed === undefined || excerpt.lines.map(toOutcomeKey).includes(toOutcomeKey(needed));
-      return new FoldedExecution(
-        isEnough ? excerpt : foldLoops(execution, this.focus, needed),
-        this.#outline,
-      );
+      return new FoldedExecution(isEnough ? excerpt : foldLoops(execution, this.focus, needed), this.outline);
     });
   }
 }
@@ -114,7 +111,10 @@ export class FoldedExecution implements Excerpt {
   /** Returns the lines of the functions whose result a line uses. Any of them may have shaped that result. */
   #listResultLines(line: ExecutedLine): ExecutedLine[] {
     const isPlainCall =
-      line.action === "call" && line.values.length + line.messages.length === 0 && !line.assigns;
+      line.action === "call" &&
+      line.values.length + line.messages.length === 0 &&
+      !line.assigns &&
+      !line.writes;
     return isPlainCall ? [] : this.listCalled(line);
   }
 

@@ -20,7 +20,7 @@ export function findPathEnd(
     return findRejection(excerpts.fold(receiver), replied, run);
   }
   // Blame an idle timer only if it is the single way out for a value that never left its node.
-  const [timer, ...otherTimers] = carriers.filter(({ message }) => message === null);
+  const [timer, ...otherTimers] = carriers.filter(({ message, at }) => message === null && at > 0);
   const hasLeft = carriers.some(({ lines }) => lines.some((line) => callsServer(line, run)));
   if (
     timer === undefined ||

@@ -11,53 +11,87 @@ export function restoreHeads({ execution, lines }: Excerpt, outline: Outline): E
   const positions = new Map(statements.map((line, index) => [line, index]));
   const getPosition = (line: ExecutedLine): number => positions.get(line) ?? 0;
   const visits = groupBy(statements, formatSource);
-  const findEarlierVisit = (
-    line: ExecutedLine,
-    number: number,
-    fits: (visit: ExecutedLine) => boolean,
-  ): ExecutedLine | undefined =>
-    visits
-      .get(formatSource({ file: line.file, line: number }))
-      ?.findLast(
-        (visit) => visit.thread === line.thread && getPosition(visit) < getPosition(line) && fits(visit),
-      );
-
   const restored = new Set(lines);
+
+  function listEarlierVisits(line: ExecutedLine, number: number): ExecutedLine[] {
+    const all = visits.get(formatSource({ file: line.file, line: number })) ?? [];
+    return all.filter((visit) => visit.thread === line.thread && getPosition(visit) < getPosition(line));
+  }
+
   function addHeads(line: ExecutedLine): void {
+    const previous = listEarlierVisits(line, line.line).at(-1);
     for (const number of outline.locate(line).blocks) {
-      const head = findEarlierVisit(line, number, ({ action }) => action !== "lock");
-      if (head !== undefined) restored.add(head);
+      const head = listEarlierVisits(line, number).findLast(opensBlock);
+      if (head === undefined) continue;
+      // A long loop is recorded with gaps, so stop at a head that may belong to an earlier visit.
+      if (execution.omittedLineCount > 0 && previous && getPosition(previous) > getPosition(head)) return;
+      restored.add(head);
     }
   }
-  lines.forEach(addHeads);
 
-  // In `for x in f()` and `if (f()) g()`, `f` runs between two visits of one line. List that line before `f`.
-  for (const [first] of groupBy(
-    statements.filter((line) => restored.has(line)),
-    formatSource,
-  ).values()) {
-    if (first === undefined || opensStatement(first)) continue;
-    const start = findEarlierVisit(first, first.line, opensStatement);
-    const next = start && statements[getPosition(start) + 1];
-    if (start !== undefined && next !== undefined && outline.calls(first, next))
-      positions.set(first, getPosition(start));
+  /** In `for x in f()` and `if (f()) g()`, `f` runs between two visits of one line. This lists that line before `f`. */
+  function moveAboveCallee(line: ExecutedLine): void {
+    const start = opensStatement(line)
+      ? undefined
+      : listEarlierVisits(line, line.line).findLast(opensStatement);
+    if (start === undefined) return;
+    const next = statements[getPosition(start) + 1];
+    if (next !== undefined && outline.calls(line, next)) positions.set(line, getPosition(start));
   }
 
-  const scopes = new Set<string>();
-  for (const line of restored) {
-    const { scope } = outline.locate(line);
-    if (scopes.has(scope)) continue;
-    scopes.add(scope);
+  function addCaller(line: ExecutedLine): void {
     const isCaller = (other: ExecutedLine): boolean =>
       getPosition(other) < getPosition(line) && outline.calls(other, line);
     const caller = [...restored].some(isCaller) ? undefined : statements.findLast(isCaller);
-    if (caller === undefined) continue;
+    if (caller === undefined) return;
     restored.add(caller);
     addHeads(caller);
   }
-  return [...restored].sort((a, b) => getPosition(a) - getPosition(b));
+
+  const listRestored = (): ExecutedLine[] => [...restored].sort((a, b) => getPosition(a) - getPosition(b));
+  const listFirsts = (toKey: (line: ExecutedLine) => string): ExecutedLine[] =>
+    [...groupBy(listRestored(), toKey).values()].flatMap((group) => group.slice(0, 1));
+  lines.forEach(addHeads);
+  listFirsts(formatSource).forEach(moveAboveCallee);
+  listFirsts((line) => outline.locate(line).scope).forEach(addCaller);
+  return addMissingConditions(listRestored(), execution.lines, outline);
+}
+
+/** An optimized Rust build may record no line for an `if`. If its body ran, so did the condition. */
+function addMissingConditions(
+  lines: readonly ExecutedLine[],
+  recorded: readonly ExecutedLine[],
+  outline: Outline,
+): ExecutedLine[] {
+  const known = new Set(recorded.map(formatSource));
+  const completed: ExecutedLine[] = [];
+  for (const line of lines) {
+    const { file, order = 0 } = line;
+    const blocks = file.endsWith(".rs") ? outline.locate(line).blocks : [];
+    for (const number of blocks.toReversed()) {
+      const place = { file, line: number };
+      if (known.has(formatSource(place)) || !outline.locate(place).names.has("if")) continue;
+      known.add(formatSource(place));
+      completed.push({
+        ...place,
+        order,
+        role: "normal",
+        action: "branch",
+        values: [],
+        messages: [],
+        facts: [],
+        visits: [],
+      });
+    }
+    completed.push(line);
+  }
+  return completed;
 }
 
 function opensStatement({ action }: ExecutedLine): boolean {
   return action === "loop" || action === "branch" || action === "guard";
+}
+
+function opensBlock(line: ExecutedLine): boolean {
+  return opensStatement(line) || line.action === "pass" || line.action === "check";
 }

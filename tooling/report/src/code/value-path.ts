@@ -9,7 +9,6 @@ import {
   groupBy,
   isClient,
   isExactRecord,
-  isNode,
   printExactJson,
   type Run,
 } from "@gossip-glomers/history";
@@ -145,6 +144,8 @@ function extendPath(starts: readonly Execution[], search: Search, followsMessage
 
 /** Returns the handlers on other nodes that answered an execution's requests with data, as a leader does. */
 function listCallees(caller: Execution, search: Search): Execution[] {
+  // Skip the replies to another node's timer, because they lead away from the replying node.
+  if (caller.message === null && caller.node !== search.goal) return [];
   const replies = listMessages(caller).filter((id) => !isAcknowledgement(id, search.run));
   const senders = replies.flatMap((id) => search.links.listSenders(id)).map(({ execution }) => execution);
   return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
@@ -176,7 +177,7 @@ function listReceivers(sender: Execution, search: Search): Execution[] {
   return (direct.length > 0 ? direct : carriers).slice(0, 1);
 }
 
-/** Returns the next run of each timer, and of each handler of a peer's query, that reads what an execution stored. */
+/** Returns the next run of each timer, and of each handler of the replying node's query, that reads what an execution stored. */
 function listForwarders(writer: Execution, { executions, run, goal }: Search): Execution[] {
   const stored = listState([writer], "writes");
   const readsStored = ({ reads = [] }: ExecutedLine): boolean => reads.some((name) => stored.has(name));
@@ -184,18 +185,21 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
     listMessages(execution).some((id) => run.messages.get(id)?.dest === node && !isAcknowledgement(id, run));
   const answersPeer = (execution: Execution): boolean => {
     const src = run.messages.get(execution.message ?? -1)?.src;
-    return src !== undefined && isNode(src) && sendsTo(execution, src);
+    const isUpdate = [...listState([execution], "writes")].some((name) => stored.has(name));
+    return src === goal && !isUpdate && sendsTo(execution, goal);
   };
   const local = executions.filter((other) => other.node === writer.node && other !== writer);
-  const timers = local.filter((other) => isTimer(other, run));
-  const readers = [...timers, ...local.filter(answersPeer)].filter((other) =>
-    listStatements(other).some(readsStored),
-  );
+  const timers = local.filter((other) => other.message === null && !isSetup(other, run));
+  const isReader = (other: Execution): boolean => listStatements(other).some(readsStored);
+  const readers = [...timers, ...local.filter(answersPeer)].filter(isReader);
   // If the value is stuck and nothing reads the stored state, show what the timers read instead.
   const isDelivered = (line: ExecutedLine): boolean => !line.messages.some((id) => run.drops.has(id));
   const calls = writer.lines.filter((line) => callsServer(line, run));
   const hasSent = calls.length > 0 && calls.every(isDelivered);
   const isStranded = readers.length === 0 && writer.node !== goal && !hasSent;
+  // A background loop that ran only once did so during the setup.
+  const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
+  if (isStranded && startups.length > 0) return startups;
   const forwarders: Execution[] = [];
   for (const runs of groupBy(isStranded ? timers : readers, toEntryKey).values()) {
     const later = runs.filter((other) => getStart(other) > getStart(writer));
@@ -209,11 +213,9 @@ function listForwarders(writer: Execution, { executions, run, goal }: Search): E
   return forwarders;
 }
 
-/** The first pass of a loop that the setup starts belongs to the setup's execution, and ends in a wait. */
-function isTimer(execution: Execution, run: Run): boolean {
-  if (!isSetup(execution, run)) return execution.message === null;
-  return execution.lines.some(
-    ({ isWaiting, role, action }) => isWaiting && role !== "plumbing" && action !== "call",
+function mayRepeat(execution: Execution): boolean {
+  return listStatements(execution).some(
+    ({ waited, action, role }) => role !== "plumbing" && (waited !== undefined || action === "loop"),
   );
 }
 
