@@ -16,7 +16,8 @@ export function renderPage(data: PageData, gzippedTrace: Uint8Array | null): str
   const furtherCases = data.findings.map(({ story }) => story.others);
   const firstScreen = { ...data, findings: data.findings.map(omitFurtherCases) };
   const { part } = data;
-  const lead = part?.leadsWithFinding === false ? undefined : data.findings[0];
+  const finding = data.shrunk?.data.findings[0] ?? data.findings[0];
+  const lead = part?.leadsWithFinding === false ? undefined : finding;
   const { headline, because } = lead?.story ?? data.success;
   const title = part === undefined ? headline : `${part.label}: ${headline}`;
   const elements = [

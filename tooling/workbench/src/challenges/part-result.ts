@@ -28,6 +28,8 @@ export interface DecidedPart extends Decision {
 export interface Report extends Result {
   /** The explanation of a failure. Empty if there is none. */
   readonly text: string;
+  /** The headline of the shrunk run, if `text` explains that run. The findings always describe the original. */
+  readonly shrunkHeadline?: string | undefined;
   /** Why the challenge has the hard run that failed, or empty. */
   readonly basis: string;
   /** Whether the explanation leaves the remedy to the challenge's hints. */

@@ -4,6 +4,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseTestArguments } from "@gossip-glomers/engine";
 import { readTrace } from "@gossip-glomers/history/store";
+import { readTitle } from "@gossip-glomers/report/html";
 import { describeShrunkRun } from "@gossip-glomers/report/terminal";
 import { afterAll, expect, test, vi } from "vitest";
 import { resolveSubject } from "../../src/program/resolve-subject.ts";
@@ -13,7 +14,13 @@ import { createBuiltInTest } from "../../src/run/test.ts";
 import { shrinkForReport } from "../../src/shrink/shrink-for-report.ts";
 import { Trials } from "../../src/shrink/trials.ts";
 import { COUNTER, PROGRAM } from "../utils/automatic-shrinking.ts";
-import { createTempDirectory, fixture, glomers, glomersInterruptedAt } from "../utils/glomers.ts";
+import {
+  createTempDirectory,
+  fixture,
+  glomers,
+  glomersAtHeight,
+  glomersInterruptedAt,
+} from "../utils/glomers.ts";
 import { expectShown } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
@@ -24,7 +31,7 @@ const latest = (...path: readonly string[]): string => join(directory.path, "sto
 test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
   "%j shows the two adds that conflict, and keeps the original run",
   async (args) => {
-    const { code, out } = await glomers(directory.path, ...args);
+    const { code, out } = await glomersAtHeight(10, directory.path, ...args);
     expect(code).toBe(1);
     const { header } = readTrace(latest("shrunk"));
     expect(header.nodes).toHaveLength(2);
@@ -36,6 +43,9 @@ test.each([[["challenges", "4", ...PROGRAM]], [["test", ...COUNTER]]])(
     expect(out).not.toMatch(/^Again .*--at/m);
 
     const [, headline = "no headline"] = /^(?:✗ 4|INVALID) +(.*)$/m.exec(out) ?? [];
+    // The report is taller than the terminal, so the headline is repeated beneath it.
+    expect(out.lastIndexOf(headline)).toBeGreaterThan(out.indexOf(headline));
+    expect(readTitle(readFileSync(latest("page.html"), "utf8"))).toContain(headline);
     expect((await glomers(directory.path, "check", "store/latest")).out).not.toContain(headline);
     // `check` has written the page anew.
     expect(readFileSync(latest("page.html"), "utf8")).toContain(describeShrunkRun({ header }));
