@@ -143,3 +143,11 @@ test("neither the right in_reply_to nor a late reply gets a warning", async () =
   await node.deliver("n1", { type: "gossip_ok", in_reply_to: 1 });
   expect(node.logged.filter(({ level }) => level === "warn")).toEqual([]);
 });
+
+test("a reply that spreads the request's body gets no warning", async () => {
+  const node = await probe((node) =>
+    node.on(gossip, (_, { message }) => ({ ...message.body, type: "gossip_ok" })),
+  );
+  await node.request("n1", gossip, {});
+  expect(node.logged).toEqual([]);
+});

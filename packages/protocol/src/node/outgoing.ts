@@ -63,7 +63,8 @@ export function listDroppedFields(handlerResult: unknown, inReplyTo: number): re
   const fields: string[] = [];
   if (!isPayload(handlerResult)) return fields;
   const result: { readonly msg_id?: unknown; readonly in_reply_to?: unknown } = handlerResult;
-  if (result.msg_id !== undefined) fields.push("msg_id");
+  // A reply that spreads the request's body repeats its `msg_id`, and loses no data.
+  if (result.msg_id !== undefined && result.msg_id !== inReplyTo) fields.push("msg_id");
   if (result.in_reply_to !== undefined && result.in_reply_to !== inReplyTo) fields.push("in_reply_to");
   return fields;
 }
