@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeError, toText } from "./describe-error.ts";
+import { describeError, describeWithoutStack, toText } from "./describe-error.ts";
 
 test("an error is described by its stack and those of its causes, anything else as text", () => {
   const error = new Error("no quorum", { cause: new TypeError("no peers", { cause: "a partition" }) });
@@ -16,12 +16,16 @@ test("an error that is its own cause is described once", () => {
   expect(describeError(error).match(/Error: /g)).toHaveLength(2);
 });
 
+test.each([describeError, describeWithoutStack, toText])("%o shows a thrown object's fields", (describe) => {
+  expect(describe({ code: 20 })).toBe("{ code: 20 }");
+  expect(describe(Object.create(null))).toBe("{}");
+});
+
 const alwaysThrows = (): never => {
   throw new Error("no");
 };
 
 test.each<[string, unknown]>([
-  ["an object without a prototype", Object.create(null)],
   ["an object whose toString throws", { toString: alwaysThrows }],
   [
     "a proxy whose traps throw",

@@ -5,6 +5,7 @@
  * error that is its own cause. These functions never throw, because a failure while reporting a failure would
  * leave the request without a reply.
  */
+import { formatValue } from "./format-value.ts";
 
 /** Formats an error with its stack and its chain of causes, or any other value as text. */
 export function describeError(thrown: unknown): string {
@@ -13,12 +14,12 @@ export function describeError(thrown: unknown): string {
 
 /** Like `describeError`, but with only the name and the message of each error. */
 export function describeWithoutStack(thrown: unknown): string {
-  return formatSafely(thrown, () => listCauses(thrown).map(String).join("\nCaused by: "));
+  return formatSafely(thrown, () => listCauses(thrown).map(formatValue).join("\nCaused by: "));
 }
 
 /** Returns an error's message, or any other value as text. */
 export function toText(value: unknown): string {
-  return formatSafely(value, () => String(value instanceof Error ? value.message : value));
+  return formatSafely(value, () => (value instanceof Error ? String(value.message) : formatValue(value)));
 }
 
 /** Returns the value followed by its causes, stopping at a cycle. */
@@ -34,7 +35,7 @@ function listCauses(thrown: unknown): unknown[] {
 }
 
 function formatWithStack(value: unknown): string {
-  if (!(value instanceof Error)) return String(value);
+  if (!(value instanceof Error)) return formatValue(value);
   return String(value.stack ?? `${value.name}: ${value.message}`);
 }
 
