@@ -44,7 +44,9 @@ export function writeExceptionLog(events: HostEvents, node: string, { lines, thr
 
 function readFirstLine(error: unknown): string {
   try {
-    return String(error).split("\n", 1).join("");
+    const text = String(error);
+    if (text === "[object Object]") return String(JSON.stringify(error));
+    return text.split("\n", 1).join("");
   } catch {
     return "a value that cannot be converted to a string";
   }

@@ -1,0 +1,9 @@
+import { expect, test } from "vitest";
+import { toExceptionLog } from "./exception-log.ts";
+
+test.each([
+  ["Error: first", new Error("first\nsecond")],
+  ['{"code":20}', { code: 20 }],
+])("a thrown value is summarized in one line: %s", (message, error) => {
+  expect(toExceptionLog({ origin: "timer", error }, () => []).thrown.message).toBe(message);
+});
