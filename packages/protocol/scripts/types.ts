@@ -16,7 +16,6 @@ export async function renderTypes(rpcs: readonly Rpc[]): Promise<string> {
   const code = await compile({ title: "Root", definitions, additionalProperties: false }, "Root", {
     bannerComment: "",
     unreachableDefinitions: true,
-    style: { printWidth: 110 },
   });
   return HEADER + postProcess(code);
 }
@@ -58,16 +57,18 @@ function isList(items: JsonSchema | readonly JsonSchema[]): items is readonly Js
 /**
  * Makes the changes that json-schema-to-typescript has no option for.
  *
- * Empty interfaces become `Record<string, never>`. An empty interface accepts any non-null value, so a
- * handler could return extra fields without a compile error.
+ * A payload without fields becomes `Record<string, never>`, which is easier to recognize in a compile error.
  */
 function postProcess(code: string): string {
   return (
     code
-      .replace("export interface Root {}\n", "")
+      .replace(
+        /^export interface (\w+) \{\s*\[k: string\]: never;\s*\}/gm,
+        "export type $1 = Record<string, never>;",
+      )
+      .replace("export type Root = Record<string, never>;\n", "")
       .replace(/ \*\n \* This interface was referenced by .*\n \* via .*\n/g, "")
       .replace(/ \*\n \* @minItems .*\n \* @maxItems .*\n/g, "")
-      .replace(/^export interface (\w+) \{\}/gm, "export type $1 = Record<string, never>;")
       // Payloads are immutable, so a receiver can keep one without copying it.
       .replace(/^( +)(\w+\??:|\[k: string\]:)/gm, "$1readonly $2")
       .replace(/(\w+|\([^()]*\))\[\]/g, "readonly $1[]")
