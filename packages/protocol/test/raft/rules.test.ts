@@ -308,6 +308,16 @@ test.each([
   },
 );
 
+test.each([1, 3])("a conflicting entry of term %i replaces all later entries of term 2", async (term) => {
+  const { node, applied } = await startNode(buildDisk(2, [1, 2, 2]));
+  const heartbeat = { ...buildAppend(), term: 3, leaderCommit: 2 };
+  const append = (fields: object) => node.request("n1", appendEntries, { ...heartbeat, ...fields });
+  expect(await append({ prevLogIndex: 2, prevLogTerm: term })).toMatchObject({ success: false });
+  await append({ prevLogIndex: 1, prevLogTerm: 1, entries: [{ term, command: "new" }] });
+  expect(applied).toEqual(["old", "new"]);
+  expect(await append({ prevLogIndex: 3, prevLogTerm: 2 })).toMatchObject({ success: false });
+});
+
 test("a consumer reads a long log in several polls, without gaps", async () => {
   const node = await startAlone();
   const entries = Array.from({ length: 1100 }, (_, offset) => [offset, offset]);
