@@ -5,13 +5,7 @@
  * output it *mutes* the node (MAELSTROM.md 4.2), and the history would have continued differently. Its verdict on such a
  * run is uncertain until an experiment has repeated the run with the node muted.
  */
-import {
-  findAlteredStep,
-  mergeValidity,
-  type PartVerdict,
-  type RunVerdict,
-  type Validity,
-} from "@gossip-glomers/checkers";
+import { findAlteredStep, mergeValidity, type RunVerdict, type Validity } from "@gossip-glomers/checkers";
 import type { NodeFault, NodeFaultEvent, Run } from "@gossip-glomers/history";
 import { buildFindings } from "../cases/build-findings.ts";
 import type { Finding } from "../finding/finding.ts";
@@ -39,10 +33,8 @@ export function explainDisagreement(
     const headline = phrase("verdict-by-definition-differs", { valid: definition });
     return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
   }
-  const failed = [...parts.values()].find(({ valid }) => valid === false);
-  const oversight = failed === undefined ? undefined : findOversight(failed);
-  if (oversight !== undefined && maelstrom === true)
-    return explainStricterVerdict(run, phrase("maelstrom-overlooks", { oversight }));
+  const oversight = findOversight(parts);
+  if (oversight !== undefined && maelstrom === true) return explainOversight(run, oversight);
   const headline = phrase("maelstrom-verdict-differs", { valid: maelstrom });
   return buildFindings(run, "verdicts-differ", "warning", [{ headline }]);
 }
@@ -54,7 +46,7 @@ function explainOverlookedFaults(run: Run, { nodeFaults, parts }: RunVerdict): r
     ({ fault }) => !INVISIBLE_FAULTS.includes(fault.fault),
   );
   const [first] = noticed;
-  if (first === undefined) return explainAcceptedFaults(run);
+  if (first === undefined) return explainOversight(run, findOversight(parts) ?? "node-faults");
   if (!noticed.every(mutesAfterSetup)) return [];
   return explainStricterVerdict(run, phrase("maelstrom-would-mute", { node: first.node }));
 }
@@ -64,8 +56,8 @@ function mutesAfterSetup({ fault, at }: NodeFaultEvent): boolean {
   return MUTING_FAULTS.includes(fault.fault) && at > 0;
 }
 
-function explainAcceptedFaults(run: Run): readonly Finding[] {
-  return explainStricterVerdict(run, phrase("maelstrom-overlooks", { oversight: "node-faults" }));
+function explainOversight(run: Run, oversight: Oversight): readonly Finding[] {
+  return explainStricterVerdict(run, phrase("maelstrom-overlooks", { oversight }));
 }
 
 function explainStricterVerdict(run: Run, reason: Phrase): readonly Finding[] {
@@ -84,7 +76,7 @@ export function settleDisagreement(
   findings: readonly Finding[],
   hasPassed: boolean,
 ): readonly Finding[] {
-  const settled = hasPassed ? explainAcceptedFaults(run) : [];
+  const settled = hasPassed ? explainOversight(run, "node-faults") : [];
   return findings.flatMap((finding) => (dependsOnMuting(finding) ? settled : finding));
 }
 
@@ -102,7 +94,8 @@ function toMaelstromVerdict(valid: Validity): MaelstromVerdict | "unknown" {
   return valid ? "accepts" : "rejects";
 }
 
-function findOversight({ analysis }: PartVerdict): Oversight | undefined {
+function findOversight(parts: RunVerdict["parts"]): Oversight | undefined {
+  const analysis = [...parts.values()].find(({ valid }) => valid === false)?.analysis;
   switch (analysis?.kind) {
     case "transactions":
       if (analysis.found.transactions.some(findAlteredStep)) return "altered-reply";

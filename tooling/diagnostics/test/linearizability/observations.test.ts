@@ -35,6 +35,19 @@ test("a lost key is shown with its write, and a second finding says that Maelstr
   expect(others).toEqual([]);
 });
 
+test("a data race does not replace the reason why Maelstrom overlooks a lost key", () => {
+  const source = { file: "main.go", line: 1, text: "count++" };
+  const access = { kind: "write", expression: "count", source, message: null } as const;
+  const fault = { fault: "data-race", isMap: false, first: access, second: access } as const;
+  const nodeFaults = [{ kind: "fault", at: 1, node: "n0", fault }] as const;
+  const run = { ...runOfHistory(LOST_KEY), nodeFaults };
+  const { findings } = judgeAndDiagnose(run, checkLinearizableByKey, OPTIONS);
+  expect(findings.map(({ kind }) => kind)).toContain("data-race");
+  expect(findings.find(({ kind }) => kind === "verdicts-differ")?.story.phrases.because).toEqual([
+    { id: "maelstrom-overlooks", params: { oversight: "linearizability" } },
+  ]);
+});
+
 test("under Maelstrom's verdict, a lost key is a warning", () => {
   expect(findingsOf(LOST_KEY, true).map(({ kind, severity }) => [kind, severity])).toEqual([
     ["missing-key", "warning"],
