@@ -2,8 +2,7 @@
 
 import type { Step } from "../finding/story.ts";
 import { selectSteps } from "../steps/arrange.ts";
-import type { Advice, Phrase } from "../wording/phrase.ts";
-import { fitWordLimit } from "../wording/word-limit.ts";
+import { type Advice, joinPhrases, type Phrase } from "../wording/phrase.ts";
 import type { FindingCase } from "./build-findings.ts";
 
 /** The inherited fields are passed on unchanged, and override those that `buildCase` derives. */
@@ -20,7 +19,7 @@ export function buildCase(draft: CaseDraft): FindingCase & { readonly steps: rea
   const { facts = [], advice, steps, ...overrides } = draft;
   const selected = selectSteps(steps);
   return {
-    because: fitWordLimit(...facts, advice),
+    because: joinPhrases(...facts, advice),
     steps: selected,
     operations: selected.flatMap(({ operation }) => operation ?? []).sort((a, b) => a - b),
     messages: selected.flatMap(({ message }) => message ?? []).sort((a, b) => a - b),

@@ -17,9 +17,8 @@ import type { OwnTraits } from "../finding/traits.ts";
 import { addLogQuotes } from "../logs/about-message.ts";
 import { completeStory } from "../steps/complete-story.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { type Advice, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
+import { type Advice, joinPhrases, listPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
-import { fitWordLimit } from "../wording/word-limit.ts";
 
 /** The explanation of one anomaly. */
 export interface FindingCase {
@@ -84,7 +83,7 @@ export function buildFindings(
   const otherCount = cases.length - 1 + omittedCount;
   const countNote = otherCount > 0 ? [phrase("more-findings", { count: otherCount })] : [];
   const summary = [headline, ...because, ...countNote, ...listPhrases(advice)];
-  const storyBecause = appendAdviceIfItFits(because, advice);
+  const storyBecause = joinPhrases(because, advice);
 
   const { subject, steps, quotes: stepQuotes } = completeCase(run, kind, first);
   // A case with a line or with output has said what its node logged, and nothing is said twice.
@@ -146,12 +145,6 @@ export function buildFindingsByNode<Anomaly>(
     const cases = ofNode.slice(0, MAX_DETAILED_CASES).map((anomaly) => () => explain(anomaly));
     return buildFindings(run, kind, severity, cases, { omittedCount: ofNode.length - cases.length });
   });
-}
-
-/** A story has a word limit, which the summary has not. The cause matters more than the advice. */
-function appendAdviceIfItFits(because: readonly Phrase[], advice: Advice): readonly Phrase[] {
-  const withAdvice = fitWordLimit([...because, ...listPhrases(advice)]);
-  return withAdvice.length > 0 ? withAdvice : because;
 }
 
 /** A bug in the explanation of one case must not cost the reader the other cases. */

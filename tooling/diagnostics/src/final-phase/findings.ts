@@ -20,9 +20,8 @@ import { focusStep } from "../steps/focus.ts";
 import type { Focus } from "../steps/focus-kinds.ts";
 import { messageStep, replyStep, requestStep, type StepMarks } from "../steps/steps.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { phrase } from "../wording/phrase.ts";
+import { joinPhrases, phrase } from "../wording/phrase.ts";
 import { toReadResult } from "../wording/read-result.ts";
-import { fitWordLimit } from "../wording/word-limit.ts";
 
 const ERROR_KINDS = ["no-final-answer", "lost-commit", "unread-write"] as const;
 
@@ -117,7 +116,7 @@ function explainDivergence(run: Run, { key, reads }: Divergence): FindingCase {
       otherNode: nameNode(run, second.completion),
       otherResult: toReadResult(second.value),
     }),
-    because: stale === undefined ? [] : fitWordLimit(...stale.facts, stale.advice),
+    because: stale === undefined ? [] : joinPhrases(...stale.facts, stale.advice),
     steps: steps.sort((a, b) => a.at - b.at),
     at: second.completion.time,
     operations: [...writes, ...reads].map(({ completion }) => completion.index),

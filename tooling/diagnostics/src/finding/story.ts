@@ -19,9 +19,9 @@ import type { Phrase } from "../wording/phrase.ts";
 import { render } from "../wording/render.ts";
 
 export type Story = {
-  /** The symptom, in at most 15 words: "n0 and n3 never heard of 1, although it was acknowledged." */
+  /** The symptom, in one sentence: "Value 1 was acknowledged, but never reached n0 or n3." */
   readonly headline: string;
-  /** The cause and the advice, in at most 40 words. Empty if none is known or needed. */
+  /** The cause and the advice. Empty if none is known or needed. */
   readonly because: string;
   /** In chronological order. At most 12 steps, unless `expandToWholeRun` has replaced them. */
   readonly steps: readonly StoryStep[];

@@ -26,8 +26,7 @@ import type { WitnessOperation } from "../steps/witness-operation.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
 import { abbreviateMiddle, abbreviateToDifference } from "../wording/abbreviate-middle.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { type Phrase, phrase } from "../wording/phrase.ts";
-import { fitWordLimit } from "../wording/word-limit.ts";
+import { joinPhrases, type Phrase, phrase } from "../wording/phrase.ts";
 import { type DuplicatedCarrier, endIndex, endTime, findDuplicatedUpdate } from "./carriers.ts";
 import { buildLinearization } from "./linearization.ts";
 import { identifyViolation, identifyWrongCall } from "./symptom.ts";
@@ -135,9 +134,9 @@ function explainCounterexample(run: Run, counterexample: Counterexample): Findin
   const cited = duplicate === null ? [] : [duplicate.message];
   // A failed update may fit by coincidence, so a fault that hit the calls themselves takes precedence.
   const failure = facts.length > 0 ? null : findSuspectFailure(run, counterexample);
-  let because = fitWordLimit(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
+  let because = joinPhrases(describeState(deadEnd, lastUpdate), facts, describeWitness(counterexample));
   if (failure !== null)
-    because = fitWordLimit(describeSuspectFailure(failure), phrase("advice-definite-error"));
+    because = joinPhrases(describeSuspectFailure(failure), phrase("advice-definite-error"));
   // The model may be at fault, which matters more than anything that the nodes did.
   if (refused !== undefined) because = describeRefusal(refused);
   const operations = failure === null ? calls : [failure, ...calls];

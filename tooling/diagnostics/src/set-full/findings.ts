@@ -13,8 +13,7 @@ import { warnOfFailedFinalReads } from "../convergence/final-reads.ts";
 import { warnOfNonmonotonicReads } from "../convergence/monotonic-reads.ts";
 import type { Finding } from "../finding/finding.ts";
 import type { HeadlinePhrase } from "../wording/headline.ts";
-import { historyValue, phrase } from "../wording/phrase.ts";
-import { fitWordLimit } from "../wording/word-limit.ts";
+import { historyValue, joinPhrases, phrase } from "../wording/phrase.ts";
 import { createMissingValueExplainer } from "./missing-value-case.ts";
 import { NodeReads } from "./node-reads.ts";
 import { explainStaleReads } from "./stale-reads.ts";
@@ -105,5 +104,5 @@ function explainMissingValues(
 
 /** Adds to the first stale value why it is only a warning. */
 function introduceStaleValues(first: FindingCase): FindingCase {
-  return { ...first, because: fitWordLimit(first.because, phrase("advice-maelstrom-misses-stale-reads")) };
+  return { ...first, because: joinPhrases(first.because, phrase("advice-maelstrom-misses-stale-reads")) };
 }

@@ -61,6 +61,11 @@ export function listPhrases(advice: Advice | undefined): readonly Phrase[] {
   return "id" in advice ? [advice] : advice;
 }
 
+/** Concatenates phrases and lists of phrases, skipping those that are absent. */
+export function joinPhrases(...groups: readonly (Advice | undefined)[]): readonly Phrase[] {
+  return groups.flatMap(listPhrases);
+}
+
 export function historyValue(datum: Datum): HistoryValue {
   return { edn: printEdn(datum) };
 }
