@@ -20,7 +20,8 @@ export class Excerpts {
   fold(execution: Execution, needed?: ExecutedLine): FoldedExecution {
     return getOrAdd(this.#folded, execution, () => {
       const excerpt = foldLoops(execution, this.focus);
-      const isEnough = needed === undefined || excerpt.lines.map(toOutcomeKey).includes(toOutcomeKey(needed));
+      const certain = excerpt.lines.filter((line) => !excerpt.ambiguousLines.has(line));
+      const isEnough = needed === undefined || certain.map(toOutcomeKey).includes(toOutcomeKey(needed));
       return new FoldedExecution(isEnough ? excerpt : foldLoops(execution, this.focus, needed), this.outline);
     });
   }

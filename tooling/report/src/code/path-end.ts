@@ -4,6 +4,9 @@ import type { Excerpts, FoldedExecution } from "./dependences.ts";
 import { callsServer, erasesValue, isTurn, listState, writesState } from "./lines.ts";
 import type { ValuePath } from "./value-path.ts";
 
+/** Only the last few conditions of an execution can have ended it, and each costs a slice. */
+const MAX_CANDIDATES = 8;
+
 /** Returns the store that erased the value, or the condition that kept a node from storing or forwarding it. */
 export function findPathEnd(
   path: ValuePath,
@@ -38,7 +41,7 @@ export function findPathEnd(
 }
 
 /**
- * Returns the first condition that skipped code, and after which the execution did nothing more.
+ * Returns the condition that skipped code, and after which the execution did nothing more.
  *
  * @param state - the state that the value should have reached. A recording misses a store through an alias, so any use
  *   of this state counts as one, unless it only served the condition.
@@ -52,13 +55,14 @@ function findRejection(
   const includesState = (names: readonly string[] = []): boolean =>
     names.some((name) => state.includes(name));
   if (lines.some((line) => callsServer(line, run) || includesState(line.writes))) return undefined;
-  return lines.filter(isTurn).find((turn) => {
+  const candidates = lines.filter(isTurn).slice(-MAX_CANDIDATES);
+  const rejections = candidates.filter((turn) => {
     const inputs = folded.slice([turn]);
-    const others = lines.filter((line) => !inputs.has(line));
-    const later = others.filter((line) => lines.indexOf(line) > lines.indexOf(turn));
-    return (
-      !others.some(({ reads }) => includesState(reads)) &&
-      !later.some((line) => line.action === "compute" || writesState(line))
-    );
+    const usesState = lines.some((line) => !inputs.has(line) && includesState(line.reads));
+    const later = lines.slice(lines.indexOf(turn)).filter((line) => !inputs.has(line));
+    return !usesState && !later.some((line) => line.action === "compute" || writesState(line));
   });
+  // Take the last condition, or the one that called it. An empty loop counts only if there is no condition.
+  const last = rejections.findLast(({ action }) => action !== "loop");
+  return rejections.find((turn) => last === undefined || folded.slice([turn]).has(last));
 }

@@ -1,0 +1,158 @@
+/** Finds where a value went from an execution: into a message, or into state that a timer reads. */
+import type { Subject } from "@gossip-glomers/diagnostics";
+import {
+  type ExecutedLine,
+  type Execution,
+  groupBy,
+  isExactRecord,
+  printExactJson,
+  type Run,
+} from "@gossip-glomers/history";
+import { formatSource } from "../format.ts";
+import {
+  callsServer,
+  exchangesData,
+  getStart,
+  isAcknowledgement,
+  isSetup,
+  listState,
+  listStatements,
+  toOutcomeKey,
+} from "./lines.ts";
+import type { Links } from "./links.ts";
+
+export interface Search {
+  readonly executions: readonly Execution[];
+  readonly run: Run;
+  readonly links: Links;
+  readonly subject: Subject;
+  /** The node that sent the wrong reply. */
+  readonly goal: string | undefined;
+  /** The state that the wrong reply was made from. */
+  readonly replyState: ReadonlySet<string>;
+}
+
+/** Searches breadth first, and returns the executions that ran any new line, the latest first. */
+export function extendPath(
+  starts: readonly Execution[],
+  search: Search,
+  followsMessages: boolean,
+): Execution[] {
+  const path: Execution[] = [];
+  const known = new Set<string>();
+  const reached = new Set(starts);
+  for (const execution of reached) {
+    const keys = listStatements(execution).map(toOutcomeKey);
+    const isNew = keys.some((key) => !known.has(key));
+    if (isNew) path.push(execution);
+    else if (!starts.includes(execution)) continue;
+    for (const key of keys) known.add(key);
+    for (const callee of listCallees(execution, search)) reached.add(callee);
+    for (const rest of listContinuations(execution, search)) reached.add(rest);
+    const isAtGoal = execution.node === search.goal;
+    if (isAtGoal && [...listState([execution], "writes")].some((name) => search.replyState.has(name)))
+      continue;
+    const receivers = followsMessages && !isAtGoal ? listReceivers(execution, search) : [];
+    for (const next of [...receivers, ...listForwarders(execution, search)]) reached.add(next);
+  }
+  return path.sort((a, b) => getStart(b) - getStart(a));
+}
+
+/** Returns the handlers on other nodes that answered an execution's requests with data, as a leader does. */
+export function listCallees(caller: Execution, search: Search): Execution[] {
+  // Skip the replies to another node's timer, because they lead away from the replying node.
+  if (caller.message === null && caller.node !== search.goal) return [];
+  const replies = listMessages(caller).filter((id) => !isAcknowledgement(id, search.run));
+  const senders = replies.flatMap((id) => search.links.listSenders(id)).map(({ execution }) => execution);
+  return senders.filter((sender) => sender !== caller && mayCarry(sender, search));
+}
+
+/** A background thread whose call has timed out goes on in a new execution, which handles the error. */
+function listContinuations({ node, lines }: Execution, { executions }: Search): Execution[] {
+  const lastLines = new Map(lines.map((line) => [line.thread, line]));
+  const calls = [...lastLines.values()].filter(
+    ({ messages, waited }) => messages.length > 0 && waited !== undefined,
+  );
+  return calls.flatMap((call) => {
+    const continues = ({ thread, order = 0 }: ExecutedLine): boolean =>
+      thread === call.thread && order > (call.order ?? 0);
+    return (
+      executions.find(
+        (other) => other.node === node && other.message === null && other.lines.some(continues),
+      ) ?? []
+    );
+  });
+}
+
+/** Returns the handler of an execution's message on the replying node, or else one that may pass the value on. */
+function listReceivers(sender: Execution, search: Search): Execution[] {
+  const sent = listMessages(sender).filter((id) => !isAcknowledgement(id, search.run));
+  const receivers = sent.flatMap((id) => search.links.listReceivers(id));
+  const carriers = receivers.filter((receiver) => receiver !== sender && mayCarry(receiver, search));
+  const direct = carriers.filter(({ node }) => node === search.goal);
+  return (direct.length > 0 ? direct : carriers).slice(0, 1);
+}
+
+/** Returns the next run of each timer, and of each handler of the replying node's query, that reads what an execution stored. */
+function listForwarders(writer: Execution, { executions, run, goal }: Search): Execution[] {
+  const stored = listState([writer], "writes");
+  const readsStored = ({ reads = [] }: ExecutedLine): boolean => reads.some((name) => stored.has(name));
+  const sendsTo = (execution: Execution, node: string | undefined): boolean =>
+    listMessages(execution).some((id) => run.messages.get(id)?.dest === node && !isAcknowledgement(id, run));
+  const answersPeer = (execution: Execution): boolean => {
+    const src = run.messages.get(execution.message ?? -1)?.src;
+    const isUpdate = [...listState([execution], "writes")].some((name) => stored.has(name));
+    return src === goal && !isUpdate && sendsTo(execution, goal);
+  };
+  const local = executions.filter((other) => other.node === writer.node && other !== writer);
+  const retry = writer.lines.find((line) => line.retry !== undefined)?.retry;
+  if (retry !== undefined) return local.filter(({ lines }) => lines.some(({ order }) => order === retry));
+  const timers = local.filter((other) => other.message === null && !isSetup(other, run));
+  const isReader = (other: Execution): boolean => listStatements(other).some(readsStored);
+  const readers = [...timers, ...local.filter(answersPeer)].filter(isReader);
+  // If the value is stuck and nothing reads the stored state, show what the timers read instead.
+  const isDelivered = (line: ExecutedLine): boolean => !line.messages.some((id) => run.drops.has(id));
+  const calls = writer.lines.filter((line) => callsServer(line, run));
+  const hasSent = calls.length > 0 && calls.every(isDelivered);
+  const isStranded = readers.length === 0 && writer.node !== goal && !hasSent;
+  // A background loop that ran only once did so during the setup.
+  const startups = local.filter((other) => isSetup(other, run) && isReader(other) && mayRepeat(other));
+  if (isStranded && startups.length > 0) return startups;
+  const forwarders: Execution[] = [];
+  for (const runs of groupBy(isStranded ? timers : readers, toEntryKey).values()) {
+    const later = runs.filter((other) => getStart(other) > getStart(writer));
+    const next =
+      later.find((other) => sendsTo(other, goal)) ??
+      later.find(({ lines }) => lines.some((line) => exchangesData(line, run))) ??
+      later[0] ??
+      runs.findLast((other) => timers.includes(other));
+    if (next !== undefined) forwarders.push(next);
+  }
+  return forwarders;
+}
+
+function mayRepeat(execution: Execution): boolean {
+  return listStatements(execution).some(
+    ({ waited, action, role }) => role !== "plumbing" && (waited !== undefined || action === "loop"),
+  );
+}
+
+function toEntryKey(execution: Execution): string {
+  const [first] = listStatements(execution);
+  return first === undefined ? "" : formatSource(first);
+}
+
+function listMessages({ lines }: Execution): number[] {
+  return lines.flatMap(({ messages }) => messages);
+}
+
+/** Whether an execution's message mentions the subject. A timer may be about any subject. */
+export function mayCarry({ message, wasGivenValue }: Execution, { subject, run }: Search): boolean {
+  const body = run.messages.get(message ?? -1)?.body;
+  const wanted = (subject.key ?? subject.value)?.replaceAll('"', "");
+  if (wasGivenValue === true || wanted === undefined || !isExactRecord(body)) return true;
+  const { msg_id: _id, in_reply_to: _requestId, ...payload } = body;
+  return printExactJson(payload)
+    .split(/[^\w.]+/)
+    .includes(wanted);
+}
