@@ -29,12 +29,12 @@ function listSentences(between: (run: RunBuilder) => void): readonly string[] | 
 test("every operation and message up to the failure is drawn", () => {
   expect(listSentences(() => {})).toMatchInlineSnapshot(`
     [
-      "c0 asks n0 to add 1; n0 confirms it",
-      "c2 asks n1 to add 2; n1 confirms it",
+      "c0 asks n0 to add 1; n0 replies ok",
+      "c2 asks n1 to add 2; n1 replies ok",
       "n0 sends n1 "state": total 1",
       "n1 sends n0 "state": total 2",
       "c4 asks n0 to read",
-      "n0 answers 7",
+      "n0 returns 7",
     ]
   `);
 });

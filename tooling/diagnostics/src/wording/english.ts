@@ -33,16 +33,20 @@ export function compareNodeNames(a: string, b: string): number {
   return Number(a > b) - Number(a < b);
 }
 
-/** More names would use up the words of a headline. */
+/** More names would make a headline hard to read. */
 const MAX_LISTED_NODES = 3;
 
 /** `n0`, `n0 and n3`, `n0, n1 and n2`. More nodes are counted: `19 nodes`, or `19 of 25 nodes`. */
-export function listNodes(nodes: Iterable<string>, clusterSize?: number): string {
+export function listNodes(
+  nodes: Iterable<string>,
+  clusterSize?: number,
+  conjunction: "and" | "or" = "and",
+): string {
   const names = [...new Set(nodes)].sort(compareNodeNames);
   if (names.length > MAX_LISTED_NODES)
     return clusterSize === undefined ? `${names.length} nodes` : `${names.length} of ${clusterSize} nodes`;
   const last = names.pop() ?? "nobody";
-  return names.length === 0 ? last : `${names.join(", ")} and ${last}`;
+  return names.length === 0 ? last : `${names.join(", ")} ${conjunction} ${last}`;
 }
 
 /** `a`, `a and b`, `a, b and c` */

@@ -7,7 +7,7 @@
  */
 export const PHENOMENA = {
   "write-cycle": "Write cycle (G0): transactions overwrite each other's writes in a cycle.",
-  "aborted-read": "Aborted read (G1a): a transaction sees a write of one that failed.",
+  "aborted-read": "Aborted read (G1a): a transaction sees a write of a failed transaction.",
   "intermediate-read":
     "Intermediate read (G1b): a transaction sees another's write to a key, but not its final one.",
   "circular-information-flow":
@@ -16,7 +16,7 @@ export const PHENOMENA = {
     "Single anti-dependency cycle (G-single): a transaction misses a write of one that must precede it.",
   "anti-dependency-cycle":
     "Anti-dependency cycle (G2): several transactions miss writes, and no serial order explains them all.",
-  "stale-read": "Stale read (G-single): a transaction misses a write that was confirmed before it began.",
+  "stale-read": "Stale read (G-single): a transaction misses a write that was acknowledged before it began.",
   "read-skew":
     "Read skew, or fractured read (G-single): a transaction sees one write of another, but misses a second.",
   "lost-update":

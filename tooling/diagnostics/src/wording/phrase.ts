@@ -37,7 +37,7 @@ export type Phrase = PhraseOf<PhraseId>;
 /** The rest of the arguments of `phrase`: none for an id without params, and otherwise the params. */
 type ParamsArgument<Id extends PhraseId> = [keyof Params[Id]] extends [never] ? [] : [params: Params[Id]];
 
-/** `phrase("step-confirms", { node: "n0" })` renders as "n0 confirms it". */
+/** `phrase("step-confirms", { node: "n0" })` renders as "n0 replies ok". */
 export function phrase<Id extends PhraseId>(id: Id, ...params: ParamsArgument<Id>): PhraseOf<Id>;
 export function phrase(id: PhraseId, params: unknown = {}): { id: PhraseId; params: unknown } {
   return { id, params };

@@ -157,8 +157,8 @@ describe("a history that cannot show a missing message accuses nobody", () => {
   test("but one whose poll is empty does, and does not say that nothing was checked", () => {
     expect(tell(`${send}\n1 invoke poll [[:poll]]\n1 ok poll [[:poll {}]]`)).toMatchInlineSnapshot(`
       [
-        "error nothing-polled: No successful poll showed value 1 of key 7, although it was acknowledged.",
-        "  process 0 sends 1 to key 7",
+        "error nothing-polled: Value 1 of key 7 was acknowledged, but no successful poll returned it.",
+        "  process 0 appends value 1 to key 7",
         "  process 0's send gets offset 0",
       ]
     `);
@@ -168,7 +168,7 @@ describe("a history that cannot show a missing message accuses nobody", () => {
 test("a skip that counts as a rebalance is stated as an assumption", () => {
   expect(tell(SHARED_LOG)).toMatchInlineSnapshot(`
     [
-      "warning assumed: A consumer skipped or went back between two polls once. Consumers subscribe, so this counts as a rebalance, as in Jepsen.",
+      "warning assumed: A consumer skipped ahead or rewound between two polls once. Consumers subscribe, so this counts as a rebalance, as in Jepsen.",
     ]
   `);
 });
@@ -186,10 +186,10 @@ describe("a send with an unknown outcome is not called acknowledged", () => {
       3 ok     poll [["poll" {"b" [[1 7]]}]]`;
     expect(tell(lines)).toMatchInlineSnapshot(`
       [
-        "error lost-write: No successful poll showed value 6 of key b, although its transaction took effect. That transaction also sent value 5 of key a, which was polled.",
-        "  process 0 sends 5 to key a and sends 6 to key b",
-        "  process 0's transaction gets offset 0 for 6, but has an unknown outcome",
-        "  process 2's poll returns 5 at offset 0 of key a",
+        "error lost-write: No successful poll returned value 6 of key b, although its transaction took effect. That transaction also sent value 5 of key a, which was polled.",
+        "  process 0 appends value 5 to key a and appends value 6 to key b",
+        "  process 0's transaction gets offset 0 for value 6, but has an unknown outcome",
+        "  process 2's poll returns value 5 at offset 0 of key a",
         "  process 3's poll returns offset 1 of key b",
       ]
     `);
@@ -208,9 +208,9 @@ describe("a send with an unknown outcome is not called acknowledged", () => {
     expect(tell(lines)).toMatchInlineSnapshot(`
       [
         "error int-poll-skip: A poll by process 3 skipped value 6 of key :a.",
-        "  process 1 sends 6 to key :a",
+        "  process 1 appends value 6 to key :a",
         "  process 1's send has an unknown outcome",
-        "  process 2's poll returns 6 at offset 1 of key :a, but fails",
+        "  process 2's poll returns value 6 at offset 1 of key :a, but fails",
         "  process 3's poll returns offsets 0 and 2 of key :a",
       ]
     `);
@@ -222,8 +222,8 @@ describe("the steps of a transaction show", () => {
     expect(tell(PRECOMMITTED_READ)).toMatchInlineSnapshot(`
       [
         "error precommitted-read: Value 5 of key :a was polled by the transaction that sent it. No consumer may see a message before its transaction has committed.",
-        "  process 0 sends 5 to key :a and polls",
-        "  process 0's transaction gets offset 0 for 5 and polls 5 at offset 0 of key :a",
+        "  process 0 appends value 5 to key :a and polls",
+        "  process 0's transaction gets offset 0 for value 5 and polls value 5 at offset 0 of key :a",
       ]
     `);
   });
@@ -232,8 +232,8 @@ describe("the steps of a transaction show", () => {
     expect(tell(SWAPPED_IN_TRANSACTION)).toMatchInlineSnapshot(`
       [
         "error int-nonmonotonic-send: A client's later message to key :a did not get a higher offset.",
-        "  process 0 sends 5 to key :a and sends 6 to key :a",
-        "  process 0's transaction gets offset 1 for 5 and offset 0 for 6",
+        "  process 0 appends value 5 to key :a and appends value 6 to key :a",
+        "  process 0's transaction gets offset 1 for value 5 and offset 0 for value 6",
       ]
     `);
   });
@@ -242,10 +242,10 @@ describe("the steps of a transaction show", () => {
     expect(tell(MUTUAL_READS)).toMatchInlineSnapshot(`
       [
         "error G1c: Transactions polled each other's messages. Each of these operations should have come before the next, and the last before the first.",
-        "  process 0 sends 1 to key a and polls",
-        "  process 1 sends 1 to key b and polls",
-        "  process 0's transaction polls 1 at offset 0 of key b",
-        "  process 1's transaction polls 1 at offset 0 of key a",
+        "  process 0 appends value 1 to key a and polls",
+        "  process 1 appends value 1 to key b and polls",
+        "  process 0's transaction polls value 1 at offset 0 of key b",
+        "  process 1's transaction polls value 1 at offset 0 of key a",
       ]
     `);
   });
@@ -259,8 +259,8 @@ describe("the steps of a transaction show", () => {
       1 ok     poll [[:poll {:a [[0 1] [1 2] [2 3] [3 4] [4 5]]}]]`;
     expect(tell(lines)).toMatchInlineSnapshot(`
       [
-        "error unseen: No successful poll showed value 6 of key :a, although it was acknowledged.",
-        "  process 0 sends 1 to key :a, sends 2 to key :a, sends 3 to key :a, sends 6 to key :a and 2 more",
+        "error unseen: Value 6 of key :a was acknowledged, but no successful poll returned it.",
+        "  process 0 appends value 1 to key :a, appends value 2 to key :a, appends value 3 to key :a, appends value 6 to key :a and 2 more",
         "  process 0's transaction succeeds",
       ]
     `);

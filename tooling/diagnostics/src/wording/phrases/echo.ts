@@ -17,9 +17,9 @@ interface EchoRequestParams {
 
 export const ECHO_WORDING = {
   "echo-mismatch": (p: EchoRequestParams & { readonly echo: Operand }, renderer: Renderer): string =>
-    `${p.node ?? "A node"} echoed ${formatEcho(p.text, renderer)} as ${formatEcho(p.echo, renderer)}.`,
+    `Wrong echo from ${p.node ?? "a node"}: expected ${formatEcho(p.text, renderer)}, got ${formatEcho(p.echo, renderer)}.`,
   "echo-refused": (p: EchoRequestParams, renderer: Renderer): string =>
-    `${p.node ?? "A node"} refused to echo ${formatEcho(p.text, renderer)}.`,
+    `${p.node ?? "A node"} failed to echo ${formatEcho(p.text, renderer)}.`,
 
   "error-is-not-an-echo": (p: RefusalParams, renderer: Renderer): string =>
     `It ${p.refusal === null ? "did not reply" : renderer.phrase(p.refusal)}. An error does not count as an echo.`,

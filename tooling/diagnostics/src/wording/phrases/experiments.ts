@@ -7,17 +7,17 @@ export type FaultName = Exclude<InjectedKind, "links" | "impairment"> | Impairme
 
 const FAULT_NOUNS: { readonly [name in FaultName]: string } = {
   partition: "partitions",
-  "one-way": "one-way cuts",
+  "one-way": "one-way partitions",
   pause: "pauses",
   kill: "kills",
   "power-loss": "power losses",
   clock: "skewed clocks",
-  straggle: "links that stall",
+  straggle: "stalled links",
   loss: "message loss outside partitions",
   duplicate: "duplicated messages",
   reorder: "reordered messages",
   slow: "slow nodes",
-  delay: "messages that are held back",
+  delay: "delayed messages",
 };
 
 interface Faults {
@@ -36,10 +36,10 @@ export const EXPERIMENT_WORDING = {
   },
   "faults-unofficial": ({ faults }: Faults): string =>
     `No official challenge has ${faults.map((fault) => FAULT_NOUNS[fault]).join(" or ")}.`,
-  "faults-kept": "The shrinker could not remove its faults.",
+  "faults-kept": "The shrinker could not remove this run's faults.",
   "fails-without-faults": "The run also fails in a healthy cluster.",
   "fails-otherwise-without-faults": "In a healthy cluster, the same run fails in another way.",
-  "races-without-faults": "In a healthy cluster, the same run fails only for a data race.",
+  "races-without-faults": "In a healthy cluster, the same run fails only because of a data race.",
   "undecided-without-faults": "The run does not pass in a healthy cluster either.",
   "passes-without-preemption": "The same run passes without preemption (--preempt 0).",
 } as const;

@@ -14,17 +14,17 @@ interface TwoReads {
 
 export const FINAL_PHASE_WORDING = {
   "final-request-unanswered": (p: { node: string; type: string }): string =>
-    `${p.node} did not serve ${withArticle(p.type)} request at the end, in a healthy cluster.`,
+    `${p.node} did not complete ${withArticle(p.type)} request in the final phase, although the cluster was healthy.`,
   "final-commit-unlisted": (p: { node: string; key: string }): string =>
-    `${p.node} listed no offset for key ${p.key}, though it had acknowledged a commit.`,
+    `${p.node} listed no committed offset for key ${p.key}, although it had acknowledged a commit.`,
   "final-write-unread": (p: { node: string; key: string; writer: string }): string =>
-    `${p.node} never showed ${p.writer}'s write to key ${p.key}, though the cluster was healthy.`,
+    `${p.writer}'s write to key ${p.key} never became visible on ${p.node}, although the cluster was healthy.`,
   "final-overwrite-unread": (p: { node: string; writer: string }): string =>
     `That write was an overwrite: ${p.node} still returned the older value, which ${p.writer} had written.`,
   "final-question-repeated": (p: { attemptCount: number; duration: Nanoseconds }): string =>
-    `After the recovery, it was asked ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
-  "final-request-refused-by-all": "Every node answered with an error.",
+    `After the recovery period, the request was sent ${formatTimes(p.attemptCount)} in ${formatRoughDuration(p.duration)}.`,
+  "final-request-refused-by-all": "Every node returned an error.",
   "txn-replicas-diverge": (p: TwoReads): string =>
     `Replicas diverge: ${p.node} ended with ${formatReadResult(p.result)} in key ${p.key}, and ${p.otherNode} with ${formatReadResult(p.otherResult)}.`,
-  "advice-followers-may-refuse": "A follower may refuse requests, but then its own state is not tested.",
+  "advice-followers-may-refuse": "A follower may reject requests, but then its own state is not tested.",
 } as const;

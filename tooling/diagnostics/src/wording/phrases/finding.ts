@@ -10,7 +10,7 @@ export const FINDING_WORDING = {
   "challenge-demand": (p: { text: string }): string => p.text,
   "more-findings": (p: { count: number }): string =>
     p.count === 1 ? "There is 1 more finding." : `There are ${p.count} more findings.`,
-  "advice-maelstrom-does-not-notice": "Maelstrom does not notice.",
+  "advice-maelstrom-does-not-notice": "Maelstrom does not detect this.",
   /** The verbatim message of an exception in glomers or in a client. */
   "detail-error-message": (p: { text: string }): string => p.text,
   "detail-other-requests": (p: { node: string; messages: readonly number[] }): string =>

@@ -67,11 +67,11 @@ interface PolledRecord extends RecordParams {
 export const KAFKA_WORDING = {
   // Patterns in all polls
   "all-sends-got-one-offset": (p: { count: number; offset: number }): string =>
-    `All ${p.count} acknowledged sends got offset ${p.offset}.`,
-  "all-polls-empty": "No poll ever returned a message, of any key.",
+    `All ${p.count} acknowledged send requests returned offset ${p.offset}.`,
+  "all-polls-empty": "No poll ever returned a message for any key.",
   "all-pairs-swapped": "Polls return each message as [value, offset] instead of [offset, value].",
   "all-offsets-shifted": (p: { shift: number }): string =>
-    `Polls show each message ${Math.abs(p.shift)} ${p.shift > 0 ? "above" : "below"} the offset that its send returned.`,
+    `Each message's offset is ${Math.abs(p.shift)} ${p.shift > 0 ? "higher" : "lower"} in polls than in the reply to its send request.`,
 
   // Conflicting offsets
   /** `nodes` is empty unless every one of the records was acknowledged with this offset. */
@@ -83,8 +83,8 @@ export const KAFKA_WORDING = {
   }): string => {
     const records = `${p.recordCount === 2 ? "two" : p.recordCount} messages`;
     return p.nodes.length === 0 || p.nodes.length > 2
-      ? `Offset ${p.offset} of key ${p.key} went to ${records}.`
-      : `${listNodes(p.nodes)} gave offset ${p.offset} of key ${p.key} to ${records}.`;
+      ? `Offset ${p.offset} of key ${p.key} was assigned to ${records}.`
+      : `${listNodes(p.nodes)} assigned offset ${p.offset} of key ${p.key} to ${records}.`;
   },
   "record-duplicated": (p: RecordParams & { offsetCount: number }, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} appears ${formatTimes(p.offsetCount)}, at different offsets.`,
@@ -92,21 +92,21 @@ export const KAFKA_WORDING = {
     p: RecordAtNode & { sentOffset: number; polledOffset: number },
     renderer: Renderer,
   ): string =>
-    `Value ${formatRecord(p, renderer)} got offset ${p.sentOffset}, but ${p.node} shows it at offset ${p.polledOffset}.`,
+    `Value ${formatRecord(p, renderer)} was assigned offset ${p.sentOffset}, but ${p.node} returned it at offset ${p.polledOffset}.`,
 
   // Missing records
   "record-skipped": (p: RecordAtClient, renderer: Renderer): string =>
     `A poll by ${p.client} skipped value ${formatRecord(p, renderer)}.`,
   "record-never-polled": (p: RecordParams, renderer: Renderer): string =>
-    `No successful poll showed value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+    `Value ${formatRecord(p, renderer)} was acknowledged, but no successful poll returned it.`,
   "record-polled-only-by-failed-polls": (p: RecordParams, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} was polled, but never with a successful commit.`,
   "committed-record-never-polled": (p: RecordParams, renderer: Renderer): string =>
-    `No successful poll showed value ${formatRecord(p, renderer)}, although its transaction took effect.`,
+    `No successful poll returned value ${formatRecord(p, renderer)}, although its transaction took effect.`,
   "sibling-record-polled": (p: RecordParams, renderer: Renderer): string =>
     `That transaction also sent value ${formatRecord(p, renderer)}, which was polled.`,
   "final-polls-lack-record": (p: PolledRecord, renderer: Renderer): string =>
-    `The last polls ${p.node === null ? "of a client" : `at ${p.node}`} lack value ${formatRecord(p, renderer)}, although it was acknowledged.`,
+    `Value ${formatRecord(p, renderer)} was acknowledged, but is missing from the final polls ${p.node === null ? "of a client" : `on ${p.node}`}.`,
 
   // Order and outcome
   "record-polled-out-of-order": (
@@ -114,44 +114,44 @@ export const KAFKA_WORDING = {
     renderer: Renderer,
   ): string =>
     endSentence(
-      `${p.client} got value ${formatRecord(p, renderer)} after the later value ${formatOperand(p.previousValue, renderer)}`,
+      `${p.client} polled value ${formatRecord(p, renderer)} after the later value ${formatOperand(p.previousValue, renderer)}`,
     ),
   "record-polled-again": (p: RecordAtClient, renderer: Renderer): string =>
-    `${p.client} got value ${formatRecord(p, renderer)} more than once in a row.`,
+    `${p.client} polled value ${formatRecord(p, renderer)} more than once in a row.`,
   "send-offsets-decreased": (p: { key: string }): string =>
     `A client's later message to key ${p.key} did not get a higher offset.`,
   "failed-send-polled": (p: PolledRecord, renderer: Renderer): string =>
-    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, though its send had been refused.`,
+    `Aborted read: ${p.node ?? "a poll"} returned value ${formatRecord(p, renderer)}, although its send request had failed.`,
   "own-record-polled": (p: RecordParams, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} was polled by the transaction that sent it.`,
   "transactions-polled-each-other": "Transactions polled each other's messages.",
-  "record-polled-before-send": "Polls showed messages before they can have been sent.",
+  "record-polled-before-send": "Polls returned messages before they could have been sent.",
   "no-sent-record-polled": "No poll ever returned a message that was sent, so nothing could be checked.",
 
   // Histories that Maelstrom cannot analyse
   "unsent-record-polled": (p: PolledRecord, renderer: Renderer): string =>
-    `${p.node ?? "A poll"} showed value ${formatRecord(p, renderer)}, which nobody sent.`,
+    `${p.node ?? "A poll"} returned value ${formatRecord(p, renderer)}, which no client sent.`,
   "record-has-offset": (p: RecordParams & { offset: number }, renderer: Renderer): string =>
     `Value ${formatRecord(p, renderer)} has offset ${p.offset}.`,
   "key-always-polled-empty": (p: { key: string }): string =>
-    `Polls always got an empty list for key ${p.key}.`,
-  "no-key-polled": "No successful poll had a key, so nothing was checked.",
+    `Polls always returned an empty list for key ${p.key}.`,
+  "no-key-polled": "No successful poll returned a key, so nothing was checked.",
 
   // Warnings about assumptions and unchecked messages
   "no-poll-succeeded": "No poll succeeded, so the history does not show what the logs hold.",
   "final-polls-unrecorded": (p: { count: number }): string =>
     `The history lacks the results of the final polls, so ${pluralize(p.count, "message")} could not be checked.`,
   "rebalances-assumed": (p: { count: number }): string =>
-    `A consumer skipped or went back between two polls ${formatTimes(p.count)}. Consumers subscribe, so this counts as a rebalance, as in Jepsen.`,
+    `A consumer skipped ahead or rewound between two polls ${formatTimes(p.count)}. Consumers subscribe, so this counts as a rebalance, as in Jepsen.`,
   "advice-add-history-txt": "Maelstrom 0.2.3 writes them to history.txt. Check a folder that has both files.",
 
   // Committed offsets
   "commit-invented": (p: { node: string; key: string; offset: number }): string =>
-    `${p.node} listed offset ${p.offset} for key ${quoteExcerpt(p.key, 1)}, which nobody had committed.`,
+    `${p.node} listed offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} as committed, but no client had committed it.`,
   "commit-forgotten": (p: { node: string; key: string; offset: number }): string =>
-    `${p.node} forgot that offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed.`,
+    `${p.node} lost committed offset ${p.offset} of key ${quoteExcerpt(p.key, 1)}.`,
   "commit-unshared": (p: { node: string; committer: string; key: string; offset: number }): string =>
-    `${p.node} did not list offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} in the end, which ${p.committer} had committed.`,
+    `Offset ${p.offset} of key ${quoteExcerpt(p.key, 1)} was committed on ${p.committer}, but ${p.node} did not list it at the end of the run.`,
 
   // Evidence for a pattern
   "polls-asked-for-acknowledged-records": (p: { pollCount: number }): string =>
@@ -167,7 +167,7 @@ export const KAFKA_WORDING = {
     ),
 
   // Advice: patterns in all polls
-  "advice-log-must-grow": "Each message of a key needs a higher offset.",
+  "advice-log-must-grow": "Each new message of a key needs a higher offset than the previous one.",
   "advice-offset-comes-first": "Put the offset first.",
   "advice-count-offsets-alike": "Send and poll must count offsets from the same start.",
 
@@ -177,23 +177,24 @@ export const KAFKA_WORDING = {
   // Advice: order and outcome
   "advice-poll-starts-at-offset": "Leave out the messages before the requested offset.",
   "advice-sort-by-offset": "A poll must list its messages by ascending offset.",
-  "advice-failed-send-has-no-effect": "A refused request must have no effect.",
+  "advice-failed-send-has-no-effect": "A failed request must have no effect.",
   "advice-hide-uncommitted-records": "No consumer may see a message before its transaction has committed.",
   "advice-operations-form-cycle":
     "Each of these operations should have come before the next, and the last before the first.",
-  "advice-maelstrom-calls-invalid": "Maelstrom calls that invalid.",
+  "advice-maelstrom-calls-invalid": "Maelstrom reports this as invalid.",
 
   // Advice: histories that Maelstrom cannot analyse
-  "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on that and says unknown.",
-  "advice-count-from-zero": "Count from 0.",
-  "advice-omit-empty-keys": "Leave a key without messages out of the answer.",
+  "advice-maelstrom-analysis-fails": "Maelstrom's analysis fails on this, and its verdict is unknown.",
+  "advice-count-from-zero": "Start offsets at 0.",
+  "advice-omit-empty-keys": "Omit keys that have no messages from the reply.",
   "advice-avoid-huge-offsets":
-    "Maelstrom's analysis makes a list from offset 0 to the highest one, and never ends with offsets beyond a million. Count from 0.",
+    "Maelstrom's analysis makes a list from offset 0 to the highest one, and never finishes with offsets beyond a million. Start offsets at 0.",
 
   // Advice: committed offsets
-  "advice-list-what-was-committed": "A consumer resumes from there. List the offset as it was committed.",
+  "advice-list-what-was-committed":
+    "A consumer resumes from the listed offset. List the offset as it was committed.",
   "advice-share-commits": "A consumer that moves to that node reads messages again.",
-  "advice-consumer-rereads": "A consumer that starts there reads messages again.",
+  "advice-consumer-rereads": "A consumer that resumes from the listed offset reads messages again.",
 
   // Labels of further cases
   "label-key": (p: { key: string }): string => `key ${p.key}`,
@@ -211,21 +212,21 @@ export const KAFKA_WORDING = {
   // The step of a poll's reply, and the phrases for its content
   "step-poll-reply": (p: PollReply, renderer: Renderer): string => {
     const poll = p.fromOffset === null ? p.client : `${p.client}'s poll from offset ${p.fromOffset}`;
-    return `${p.node} answers ${poll} with ${renderer.phrase(p.content)}`;
+    return `${p.node} replies to ${poll} with ${renderer.phrase(p.content)}`;
   },
-  "polled-nothing": (p: { key: string }): string => `nothing of key ${p.key}`,
+  "polled-nothing": (p: { key: string }): string => `no messages for key ${p.key}`,
   "polled-pair": (p: { key: string; pair: BodyValue }): string =>
     `${formatBodyValue(p.pair)} for key ${p.key}`,
   "polled-record": (p: { value: Operand; offsets: readonly number[] }, renderer: Renderer): string =>
-    `${formatOperand(p.value, renderer)} at offset ${p.offsets.join(" and ")}`,
+    `value ${formatOperand(p.value, renderer)} at offset ${p.offsets.join(" and ")}`,
   "polled-out-of-order": (p: { offset: number; nextOffset: number }): string =>
-    `offset ${p.offset} before ${p.nextOffset}`,
+    `offset ${p.offset} before offset ${p.nextOffset}`,
   "polled-ranges": (p: { ranges: readonly OffsetRange[] }): string => {
     const isPlural = p.ranges.length > 1 || p.ranges.some(({ first, last }) => first !== last);
     return `${isPlural ? "offsets" : "offset"} ${p.ranges.map(formatRange).join(" and ")}`;
   },
   "polled-many": (p: { count: number; missingOffset: number | null }): string =>
-    `${p.count} offsets${p.missingOffset === null ? "" : `, but not ${p.missingOffset}`}`,
+    `${p.count} offsets${p.missingOffset === null ? "" : `, but not offset ${p.missingOffset}`}`,
 } as const;
 
 /** `5 of key 9` */
@@ -233,22 +234,23 @@ function formatRecord({ key, value }: RecordParams, renderer: Renderer): string 
   return `${formatOperand(value, renderer)} of key ${key}`;
 }
 
-/** `sends 5 to key 9 and polls` */
+/** `appends value 5 to key 9 and polls` */
 function formatLogRequest({ microOps, omittedCount, isThirdPerson }: LogRequest, renderer: Renderer): string {
   const format = (value: Operand) => formatOperand(value, renderer, MAX_STEP_VALUE_CHARS);
   const parts = microOps.map((microOp) => {
-    const verb = isThirdPerson ? `${microOp.f}s` : microOp.f;
-    return microOp.f === "poll" ? verb : `${verb} ${format(microOp.value)} to key ${format(microOp.key)}`;
+    const suffix = isThirdPerson ? "s" : "";
+    if (microOp.f === "poll") return `poll${suffix}`;
+    return `append${suffix} value ${format(microOp.value)} to key ${format(microOp.key)}`;
   });
   return joinWithAnd(omittedCount === 0 ? parts : [...parts, `${omittedCount} more`]);
 }
 
-/** `process 0's transaction gets offset 3 for 5 and polls offsets 0 to 2 of key 9, but fails` */
+/** `process 0's transaction gets offset 3 for value 5 and polls offsets 0 to 2 of key 9, but fails` */
 function formatLogCompletion(completion: LogCompletion, renderer: Renderer): string {
   const { client, noun, type, key, sent, polled, reason } = completion;
   const results: string[] = [];
   const offsets = sent.map(({ offset, value }) =>
-    value === null ? `offset ${offset}` : `offset ${offset} for ${formatOperand(value, renderer)}`,
+    value === null ? `offset ${offset}` : `offset ${offset} for value ${formatOperand(value, renderer)}`,
   );
   if (offsets.length > 0) results.push(`gets ${joinWithAnd(offsets)}`);
   if (polled !== null) {

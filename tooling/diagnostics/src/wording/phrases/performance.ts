@@ -41,15 +41,15 @@ export const PERFORMANCE_WORDING = {
   "followed-topology":
     "Messages went only along the links of the suggested topology, which nodes are free to ignore.",
   "diameter-exceeds-limit": (p: { hops: number; hopDuration: Nanoseconds; limit: Nanoseconds }): string =>
-    `Its farthest nodes are ${p.hops} hops of ${formatDuration(p.hopDuration)} apart: ` +
+    `The topology's farthest nodes are ${p.hops} hops apart. At ${formatDuration(p.hopDuration)} per hop, that takes ` +
     `${formatDuration(p.hops * p.hopDuration)}, above the limit of ${formatDuration(p.limit)}.`,
   "delay-hops": ({ node, count }: { readonly node: string; readonly count: number }): string =>
     `${node} received it after ${count} hops`,
   "delay-drops": ({ from, to, count }: LinkCount): string =>
-    `${from} told ${to}${REPETITIONS[count] ?? " many times"} in vain`,
+    `${from} sent it to ${to}${REPETITIONS[count] ?? " many times"} without success`,
   "delay-wait": ({ node, duration, receivers }: WaitParams): string => {
     const whom = receivers.length === 1 ? receivers[0] : `${receivers.length} nodes`;
-    return `${node} waited ${formatDuration(duration)}, then told ${whom}`;
+    return `${node} waited ${formatDuration(duration)} before sending it to ${whom}`;
   },
 
   "messages-per-value": ({ costs }: CostParams): string => {
@@ -57,19 +57,19 @@ export const PERFORMANCE_WORDING = {
     return `On average, each value cost ${parts.join(" and ")} messages.`;
   },
   "empty-requests": ({ count, total }: Share): string =>
-    `${count} of ${total} messages between nodes carried no value, answers not counted.`,
-  "advice-send-nothing-when-idle": "If nothing is waiting, send nothing.",
+    `${count} of ${total} messages between nodes carried no value (not counting replies).`,
+  "advice-send-nothing-when-idle": "Skip the message when there are no values to send.",
   "early-retries": ({ count, total }: Share): string =>
-    `${count} of all ${total} requests were sent again before a reply could arrive.`,
-  "advice-wait-before-resending": "Wait longer before you resend.",
+    `${count} of ${total} requests were retries, sent before a reply could arrive.`,
+  "advice-wait-before-resending": "Wait longer before you retry.",
   "value-sent-repeatedly": ({ from, to, value, count }: LinkCount & { readonly value: number }): string =>
-    `${from} sent ${value} to ${to} in ${count} messages.`,
+    `${from} sent value ${value} to ${to} in ${count} messages.`,
   "advice-one-request-per-node": "One request per value and node is enough, and these nodes sent more.",
-  "advice-batch-values": "Each message carried one value. Put several into one message.",
+  "advice-batch-values": "Each message carried one value. Batch several values into one message.",
   "advice-batch-longer": "Collect values for longer, so that more of them share a message.",
 
   "overload-rate": (p: Readonly<Record<"rate" | "performed" | "requested", number>>): string =>
-    `Slow answers held the clients back: they began ${p.performed} of the ${p.requested} operations that --rate ${p.rate} asks for.`,
+    `Slow replies limited the clients to starting ${p.performed} of the ${p.requested} operations that --rate ${p.rate} asks for.`,
   "overload-machine": "This machine was too busy for the test.",
   /** `text` lists the symptoms that the engine measured. */
   "overload-symptoms": ({ text }: { readonly text: string }): string =>

@@ -11,11 +11,11 @@ const UNEXPECTED_ELEMENT_CLAUSES: { readonly [Kind in UnexpectedElement["kind"]]
 
 export const QUEUE_WORDING = {
   "queue-element-lost": (p: { value: string }): string =>
-    `Element ${p.value} is lost: an enqueue of it was acknowledged, but has no dequeue.`,
+    `Element ${p.value} was lost: an acknowledged enqueue has no matching dequeue.`,
   "queue-element-unexpected": (p: { value: string; reason: UnexpectedElement["kind"] }): string =>
-    `Element ${p.value} came out of the queue${UNEXPECTED_ELEMENT_CLAUSES[p.reason]}.`,
+    `Element ${p.value} was dequeued${UNEXPECTED_ELEMENT_CLAUSES[p.reason]}.`,
   "queue-elements-undrained": (p: { count: number }): string =>
-    `${pluralize(p.count, "acknowledged element")} did not come out of the queue, but may not be lost.`,
+    `${pluralize(p.count, "acknowledged element")} ${p.count === 1 ? "was" : "were"} not dequeued, but might not be lost.`,
   "advice-drain-last":
-    "To tell, a drain must begin after the last enqueue and succeed, and no drain may have an unknown outcome.",
+    "To detect lost elements, a drain must begin after the last enqueue and succeed, and no drain may have an unknown outcome.",
 } as const;

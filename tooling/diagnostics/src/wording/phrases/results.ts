@@ -15,13 +15,13 @@ function formatMaelstromVerdict(valid: Validity): string {
 const OVERSIGHTS = {
   "altered-reply": "does not compare a reply with its request",
   counter: "checks only the final reads",
-  "final-phase": "does not require every node to answer in full at the end",
+  "final-phase": "does not require every node to return complete results at the end of the run",
   "garbage-read": "does not check that a value which is read was ever written",
   internal: "does not check, under this model, that a transaction's reads fit its earlier steps",
   kafka: "checks neither each node's final polls nor the committed offsets",
   linearizability: "ignores what errors and reads of null say about a key",
   "node-faults": "judges only the clients' operations, not the nodes' other mistakes",
-  "set-full": "checks only what the very last read lacks",
+  "set-full": "checks only the last read for missing values",
   transactions: "finds only the anomalies whose dependencies Elle can infer",
 } as const;
 
@@ -36,11 +36,11 @@ export const RESULT_WORDING = {
   "malformed-operation": (p: { text: string }): string => `${p.text}.`,
   "verdict-by-definition-differs": ({ valid }: { readonly valid: Validity }): string =>
     `By the definition, this history is ${formatValidity(valid)}; omit --maelstrom-compat to see why.`,
-  "stricter-than-maelstrom": "Stricter than Maelstrom, which accepts this history.",
+  "stricter-than-maelstrom": "Maelstrom misses this bug and accepts this history.",
   "maelstrom-overlooks": ({ oversight }: { readonly oversight: Oversight }): string =>
-    `It ${OVERSIGHTS[oversight]}; "glomers check --maelstrom-compat" gives its verdict.`,
+    `It ${OVERSIGHTS[oversight]}. To see Maelstrom's verdict, run "glomers check --maelstrom-compat".`,
   "maelstrom-would-mute": ({ node }: { readonly node: string }): string =>
-    `However, it would ignore all later output of ${node}, which may fail the run.`,
+    `However, Maelstrom would ignore all later output of ${node}, which may fail the run.`,
   "maelstrom-verdict": (p: { verdict: MaelstromVerdict; isOriginalOnly: boolean }): string =>
     `(Maelstrom ${p.verdict} ${p.isOriginalOnly ? "the original" : "this"} run.)`,
   "maelstrom-verdict-differs": ({ valid }: { readonly valid: Validity }): string =>

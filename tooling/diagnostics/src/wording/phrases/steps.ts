@@ -123,8 +123,8 @@ const MAX_LISTED_LINKS = 2;
 
 const DISTURBANCE_LABELS: { readonly [kind in Disturbance["kind"]]: string } = {
   lost: "Also lost",
-  "held-back": "Also held back",
-  repeated: "Also repeated",
+  "held-back": "Also delayed",
+  repeated: "Also duplicated",
 };
 
 const IMPAIRMENT_VERBS: { readonly [effect in ImpairmentEffect]: string } = {
@@ -140,34 +140,36 @@ export const STEP_WORDING = {
     `${p.client} ${renderer.phrase(p.request)}`,
   "step-requests": (p: ClientRequest & { node: string }, renderer: Renderer): string =>
     `${p.client} asks ${p.node} to ${renderer.phrase(p.request)}`,
-  "step-confirms": (p: { node: string }): string => `${p.node} confirms it`,
+  "step-confirms": (p: { node: string }): string => `${p.node} replies ok`,
   "step-confirms-update": (p: { node: string; client: string }): string =>
-    `${p.node} confirms ${p.client}'s change`,
+    `${p.node} replies ok to ${p.client}`,
   "step-replies": (p: NodeReply, renderer: Renderer): string =>
-    `${p.node} answers ${renderer.phrase(p.reply)}`,
+    `${p.node} returns ${renderer.phrase(p.reply)}`,
   "step-replies-error": (p: NodeReply, renderer: Renderer): string =>
-    `${p.node} answers with ${renderer.phrase(p.reply)}`,
+    `${p.node} returns ${renderer.phrase(p.reply)}`,
   "step-rejects": (p: { node: string; reason: Operand | null }, renderer: Renderer): string =>
-    p.reason === null ? `${p.node} refuses` : `${p.node} refuses: ${formatValue(p.reason, renderer)}`,
+    p.reason === null
+      ? `${p.node} returns an error`
+      : `${p.node} returns an error: ${formatValue(p.reason, renderer)}`,
   "step-no-reply-to-follow-up": (p: { node: string; type: string; isLate: boolean }): string =>
-    `${p.node} gives no answer${p.isLate ? " in time" : ""} to the ${p.type} that followed`,
+    `${p.node} does not reply${p.isLate ? " in time" : ""} to the ${p.type} request that followed`,
   "step-no-reply": (p: { node: string; isLate?: boolean }): string =>
-    `${p.node} gives no answer${p.isLate ? " in time" : ""}`,
-  "step-malformed-reply": (p: { node: string }): string => `${p.node} gives a malformed answer`,
-  "step-unusable-reply": (p: { node: string }): string => `${p.node} gives no answer that the client can use`,
+    `${p.node} does not reply${p.isLate ? " in time" : ""}`,
+  "step-malformed-reply": (p: { node: string }): string => `${p.node} sends a malformed reply`,
+  "step-unusable-reply": (p: { node: string }): string => `${p.node} sends no reply that the client can use`,
   "step-client-message": (p: Link & { body: BodySummary }): string =>
-    `${p.from} sends ${p.to} ${formatBodySummary(p.body)}`,
+    `${p.from} sends ${formatBodySummary(p.body)} to ${p.to}`,
   "step-message-to-client": (p: Link & { body: BodySummary }): string =>
-    `${p.from} answers ${p.to} ${formatBodySummary(p.body)}`,
+    `${p.from} replies to ${p.to} with ${formatBodySummary(p.body)}`,
 
   // Messages between nodes
   "step-sends": (p: Link & { type: string | null }): string =>
-    `${p.from} sends ${p.to} ${p.type === null ? "a message" : `"${p.type}"`}`,
+    `${p.from} sends ${p.type === null ? "a message" : `"${p.type}"`} to ${p.to}`,
   "step-sends-body": (p: Link & { body: BodyExcerpt }): string =>
     `${p.from} sends ${p.to} ${formatBodyExcerpt(p.body)}`,
   "detail-msg-id-reused": (p: { node: string; msgId: number; count: number; messageId: number }): string =>
     `${p.node} used msg_id ${p.msgId} for ${p.count} different requests, among them message ${p.messageId}.`,
-  "step-forwards": (p: Link): string => `${p.from} passes it on to ${p.to}`,
+  "step-forwards": (p: Link): string => `${p.from} forwards it to ${p.to}`,
   "step-but-lost": (p: InnerStep, renderer: Renderer): string =>
     `${renderer.phrase(p.step)}, but the message is lost`,
   "step-but-never-arrives": (p: InnerStep, renderer: Renderer): string =>
@@ -188,9 +190,9 @@ export const STEP_WORDING = {
     `${renderer.phrase(p.step)}, and it arrives twice, at ${formatTime(p.firstAt)} and ${formatTime(p.at)}, ` +
     `by then ${formatDuration(p.age)} old`,
   "step-held-back": (p: LateArrival, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, held back for ${formatDuration(p.age)}, until ${formatTime(p.at)}`,
+    `${renderer.phrase(p.step)}, delayed by ${formatDuration(p.age)}, until ${formatTime(p.at)}`,
   "step-overtaken": (p: InnerStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, but it is overtaken`,
+    `${renderer.phrase(p.step)}, but a later message overtakes it`,
   "step-undelivered": (
     p: InnerStep & { to: string; reason: DropReason | null },
     renderer: Renderer,
@@ -211,33 +213,33 @@ export const STEP_WORDING = {
     `${p.node} writes ${formatBodyValue(p.value, undefined, p.key)} to ${formatServiceKey(p)}`,
   "step-service-cas": (p: ServiceUpdate): string => `${p.node} asks ${p.service} to set ${formatUpdate(p)}`,
   "step-service-returns": (p: ServiceRead): string =>
-    `${p.service} tells ${p.node} that ${formatServiceKey(p)} is ${formatBodyValue(p.value, undefined, p.key, p.written)}`,
+    `${p.service} replies to ${p.node} that ${formatServiceKey(p)} is ${formatBodyValue(p.value, undefined, p.key, p.written)}`,
   "step-service-sets": (p: ServiceUpdate): string => `${p.service} sets ${formatUpdate(p)} for ${p.node}`,
   "step-but-unchanged": (p: InnerStep, renderer: Renderer): string =>
-    `${renderer.phrase(p.step)}, as it was before`,
+    `${renderer.phrase(p.step)}, which changes nothing`,
   "step-service-rejects": (p: ServiceUpdate): string =>
-    `${p.service} refuses to set ${formatUpdate(p)} for ${p.node}`,
+    `${p.service} rejects ${p.node}'s request to set ${formatUpdate(p)}`,
   "step-service-rejects-missing-key": (p: ServiceUpdate): string =>
-    `${p.service} has no ${formatServiceKey(p)} for ${p.node}'s cas ${formatChange(p)}`,
+    `${p.service} rejects ${p.node}'s cas ${formatChange(p)}: ${formatServiceKey(p)} does not exist`,
   "step-service-key-missing": (p: ServiceAccess): string =>
-    `${p.service} tells ${p.node} that ${formatServiceKey(p)} does not exist`,
+    `${p.service} replies to ${p.node} that ${formatServiceKey(p)} does not exist`,
   "detail-undrawn-changes": (p: { serviceKey: BodyValue; count: number }): string =>
-    `Not drawn: ${pluralize(p.count, "change")} of ${formatServiceKey(p)} between these steps.`,
+    `Not shown: ${pluralize(p.count, "change")} to ${formatServiceKey(p)} between these steps.`,
 
   // Faults
   "step-exits": (p: { node: string }): string => `${p.node} exits`,
   "step-killed": (p: { node: string }): string => `${p.node} is killed`,
-  "step-restarted": (p: { node: string }): string => `${p.node} starts again with an empty memory`,
+  "step-restarted": (p: { node: string }): string => `${p.node} restarts with empty memory`,
   "step-paused": (p: { node: string }): string => `${p.node} is paused`,
-  "step-resumed": (p: { node: string }): string => `${p.node} runs again`,
+  "step-resumed": (p: { node: string }): string => `${p.node} resumes`,
   "step-partition": (p: { sides: readonly (readonly string[])[] }): string =>
-    `the network is cut: ${p.sides.map((side) => side.join(" ")).join(" | ")}`,
+    `partition starts: ${p.sides.map((side) => side.join(" ")).join(" | ")}`,
   "step-links-cut": (p: { links: readonly CutLinks[] }): string =>
     p.links.length > MAX_LISTED_RECEIVERS
-      ? "some links of the network are cut"
-      : p.links.map(({ receiver, senders }) => `${receiver} no longer hears ${senders.join(" ")}`).join(", "),
-  "step-healed": "the network is whole again",
-  "step-cut-ends": "that cut ends; others follow",
+      ? "partition starts on some links"
+      : `partition starts: ${p.links.map(formatCutLinks).join("; ")}`,
+  "step-healed": "partition heals",
+  "step-cut-ends": "this partition heals; others follow",
   "failed-in-restart": (p: { node: string }): string => `${p.node} was restarting.`,
   "fault-before-restart": (p: InnerStep & { at: Nanoseconds }, renderer: Renderer): string =>
     `At ${formatTime(p.at)}, ${renderer.phrase(p.step)}.`,
@@ -247,7 +249,7 @@ export const STEP_WORDING = {
   ): string => {
     const named = p.named.map(({ step, at }) => `at ${formatTime(at)}, ${renderer.phrase(step)}`);
     const others = p.otherCount === 0 ? [] : [`and ${pluralize(p.otherCount, "further fault")}`];
-    return `Not drawn: ${[...named, ...others].join("; ")}.`;
+    return `Not shown: ${[...named, ...others].join("; ")}.`;
   },
   "detail-touched-messages": ({ kind, groups, maxAge }: TouchedMessages): string => {
     const listed = groups.slice(0, MAX_LISTED_TYPES).map(formatTouchedGroup);
@@ -263,7 +265,7 @@ export const STEP_WORDING = {
   "request-read": (p: Conjugation & { key: Operand }, renderer: Renderer): string =>
     `${conjugate("read", p)} key ${formatValue(p.key, renderer)}`,
   "request-write": (p: Conjugation & { key: Operand; value: Operand }, renderer: Renderer): string =>
-    `${conjugate("write", p)} ${formatValue(p.value, renderer)} to key ${formatValue(p.key, renderer)}`,
+    `${conjugate("set", p)} key ${formatValue(p.key, renderer)} to ${formatValue(p.value, renderer)}`,
   "request-cas": (
     p: Conjugation & { key: Operand; from: Operand; to: Operand },
     renderer: Renderer,
@@ -276,10 +278,11 @@ export const STEP_WORDING = {
     p: Conjugation & { microOps: readonly RequestedMicroOp[] },
     renderer: Renderer,
   ): string => {
-    const parts = p.microOps.map(({ f, key, value }, index) => {
-      const verb = index === 0 ? conjugate(f, p) : f;
-      const target = formatValue(key, renderer);
-      return f === "read" ? `${verb} ${target}` : `${verb} ${formatValue(value, renderer)} to ${target}`;
+    const parts = p.microOps.map(({ f, key, value }) => {
+      const target = `key ${formatValue(key, renderer)}`;
+      if (f === "read") return `${conjugate("read", p)} ${target}`;
+      if (f === "write") return `${conjugate("set", p)} ${target} to ${formatValue(value, renderer)}`;
+      return `${conjugate("append", p)} ${formatValue(value, renderer)} to ${target}`;
     });
     return parts.join(", ");
   },
@@ -300,7 +303,9 @@ export const STEP_WORDING = {
 
 /** In the name of an operation, such as `commit-offsets`, the first word is the verb. */
 function conjugate(name: string, { isThirdPerson }: Conjugation): string {
-  return isThirdPerson ? name.replace(/^\w+/, "$&s") : name;
+  if (!isThirdPerson) return name;
+  // The node echoes, not the client.
+  return name === "echo" ? "sends echo" : name.replace(/^\w+/, "$&s");
 }
 
 function formatValue(value: Operand, renderer: Renderer): string {
@@ -313,6 +318,10 @@ function formatOtherClients(others: readonly ClientCount[]): string {
   if (first === undefined) return "";
   const total = others.reduce((sum, { count }) => sum + count, 0);
   return `, ${total} with ${others.length === 1 ? first.client : `${others.length} other clients`}`;
+}
+
+function formatCutLinks({ receiver, senders }: CutLinks): string {
+  return `${joinWithAnd(senders)} cannot reach ${receiver}`;
 }
 
 function formatBodySummary(body: BodySummary): string {
@@ -328,9 +337,9 @@ function formatTouchedGroup({ type, count, links }: TouchedGroup): string {
 function formatOutcome(outcome: StepOutcome, receiver: string): string {
   switch (outcome) {
     case "refused":
-      return `but ${receiver} refuses`;
+      return `but ${receiver} returns an error`;
     case "ignored":
-      return `but ${receiver} never answers`;
+      return `but ${receiver} never replies`;
     case "unread":
       return `but ${receiver} has exited`;
     case "stale":
@@ -341,9 +350,9 @@ function formatOutcome(outcome: StepOutcome, receiver: string): string {
 function formatNonDelivery(reason: DropReason | null, receiver: string): string {
   switch (reason) {
     case "partition":
-      return "the network is cut between them";
+      return "a partition drops it";
     case "one-way":
-      return "the network is cut in that direction";
+      return "a one-way partition drops it";
     case "loss":
       return "the message is lost";
     case "down":

@@ -16,13 +16,13 @@ const MAX_ID_WORDS = 3;
 export const ID_WORDING = {
   "duplicate-id": ({ nodes, value, count }: DuplicateIdParams, renderer: Renderer): string => {
     const id = firstWords(renderer.value(value), MAX_ID_WORDS);
-    if (nodes.length > 2) return `${nodes.length} nodes gave out the same id, ${id}.`;
-    if (nodes.length === 2) return `${listNodes(nodes)} both gave out the id ${id}.`;
-    return `${nodes[0] ?? "The cluster"} gave out the id ${id} ${formatTimes(count)}.`;
+    if (nodes.length > 2) return `Duplicate id: ${nodes.length} nodes returned id ${id}.`;
+    if (nodes.length === 2) return `Duplicate id: ${listNodes(nodes)} both returned id ${id}.`;
+    return `Duplicate id: ${nodes[0] ?? "the cluster"} returned the same id (${id}) ${formatTimes(count)}.`;
   },
   "ids-have-no-order": (p: { values: readonly HistoryValue[] }, renderer: Renderer): string => {
     const ids = p.values.map((value) => firstWords(renderer.value(value), MAX_ID_WORDS));
-    return `These ids cannot be put in order: ${ids.join(" and ")}.`;
+    return `These ids cannot be sorted: ${ids.join(" and ")}.`;
   },
   "advice-ids-of-one-type":
     "Maelstrom sorts ids and gives no verdict on such a run. Make all of them strings, or all integers.",
