@@ -32,7 +32,7 @@ function gossipInBatches(delayMs: number): RunBuilder {
 
 test.each([1, 150])("a value that is left over in a batch was never sent (delay: %i ms)", (delayMs) => {
   expect(gossipInBatches(delayMs).diagnose(checkSetFull)[0]?.story.because).toBe(
-    "n0 had 113, but no node had told n1 of it.",
+    "n0 had value 113, but no node had sent it to n1.",
   );
 });
 
@@ -56,7 +56,7 @@ test("a stale read that a cas of the same value confirmed shows that cas", () =>
 
   const story = run.diagnose(checkCounter)[0]?.story;
   expect(story?.because).toContain(
-    "n0's cas from 1 to 1 still succeeded. A cas that changes nothing can succeed against an old state",
+    "n0's cas from 1 to 1 still succeeded. A cas that changes nothing can succeed against stale state",
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContain('seq-kv sets "sum" from 1 to 1 for n0');
 });

@@ -23,8 +23,8 @@ test.each<{ stored: ExactJson; next: ExactJson }>([
 });
 
 test.each([
-  ["read", `n0's read did not find the key "sum" in seq-kv.`],
-  ["cas", `n0's cas, without create_if_not_exists, did not find the key "sum" in seq-kv.`],
+  ["read", `n0's read did not find key "sum" in seq-kv.`],
+  ["cas", `n0's cas, without create_if_not_exists, did not find key "sum" in seq-kv.`],
 ])(
   "a missing key that is passed on to a client is put down to the last call, without advice: %s",
   (type, text) => {

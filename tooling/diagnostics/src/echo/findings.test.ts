@@ -47,7 +47,7 @@ describe("checkEcho", () => {
       ],
     });
     expect(verdict.findings.map(formatStory)).toEqual([
-      `n0 echoed "Please echo 2" as "Please echo 2!".
+      `Wrong echo from n0: expected "Please echo 2", got "Please echo 2!".
 0.200 request: c4 asks n0 to echo "Please echo 2"
 0.206 answer: n0 echoes "Please echo 2!" ✗ ←`,
     ]);
@@ -60,7 +60,7 @@ describe("checkEcho", () => {
     const { valid, findings } = checkEcho(runOfEvents(script.events));
     expect(valid).toBe(false);
     expect(findings.map(({ story }) => [story.headline, story.because])).toEqual([
-      ['n1 refused to echo "a".', 'It answered "try later". An error does not count as an echo.'],
+      ['n1 failed to echo "a".', 'It answered "try later". An error does not count as an echo.'],
     ]);
   });
 

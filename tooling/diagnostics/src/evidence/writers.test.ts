@@ -44,6 +44,6 @@ test("a duplicate id is blamed on the writer of the replies, or on no node if th
   const replies = [...run.operationEvents.values()].flatMap(({ reply }) => reply ?? []);
   const explain = (checked: Run) =>
     checkUniqueIds(checked, { maelstromCompat: false }).findings[0]?.story.headline;
-  expect(explain(writeAtN2(builder, replies))).toBe("n2 gave out the id 1 twice.");
+  expect(explain(writeAtN2(builder, replies))).toBe("Duplicate id: n2 returned the same id (1) twice.");
   expect(explain({ ...run, isReconstructed: true })).toBe("The cluster gave out the id 1 twice.");
 });

@@ -16,7 +16,7 @@ const SIX_EMPTY_POLLS = Array.from({ length: 6 }, () => []);
 test("rejects a node whose final polls stall before an acknowledged record", () => {
   expect(consumeAtPeer([FIRST], ...SIX_EMPTY_POLLS)).toEqual([
     "error stale-poll: The last polls at n1 lack value 6 of key 7, although it was acknowledged. These nodes " +
-      "never send each other anything, so each knows only what its own clients gave it.",
+      "exchanged no messages, so each knows only what its own clients gave it.",
     expect.stringMatching(/^warning verdicts-differ/),
   ]);
 });

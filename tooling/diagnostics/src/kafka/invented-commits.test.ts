@@ -22,7 +22,7 @@ function list(offset: number): readonly string[] {
 test("rejects an offset that nobody committed", () => {
   expect(list(12)).toEqual([
     expect.stringMatching(
-      /^error invented-commit: n0 listed offset 12 for key "?7"?, which nobody had committed/,
+      /^error invented-commit: n0 listed offset 12 of key "7" as committed, but no client had/,
     ),
   ]);
 });

@@ -41,7 +41,7 @@ describe("warns of a node", () => {
       // The commit, the listing, and the reply to each.
       messages: [0, 1, 2, 3],
     });
-    expect(finding?.story.headline).toBe('n0 forgot that offset 7 of key "k" was committed.');
+    expect(finding?.story.headline).toBe('n0 lost committed offset 7 of key "k".');
     expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 lists no offset for key k");
   });
 

@@ -61,7 +61,7 @@ test("sends that all get the same offset are one finding, which leads the empty 
   const run = new LogRun();
   for (const value of [1, 2, 3]) run.send("n0", { value, offset: 0 });
   const [finding] = run.poll("n0", []).poll("n0", []).poll("n0", []).diagnose();
-  expect(finding?.story.headline).toBe("All 3 acknowledged sends got offset 0.");
+  expect(finding?.story.headline).toBe("All 3 acknowledged send requests returned offset 0.");
 });
 
 test("swapped pairs are recognised although a race gave two sends one offset", () => {

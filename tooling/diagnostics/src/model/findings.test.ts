@@ -68,7 +68,7 @@ describe("a history that contradicts a model", () => {
       'c2 calls append("b") on n0',
       `c2's append("b") succeeded`,
       "n0 is killed",
-      expect.stringContaining("n0 starts again"),
+      expect.stringContaining("n0 restarts"),
       "c8 calls get() on n0",
       `c8's get() returned "a"`,
     ]);

@@ -68,7 +68,7 @@ describe("the finding for", () => {
     expect(findings.map(formatStory)).toEqual([
       `n0 printed text to stdout, which is only for messages.
 The first such line from n0 is "got an echo!". After such a line, Maelstrom itself ignores the node's output. Print everything else to stderr.
-0.008 request: c1 sends n0 "init"
+0.008 request: c1 sends "init" to n0
 0.010 answer: n0 prints "got an echo!" ✗ ←`,
     ]);
     expect(findings).toMatchObject([

@@ -63,7 +63,7 @@ test("reports a retry only if it was sent before a reply could arrive", () => {
     const run = runOfEvents([broadcastOf7, ...sendWithLatency100(1, 0), ...sendWithLatency100(2, at)]);
     return render(explainMessageCost(run, ["n0", "n1"]));
   };
-  expect(explainRetryAt(150)).toContain("1 of all 2 requests were sent again before a reply could arrive.");
+  expect(explainRetryAt(150)).toContain("1 of 2 requests were retries, sent before a reply could arrive.");
   expect(explainRetryAt(250)).not.toContain("again");
 });
 

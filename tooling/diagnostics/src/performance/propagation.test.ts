@@ -40,7 +40,7 @@ test("reports a path of many hops", () => {
 
 test("reports a node that waited before forwarding", () => {
   expect(explain(forwardAlong(["n0", "n1"], 300))).toBe(
-    "Value 7 took 400 ms to reach all nodes: n0 waited 300 ms, then told n1.",
+    "Value 7 took 400 ms to reach all nodes: n0 waited 300 ms before sending it to n1.",
   );
 });
 

@@ -21,7 +21,7 @@ function explain(dest: string, limitMs: number): string {
 
 test("compares the diameter, at the speed of the fastest hop, with the limit", () => {
   expect(explain("n2", 250)).toBe(
-    `${FOLLOWED} Its farthest nodes are 3 hops of 100 ms apart: 300 ms, above the limit of 250 ms.`,
+    `${FOLLOWED} The topology's farthest nodes are 3 hops apart. At 100 ms per hop, that takes 300 ms, above the limit of 250 ms.`,
   );
 });
 

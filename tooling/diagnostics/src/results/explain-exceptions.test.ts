@@ -15,7 +15,7 @@ describe("checkExceptions", () => {
     });
     const [finding] = checkExceptions(runOfEvents(script.events)).findings;
     expect(finding?.story.headline).toBe("n0 answered an add with error 13, crash: no such file.");
-    expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 answers with error 13, crash: no such file");
+    expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 returns error 13, crash: no such file");
   });
 
   test("says nothing where there are none", () => {

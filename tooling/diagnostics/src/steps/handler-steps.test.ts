@@ -68,7 +68,7 @@ test("a stale read is shown with the write that was meant to prevent it", () => 
   run.reply(read, { type: "read_ok", value: 0 }, { type: "ok", value: 0, final: true });
 
   const findings = run.diagnose(checkCounter);
-  expect(findings[0]?.story.because).toContain("Only the reader's own change forces it to catch up.");
+  expect(findings[0]?.story.because).toContain("a node must first change a key itself.");
   // n0 itself has stored the sum that it misses.
   expect(findings[0]?.story.because).not.toContain("had changed no key");
   expect(listSentences(findings)).toContain('seq-kv sets "sync" to 0 for n0, as it was before');

@@ -25,7 +25,7 @@ test("a node's reply is quoted in JSON", () => {
   const run = new RunBuilder();
   const call = run.call("n0", { type: "txn", txn: [["r", 1, null]] }, [[keyword("r"), 1, null]]);
   run.reply(call, { type: "txn_ok", txn: [["r", 1, 5]] }, { type: "ok", value: [[keyword("r"), 1, 5]] });
-  expect(quoteLastMessage(run)).toBe('n0 answers [["r",1,5]]');
+  expect(quoteLastMessage(run)).toBe('n0 returns [["r",1,5]]');
 });
 
 describe("a msg_id that a node used twice", () => {

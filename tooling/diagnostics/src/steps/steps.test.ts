@@ -28,11 +28,11 @@ describe("the steps of an operation", () => {
   test("describe the request and its outcome", () => {
     expect(sentences(run)).toEqual([
       "c4 asks n0 to read",
-      "n0 answers 7",
+      "n0 returns 7",
       "c4 asks n0 to write 8",
-      "n0 confirms it",
+      "n0 replies ok",
       "c4 asks n0 to write 9",
-      "n0 gives no answer",
+      "n0 does not reply",
     ]);
   });
 
@@ -54,7 +54,7 @@ describe("the steps of an operation", () => {
   test("name the process if the run has no trace", () => {
     expect(sentences(runOfHistory(run.history)).slice(0, 2)).toEqual([
       "process 4 reads",
-      "process 4 answers 7",
+      "process 4 returns 7",
     ]);
   });
 });
@@ -67,9 +67,17 @@ test("the step of a message says whether it arrived, and why not", () => {
   });
   const steps = [0, 1, 2].map((id) => messageStep(run, id));
   expect(steps.map((step) => ({ ...step, sentence: render(step.phrase) }))).toMatchObject([
-    { role: "told", sentence: 'n0 sends n1 "gossip"', at: 0, arrives: 1e6, node: "n0", to: "n1", message: 0 },
-    { role: "lost", sentence: 'n0 sends n2 "gossip", but the network is cut between them' },
-    { role: "lost", sentence: "n0 sends n2 a message, but the run ends before it arrives" },
+    {
+      role: "told",
+      sentence: 'n0 sends "gossip" to n1',
+      at: 0,
+      arrives: 1e6,
+      node: "n0",
+      to: "n1",
+      message: 0,
+    },
+    { role: "lost", sentence: 'n0 sends "gossip" to n2, but a partition drops it' },
+    { role: "lost", sentence: "n0 sends a message to n2, but the run ends before it arrives" },
   ]);
 });
 
@@ -102,9 +110,9 @@ test("only operations of the nemesis that had an effect become steps", () => {
   ];
   const steps = faultSteps(runOfHistory(history), 0, 9);
   expect(steps.map(({ role, phrase: sentence, at }) => `${at} ${role}: ${render(sentence)}`)).toEqual([
-    "2 cut: the network is cut: n0 n2 | n1",
+    "2 cut: partition starts: n0 n2 | n1",
     "3 killed: n1 is killed",
-    "5 healed: the network is whole again",
+    "5 healed: partition heals",
   ]);
   expect(sortSteps(runOfHistory(history), steps.toReversed())).toEqual(steps);
 });

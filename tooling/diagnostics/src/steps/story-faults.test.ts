@@ -35,10 +35,7 @@ test("the partition that dropped a message is drawn, and one that touched nothin
     run.drop(id);
     return [id];
   });
-  expect(sentences).toEqual([
-    "the network is cut: n0 | n1",
-    'n0 sends n1 "ping", but the network is cut between them',
-  ]);
+  expect(sentences).toEqual(["partition starts: n0 | n1", 'n0 sends "ping" to n1, but a partition drops it']);
 });
 
 test("of a script with many partitions, only the one that dropped a message is drawn", () => {
@@ -55,10 +52,10 @@ test("of a script with many partitions, only the one that dropped a message is d
     return [...lost.slice(1, 2), run.wait(1).send("n1", "n0", PING)];
   });
   expect(sentences).toEqual([
-    expect.stringMatching(/^n0 no longer hears n2|^the network is cut/),
-    'n0 sends n2 "ping", but the network is cut between them',
-    "that cut ends; others follow",
-    'n1 sends n0 "ping"',
+    expect.stringMatching(/^partition starts/),
+    'n0 sends "ping" to n2, but a partition drops it',
+    "this partition heals; others follow",
+    'n1 sends "ping" to n0',
   ]);
   expect(quotes ?? []).toEqual([]);
 });
@@ -73,7 +70,7 @@ test("a kill is drawn if it hit one of the story's nodes between its steps", () 
     run.kill("n0");
     return [first, second];
   });
-  expect(sentences?.slice(1, -1)).toEqual(["n1 is killed", "n1 starts again with an empty memory"]);
+  expect(sentences?.slice(1, -1)).toEqual(["n1 is killed", "n1 restarts with empty memory"]);
 });
 
 test("the kills in which nodes lost their memory are drawn, however many follow", () => {
@@ -101,9 +98,9 @@ test("the votes behind two leaders are drawn, although the story cites only thei
   });
   expect(sentences).toEqual([
     'n1 sends n0 "vote": term 2',
-    'n0 sends n1 "heartbeat"',
+    'n0 sends "heartbeat" to n1',
     'n1 sends n2 "vote": term 2',
-    'n2 sends n1 "heartbeat"',
+    'n2 sends "heartbeat" to n1',
   ]);
 });
 
@@ -155,11 +152,11 @@ test("of a long scripted delay, the last message of each type is drawn, and the 
     return reactions;
   });
   expect(sentences).toEqual([
-    'n1 sends n0 "status", held back for 2 s, until 2.013 s',
-    'n1 sends n0 "vote", held back for 2 s, until 2.014 s',
-    'n0 sends n2 "elected"',
+    'n1 sends n0 "status", delayed by 2 s, until 2.013 s',
+    'n1 sends n0 "vote", delayed by 2 s, until 2.014 s',
+    'n0 sends "elected" to n2',
   ]);
-  expect(quotes).toEqual(['Also held back, up to 2 s old: 11 "status" n1→n0.']);
+  expect(quotes).toEqual(['Also delayed, up to 2 s old: 11 "status" n1→n0.']);
 });
 
 test("a delay is drawn by a message that has arrived, and not by one in flight", () => {
@@ -170,8 +167,8 @@ test("a delay is drawn by a message that has arrived, and not by one in flight",
     for (const id of delayed.slice(0, 5)) run.wait(1).deliver(id);
     return [run.send("n0", "n2", PING)];
   });
-  expect(sentences?.filter((sentence) => sentence.includes("held back for 2 s"))).toHaveLength(1);
-  expect(quotes).toEqual(['Also held back, up to 2 s old: 29 "ping" n1→n0.']);
+  expect(sentences?.filter((sentence) => sentence.includes("delayed by 2 s"))).toHaveLength(1);
+  expect(quotes).toEqual(['Also delayed, up to 2 s old: 29 "ping" n1→n0.']);
 });
 
 test.each([
@@ -184,7 +181,7 @@ test.each([
     run.wait(10).deliver(id);
     return [id];
   });
-  expect(sentences).toEqual(['n1 sends n0 "ping"']);
+  expect(sentences).toEqual(['n1 sends "ping" to n0']);
 });
 
 test("a cut is drawn before a message that it drops in the same instant", () => {
@@ -194,7 +191,7 @@ test("a cut is drawn before a message that it drops in the same instant", () => 
     run.drop(id);
     return [id];
   });
-  expect(sentences?.[0]).toBe("the network is cut: n0 | n1");
+  expect(sentences?.[0]).toBe("partition starts: n0 | n1");
 });
 
 test("a thousand touched messages add six steps at most, and each is drawn or counted", () => {
@@ -208,7 +205,7 @@ test("a thousand touched messages add six steps at most, and each is drawn or co
   });
   expect(sentences).toHaveLength(7);
   expect(quotes).toEqual([
-    'Also repeated, up to 5 ms old: 99 "type4" n1→n0, 99 "type5" n1→n0, 99 "type6" n1→n0, 697 of other types.',
+    'Also duplicated, up to 5 ms old: 99 "type4" n1→n0, 99 "type5" n1→n0, 99 "type6" n1→n0, 697 of other types.',
   ]);
 });
 
@@ -224,7 +221,7 @@ test("the messages that a script lost before the story ended are counted", () =>
     dropPing("n1", "n0");
     return [last];
   });
-  expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
+  expect(sentences?.[0]).toBe('n1 sends "ping" to n0, but the message is lost');
   expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
 });
 
@@ -235,7 +232,7 @@ test("a fault that does not fit is named beneath the story", () => {
     return [...early, run.wait(1).send("n0", "n2", PING)];
   });
   expect(sentences).toHaveLength(12);
-  expect(quotes).toEqual(["Not drawn: at 0.001 s, n1 is killed."]);
+  expect(quotes).toEqual(["Not shown: at 0.001 s, n1 is killed."]);
 });
 
 test("random faults on messages are named", () => {
@@ -253,5 +250,5 @@ test("faults that do not fit are named in the order of time", () => {
     run.kill("n0");
     return [...early, run.wait(1).send("n3", "n2", PING)];
   });
-  expect(quotes).toEqual(["Not drawn: at 0.001 s, n1 is killed; at 0.002 s, n0 is killed."]);
+  expect(quotes).toEqual(["Not shown: at 0.001 s, n1 is killed; at 0.002 s, n0 is killed."]);
 });

@@ -113,7 +113,7 @@ test("a repeated read is counted at its request and at its reply, with the share
   expect(sentences?.slice(4, -2)).toEqual([
     "c4 asks n1 to read; 2 more until 0.035 s, 2 with 2 other clients",
     'n1 sends n0 "ping"; 2 more until 0.035 s',
-    "n1 answers 3; 2 more until 0.035 s, 2 with 2 other clients",
+    "n1 returns 3; 2 more until 0.035 s, 2 with 2 other clients",
   ]);
 });
 
@@ -126,10 +126,10 @@ test("equal writes keep their steps, and a refusal says what was asked", () => {
     }
   });
   expect(sentences?.slice(4, -2)).toEqual([
-    "c4 asks n1 to add 0; n1 confirms it",
-    `lin-kv has no "sum" for n1's cas from 1 to 2`,
-    "c6 asks n1 to add 0; n1 confirms it",
-    `lin-kv has no "sum" for n1's cas from 2 to 3`,
+    "c4 asks n1 to add 0; n1 replies ok",
+    `lin-kv rejects n1's cas from 1 to 2: "sum" does not exist`,
+    "c6 asks n1 to add 0; n1 replies ok",
+    `lin-kv rejects n1's cas from 2 to 3: "sum" does not exist`,
   ]);
 });
 

@@ -49,7 +49,7 @@ describe("a run of a counter", () => {
 
   test("names the wrong total and the right one", () => {
     expect(judgeEdited("read 5 final", "read 7 final").verdict.findings[0]?.summary).toBe(
-      "2 last reads answered 7, but the adds sum to at most 5.",
+      "Wrong counter value in 2 final reads: expected at most 5, got 7.",
     );
   });
 });
@@ -77,15 +77,15 @@ function addAndRead(steps: readonly (number | "restart")[], hasFinalRead = true)
 test("warns of a total that falls on one node, unless the node was killed in between", () => {
   expect(summarize(addAndRead([3, 0, 3]).diagnose(checkCounter))).toEqual([
     expect.stringMatching(
-      /^warning nonmonotonic-read: n0 answered 3 and then 0, although no add is negative/,
+      /^warning nonmonotonic-read: The counter on n0 decreased from 3 to 0, although no add was negative/,
     ),
   ]);
   expect(addAndRead([3, "restart", 0, 3]).diagnose(checkCounter)).toEqual([]);
 });
 
 test.each([
-  [4, "n0 answered 4 when the adds could sum to at most 3."],
-  [2, "n0 answered 2 when no choice of the adds had that sum."],
+  [4, "n0 returned counter value 4 when the adds could sum to at most 3."],
+  [2, "n0 returned counter value 2 when no combination of the adds had that sum."],
 ])("an earlier read of %d is an error, and under Maelstrom's verdict a warning", (total, headline) => {
   const run = addAndRead([total, 3]);
   expect(summarize(run.diagnose(checkCounter))[0]).toBe(`error impossible-read: ${headline}`);

@@ -60,6 +60,8 @@ test.each<[string, NameEntry]>([
   expect(calls).toEqual([
     'lin-kv sets "count-3" to 1 for n0',
     `lin-kv sets "${nameEntry("3", 0)}" to 1 for n0`,
-    ...[0, 2, 3, 4].map((offset) => expect.stringContaining(`tells n0 that "${nameEntry("3", offset)}"`)),
+    ...[0, 2, 3, 4].map((offset) =>
+      expect.stringContaining(`replies to n0 that "${nameEntry("3", offset)}"`),
+    ),
   ]);
 });

@@ -51,7 +51,7 @@ test("messages that no poll showed are all counted, even of keys of which anothe
   );
   expect(verdict.findings.map(({ story }) => `${story.headline} ${story.count}`)).toEqual([
     "A poll by process 2 skipped value 3 of key 7. 1",
-    "No successful poll showed value 1 of key 7, although it was acknowledged. 2",
+    "Value 1 of key 7 was acknowledged, but no successful poll returned it. 2",
   ]);
 });
 
@@ -90,7 +90,7 @@ describe("one reply changed", () => {
     const { findings } = check(historyOf(sent + polled));
     expect(findings.map(({ story }) => story.headline).sort()).toEqual([
       "A poll by process 1 skipped value 2 of key 7.",
-      "No successful poll showed value 2 of key 8, although it was acknowledged.",
+      "Value 2 of key 8 was acknowledged, but no successful poll returned it.",
     ]);
   });
 
@@ -106,12 +106,14 @@ describe("one reply changed", () => {
       severity: "error",
       operations: [23],
     });
-    expect(phantom.findings[0]?.story.headline).toBe("A poll showed value 77 of key 7, which nobody sent.");
+    expect(phantom.findings[0]?.story.headline).toBe(
+      "A poll returned value 77 of key 7, which no client sent.",
+    );
   });
 
   test("a number that a poll returned as a string is shown in quotation marks", () => {
     const { findings } = checkEdited(LAST_POLL, '[[0 1] [1 2] [2 3] [3 4] [4 "5"]]');
-    expect(findings[0]?.story.headline).toBe('A poll showed value "5" of key 7, which nobody sent.');
+    expect(findings[0]?.story.headline).toBe('A poll returned value "5" of key 7, which no client sent.');
   });
 
   test("an offset below 0 is reported as a failure of Maelstrom", () => {

@@ -25,7 +25,7 @@ test("says that the whole cluster was down, and draws no later kill", () => {
   const story = explainLoss(9, ["n0", "n1"]);
   expect(story?.because).toMatch(/^n0 went down in between, at [\d.]+ s, along with n1\.$/);
   expect(story?.steps.filter(({ role }) => role === "killed").map(({ node }) => node)).toEqual(["n0", "n1"]);
-  expect(story?.quotes?.join()).toMatch(/Not drawn: at [\d.]+ s, n0 is killed\./);
+  expect(story?.quotes?.join()).toMatch(/Not shown: at [\d.]+ s, n0 is killed\./);
 });
 
 test("names only the reader if another node stayed up", () => {
@@ -39,5 +39,7 @@ test("marks none of several kills, after each of which the node may have caught 
 });
 
 test("blames no kill for a record that a service may hold", () => {
-  expect(explainLoss(RECORD.value, ["n0", "n1"])?.because).toBe("n0 was given 5, but answered without it.");
+  expect(explainLoss(RECORD.value, ["n0", "n1"])?.because).toBe(
+    "A client sent value 5 to n0, but n0 did not return it.",
+  );
 });

@@ -35,7 +35,7 @@ test.each<[string, Scenario]>([
 ])("a message from before the read is the cause, without advice, if it was %s", (_, scenario) => {
   const story = explainRead(scenario);
   expect(story?.because).toBe(
-    `n0 answered right after n1's "pong", which was sent 1.5 s before the read began.`,
+    `n0 replied right after receiving n1's "pong" message, which was sent 1.5 s before the read began.`,
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining('"pong"'));
   expect(story?.steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 answers 1");

@@ -35,7 +35,7 @@ test("reports a false fact, and a param that its proof ignores", () => {
 test("demands a proof of a fact that speaks of all events, but not of one that quotes such words", () => {
   const raw = readRawTrace([], () => []);
   expect(verifyFact(phrase("node-logged", { node: "n0", text: "it never failed" }), raw)).toEqual([]);
-  const step = phrase("step-no-reply", { node: "n0" });
+  const step = phrase("step-unusable-reply", { node: "n0" });
   expect(verifyFact(step, raw)).toEqual([expect.stringMatching(/^No proof: /)]);
 });
 

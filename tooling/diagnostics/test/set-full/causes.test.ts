@@ -89,7 +89,7 @@ test("shows the lost message of a node that encodes its values, and does not say
   readSet(run.wait(5000), "n0", []);
   const story = diagnoseEvents(run.events)[0]?.story;
   expect(story?.because).toBe(
-    'n1 had 5, but its "update" to n0 was lost while the network was cut. ' +
+    'n1 had value 5, but its "update" message to n0 was lost during a partition. ' +
       "What these messages carry cannot be read from the trace.",
   );
   expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("lost");
@@ -161,7 +161,7 @@ test("says that a value was late if it arrived after the last read", () => {
   readSet(run.wait(5000), "n0", []);
   run.deliver(gossip);
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe(
-    'n1 had 5, but its "gossip" reached n0 after the request.',
+    `n1 had value 5, but its "gossip" message reached n0 after the client's request did.`,
   );
 });
 
@@ -190,7 +190,7 @@ test.each([
   readSet(run.wait(5000), "n0", [...VALUES, 5]);
   readSet(run, "n1", VALUES);
   const because = diagnoseEvents(run.events)[0]?.story.because;
-  expect(because).toMatch(/^n0 had 5, but no node had told n1 of it\./);
+  expect(because).toMatch(/^n0 had value 5, but no node had sent it to n1\./);
   expect(because?.includes("TypeError")).toBe(isLoggedLast);
 });
 
@@ -241,7 +241,7 @@ test.each([
 
 test("does not single out an origin that passed the value on", () => {
   expect(explainMissingAtN2(() => {})?.because).toBe(
-    "Several nodes were told of 5, but none had told n2 of it.",
+    "Several nodes received value 5, but none had sent it to n2.",
   );
 });
 
@@ -260,7 +260,7 @@ test("counts the lost messages with a value, and shows where their sender sent i
     run.wait(500).send("n0", "n1", { type: "gossip", values: [5] });
   });
   expect(story?.because).toBe(
-    "n0 sent 2 messages with 5 to n2 while the network was cut. No message with it ever reached n2.",
+    "n0 sent 2 messages containing value 5 to n2 during a partition. No message containing it ever reached n2.",
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 tells n1 again");
 });
@@ -271,7 +271,7 @@ test("does not deny another node's later attempt, which was lost too", () => {
       run.drop(run.wait(10).sendInFlight(sender, "n2", { type: "gossip", values: [5] }));
   });
   expect(story?.because).toBe(
-    "n0 sent 2 messages with 5 to n2 while the network was cut. No message with it ever reached n2.",
+    "n0 sent 2 messages containing value 5 to n2 during a partition. No message containing it ever reached n2.",
   );
 });
 

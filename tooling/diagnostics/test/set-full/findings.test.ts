@@ -27,7 +27,7 @@ test("rejects a value that was read before it was added", () => {
 test("shows the add of a lost value, the last read with it, and a read without it", () => {
   const [finding] = check(VALID_SET.replace("2 ok     read [7 8]", "2 ok     read [8]")).findings;
   expect(finding?.operations).toStrictEqual([0, 1, 7, 9]);
-  expect(finding?.story.headline).toBe("Some last reads lack 7, although it was acknowledged.");
+  expect(finding?.story.headline).toBe("Value 7 was acknowledged, but is missing from some final reads.");
   expect(finding?.story.steps.map(({ sentence }) => sentence)).toStrictEqual([
     "process 0 gives 7",
     "the node acknowledges it",
@@ -41,8 +41,8 @@ test("finds a value in a read that returned an EDN set, as Jepsen's do", () => {
     "0 invoke add 7\n0 ok add 7\n1 invoke read nil\n1 ok read #{7}\n1 invoke read nil\n1 ok read #{}";
   const [finding] = check(history).findings;
   expect(finding?.story.steps.slice(-2).map(({ sentence }) => sentence)).toStrictEqual([
-    "process 1 reads: 7 is there",
-    "process 1 reads: 7 is missing",
+    "process 1 reads: value 7 is present",
+    "process 1 reads: value 7 is missing",
   ]);
 });
 
@@ -71,14 +71,16 @@ test("a value that one node lacks in the end is an error, and under Maelstrom's 
 
 test("warns of a node whose final read failed", () => {
   expect(summarize(addAndRead(["n1", null, true], ["n0", [7], true]).diagnose(checkSetFull))).toEqual([
-    "warning no-final-read: The last read of n1 did not succeed, so its final state was not checked.",
+    "warning no-final-read: The final read on n1 did not succeed, so its final state was not checked.",
   ]);
 });
 
 test("warns of a value that vanishes from a node for a while, but not of a node that lags", () => {
   const flickers = addAndRead(["n0", [7]], ["n0", []], ["n0", [7], true]);
   expect(summarize(flickers.diagnose(checkSetFull))).toEqual([
-    expect.stringMatching(/^warning nonmonotonic-read: n0 showed 7, and then answered a read without it/),
+    expect.stringMatching(
+      /^warning nonmonotonic-read: n0 returned value 7, but omitted it from a later read/,
+    ),
   ]);
   expect(addAndRead(["n0", [7]], ["n1", []], ["n1", [7], true]).diagnose(checkSetFull)).toEqual([]);
 });

@@ -22,7 +22,7 @@ function gossipAndRead(gossiped: number[], returned: number[]): readonly string[
 
 test("reports invented values once, although a client adds one of them later", () => {
   expect(gossipAndRead([0, 1], [0, 1, 2, 3])).toEqual([
-    "error value-nobody-sent: n1's answer to a read has 3, which no client ever gave.",
+    "error value-nobody-sent: A read on n1 returned value 3, which no client ever sent.",
   ]);
 });
 

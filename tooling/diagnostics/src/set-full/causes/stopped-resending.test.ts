@@ -52,17 +52,17 @@ describe("a retry that stops", () => {
     run.send("n2", "n0", { type: "ok", in_reply_to: msgId });
 
   test.each([
-    ["whose in_reply_to was the lost msg_id", acknowledge(21)],
+    ["whose in_reply_to matched the lost message's msg_id", acknowledge(21)],
     [
       "which had the lost message's msg_id",
       (run: RunBuilder) => run.send("n2", "n0", { type: "ok", msg_id: 21 }),
     ],
-    ["which answered a message with that value", acknowledge(31)],
-    ["which answered a message without that value", acknowledge(30)],
+    ["a reply to a message with that value", acknowledge(31)],
+    ["a reply to a message without that value", acknowledge(30)],
   ])("is marked at the message %s", (clause, meanwhile) => {
     const { because, handled, marked } = explainLoss(meanwhile);
     expect(because).toContain(
-      `The nodes do resend. But n0 never resent 71 to n1 after n2's "ok", ${clause}.`,
+      `The nodes do resend messages. But n0 never resent value 71 to n1 after n2's "ok", ${clause}.`,
     );
     expect(marked).toBe(handled);
   });
@@ -73,7 +73,9 @@ describe("a retry that stops", () => {
 
   test("is not put down to any message if no other was tried more often", () => {
     const { because, marked } = explainLoss(acknowledge(31), { triesOfOther: 2 });
-    expect(because).toMatch(/^n0 sent 2 messages with 71 to n1 .* No message with it ever reached n1\.$/);
+    expect(because).toMatch(
+      /^n0 sent 2 messages containing value 71 to n1 .* No message containing it ever reached n1\.$/,
+    );
     expect(marked).toBeUndefined();
   });
 });
