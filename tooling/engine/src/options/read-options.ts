@@ -200,7 +200,7 @@ function collectNotes(reader: OptionReader, options: Omit<TestOptions, "notes">)
     notes.push("--start-date has no effect with --bin, because a process reads the machine's clock");
   }
   if (options.finalPhase && options.concurrency < nodes.length) {
-    notes.push("--final-phase asks only the nodes that have a client; use at least --concurrency 1n");
+    notes.push("--final-phase checks only the nodes that have a client; use at least --concurrency 1n");
   }
   // `--nodes 5` names one node, "5".
   const [firstNode = ""] = nodes;

@@ -72,9 +72,9 @@ export const DEFAULT_PREEMPT_MS = 20;
 /** A longer preemption could make a client time out by itself. */
 const MAX_PREEMPT_MS = 1_000;
 
-const OWN_GROUP = { group: "Our own options:" };
+const OWN_GROUP = { group: "Options added by glomers:" };
 const FAULTS_GROUP = { group: "Additional faults:" };
-const IGNORED = { group: "Accepted for compatibility, but ignored:", description: "no meaning here" };
+const IGNORED = { group: "Accepted for compatibility, but ignored:", description: "ignored" };
 
 const nonEmpty = textThat(/./s, "Must not be empty");
 
@@ -114,7 +114,7 @@ export const clusterOptions = {
   nodeCount: option({
     flags: "--node-count <n>",
     parse: positiveIntegerUpTo(MAX_NODES),
-    description: "number of nodes, named n0, n1, …; overrides lists of names",
+    description: "number of nodes, named n0, n1, …; overrides any node names given",
   }),
   node: repeated({
     flags: "-n, --node <name>",
@@ -199,7 +199,7 @@ export const runOptions = {
       (ms) => ms >= 0 && (Number.isSafeInteger(ms) || ms < 1),
       "Must be a non-negative integer, or a fraction below 1",
     ),
-    description: `mean latency between nodes in milliseconds; if omitted, at most ${DEFAULT_HOP_MS} for a run in virtual time that follows no script`,
+    description: `mean latency between nodes in milliseconds; if omitted, at most ${DEFAULT_HOP_MS} in virtual time, unless the run is scripted`,
   }),
   latencyDistribution: option({
     flags: "--latency-dist <d>",
@@ -217,7 +217,7 @@ export const runOptions = {
     flags: "--nemesis <faults>",
     // Maelstrom has had kill and pause since July 2026.
     parse: listOf(oneOf(["partition", "kill", "pause"])),
-    description: "comma-separated faults: partition, kill, pause; Maelstrom 0.2.4 has only the first",
+    description: "comma-separated faults: partition, kill, pause; Maelstrom 0.2.4 supports only partition",
   }),
   nemesisIntervalSeconds: option({
     flags: "--nemesis-interval <s>",
@@ -236,14 +236,14 @@ export const runOptions = {
   aim: flag({
     ...FAULTS_GROUP,
     flags: "--aim",
-    description:
-      "start random faults at a send, a write or a sync, on the node that makes it, instead of at random times",
+    description: "trigger random faults on a node when it sends, writes or syncs, instead of at random times",
   }),
   movingCut: flag({
     ...FAULTS_GROUP,
     flags: "--moving-cut",
     alsoIn: ["sweep"],
-    description: "move a random partition straight to each node that takes over, such as a new leader",
+    description:
+      "during a random partition, immediately isolate each node that takes over, such as a new leader",
   }),
   maxDown: option({
     ...FAULTS_GROUP,
@@ -251,7 +251,7 @@ export const runOptions = {
     alsoIn: ["sweep"],
     parse: parseMaxDown,
     description:
-      "most nodes that kills and power losses may take down at once: a number, or minority; unlimited by default",
+      "maximum number of nodes that kills and power losses may take down at once: a number, or minority; unlimited by default",
   }),
   loss: option({
     ...FAULTS_GROUP,
@@ -272,7 +272,8 @@ export const runOptions = {
     flags: "--reorder <ms>",
     fallback: "0",
     parse: nonNegativeNumber,
-    description: "delay each message by up to this many milliseconds, so that others overtake it",
+    description:
+      "delay each message by up to this many milliseconds, so that messages can arrive out of order",
   }),
   slowMs: option({
     ...FAULTS_GROUP,
@@ -288,7 +289,7 @@ export const runOptions = {
       (value) => Number.isInteger(value) && value >= 0 && value <= MAX_PREEMPT_MS,
       `Must be an integer from 0 to ${MAX_PREEMPT_MS}`,
     ),
-    description: `preempt the goroutines or threads of a Go, Python or Rust --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 where a challenge has limits`,
+    description: `preempt the goroutines or threads of a Go, Python or Rust --module for up to this long, to expose races; ${DEFAULT_PREEMPT_MS} by default, and 0 for parts with performance limits`,
   }),
   script: repeated({
     ...FAULTS_GROUP,
@@ -307,18 +308,18 @@ export const runOptions = {
     ...OWN_GROUP,
     flags: "--final-phase",
     description:
-      "after the faults and --recovery, ask every node for everything; a node that no longer answers fails",
+      "after the faults and --recovery, read all data back from every node; the test fails if a node no longer replies",
   }),
   officialFigures: flag({
     ...OWN_GROUP,
     flags: "--official-figures",
     description:
-      "with --final-phase, keep the latency, and leave the phase out of the figures, so that they are those of Maelstrom's run",
+      "with --final-phase, keep the network latency during the final phase, and exclude that phase from the metrics, to match Maelstrom",
   }),
   probeRecovery: flag({
     ...OWN_GROUP,
     flags: "--probe-recovery",
-    description: "ask the nodes during --recovery, and end it once all answers are right",
+    description: "poll the nodes during --recovery, and end it early once all replies are correct",
   }),
   invariantsFile: option({
     ...OWN_GROUP,
@@ -386,13 +387,13 @@ export const runOptions = {
     fallback: "clamped",
     parse: oneOf(SEQ_KV_POLICIES),
     description:
-      "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom); oldest always answers from the oldest state that Maelstrom could, and stalest from the state of the client's own last update, however old",
+      "what seq-kv returns for a state more than 31 updates old: clamped (the oldest one stored) or wrapping (a newer one, like Maelstrom); oldest always reads the oldest state that Maelstrom could return; stalest reads the state as of the client's last update, however old",
   }),
   maelstromCompat: flag({
     ...OWN_GROUP,
     flags: "--maelstrom-compat",
     alsoIn: ["challenges", "sweep", "explore"],
-    description: "use Maelstrom's verdict: mistakes that it overlooks become warnings",
+    description: "use Maelstrom's verdict: bugs that Maelstrom would miss become warnings",
   }),
 };
 
@@ -402,7 +403,7 @@ export const callOptions = {
     ...FAULTS_GROUP,
     flags: "--script <file>",
     parse: (path, context: RunContext) => validateScript(context.readFile(path), context),
-    description: "a file with one --at line per line",
+    description: "file of faults and operations in --at syntax, one per line",
   }),
   logStderr: flag({ flags: "--log-stderr", description: "print the nodes' stderr" }),
   logSend: flag({
@@ -432,12 +433,12 @@ export const callOptions = {
     flags: "--store <dir>",
     fallback: "store",
     parse: nonEmpty,
-    description: "where to keep runs",
+    description: "folder for stored runs",
   }),
   watch: flag({
     ...OWN_GROUP,
     flags: "--watch",
-    description: "test again after each change, in a few seconds",
+    description: "rerun a quick test after each change",
   }),
 };
 

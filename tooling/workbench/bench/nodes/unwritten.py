@@ -5,7 +5,7 @@ from maelstrom import serve
 
 
 def handle(body, src):
-    return {"type": "error", "code": 10, "text": "the echo handler is not written yet"}
+    return {"type": "error", "code": 10, "text": "the echo handler is not implemented"}
 
 
 serve(handle)

@@ -11,7 +11,11 @@ import {
 export function listForwardedOptions(command: ForwardingCommand): readonly OptionEntry[] {
   return testOptions
     .filter(({ alsoIn = [] }) => alsoIn.includes(command))
-    .map(({ flags, description }) => ({ flags, description, group: "Options of test for every run:" }));
+    .map(({ flags, description }) => ({
+      flags,
+      description,
+      group: "Options from glomers test, applied to every run:",
+    }));
 }
 
 /** Returns those that were given, as arguments. Their values are validated when a run's options are parsed. */

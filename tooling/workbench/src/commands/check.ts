@@ -22,7 +22,7 @@ export const check = defineCommand({
     workload: option({
       flags: "-w, --workload <name>",
       parse: parseWorkloadReference,
-      description: "the workload, if the folder does not contain it: its name, or a file such as ./lock.ts",
+      description: "the workload, if the run does not record it: a name, or a file such as ./lock.ts",
     }),
     consistencyModels: option({
       flags: "--consistency-models <models>",
@@ -51,11 +51,11 @@ export const check = defineCommand({
     json: flag({ flags: "--json", description: "print JSON: an object for one run, an array for several" }),
   },
   help: `Examples:
-  glomers check store/latest                 judge the last run again
-  glomers check -w echo ~/maelstrom/run      set the workload if the folder does not contain it
+  glomers check store/latest                 check the latest run again
+  glomers check -w echo ~/maelstrom/run      set the workload if the run does not record it
   glomers check --json store                 every run in a folder, as JSON
   glomers check -w lin-kv history.edn        a history from Jepsen, Elle or Knossos
-  glomers check -w ./lock.ts history.edn     judge it by your own model; see glomers workloads
+  glomers check -w ./lock.ts history.edn     check it against your own model; see glomers workloads
 
 Exit codes (of the worst run, if there are several):
   0 valid   1 invalid   2 unknown   254 bad arguments, or a run cannot be read   255 the test crashed`,

@@ -11,7 +11,7 @@ import { findCurrentRun } from "../store/find-runs.ts";
 import { formatBytes, listRunSizes, sumBytes } from "../store/size.ts";
 
 export const clean = defineCommand({
-  description: "Shows how much space the old runs of a store take. Deletes them only with --delete.",
+  description: "Shows how much disk space old runs use. Deletes them only with --delete.",
   operands: [["[store]", "folder that contains the runs", "store"]],
   options: {
     keep: option({
@@ -22,7 +22,7 @@ export const clean = defineCommand({
     }),
     delete: flag({
       flags: "--delete",
-      description: "delete the others; without this option, nothing is deleted",
+      description: "delete the older runs; without this option, nothing is deleted",
     }),
   },
   read: ({ operands: [store = ""], values }) => ({ store, ...values }),

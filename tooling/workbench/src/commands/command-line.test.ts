@@ -353,7 +353,9 @@ describe("help", () => {
 
   it("lists our options separately from Maelstrom's, with defaults", async () => {
     const { out } = await run("test --help");
-    expect(out).toMatch(/Maelstrom's options:.*--rate <r>.*\(default: 5\).*Our own options:.*--seed/s);
+    expect(out).toMatch(
+      /Maelstrom's options:.*--rate <r>.*\(default: 5\).*Options added by glomers:.*--seed/s,
+    );
     expect(out).toMatch(/Accepted for compatibility, but ignored:.*--ssh-private-key/s);
   });
 

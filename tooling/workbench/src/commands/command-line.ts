@@ -90,7 +90,7 @@ function createRootCommand(context: ProgramContext): Commander {
     .version(version, "-V, --version", "print the version")
     .helpOption("-h, --help", "print this help")
     .commandsGroup(LAST_HEADING)
-    .helpCommand("help [command]", "print the help of a command")
+    .helpCommand("help [command]", "print help for a command")
     // Options after a command belong to it: `maelstrom install --version 0.2.3` does not print our version.
     .enablePositionalOptions()
     .addHelpText("after", programHelp)
@@ -136,7 +136,7 @@ async function addCommands(
       });
     } else {
       parser.description(entry.description).usage("COMMAND").addHelpText("after", entry.help);
-      parser.helpCommand("help [command]", "print the help of a command");
+      parser.helpCommand("help [command]", "print help for a command");
       await addCommands(parser, entry.commands, args, (command, name, parsed) =>
         dispatch(command, `${entry.name} ${name}`, parsed),
       );

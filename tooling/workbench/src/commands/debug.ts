@@ -19,10 +19,10 @@ import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/store
 
 export const debug = defineCommand({
   description:
-    "Runs a single node of a stored run and sends it the same messages again. Stops before the message that led to the " +
+    "Replays the messages from a stored run to a single node. Stops before the message that led to the " +
     "wrong reply, so that you can debug it.",
   operands: [
-    ["[run]", "folder of a run of glomers or Maelstrom, or a store whose latest run is debugged", "store"],
+    ["[run]", "a run folder from glomers or Maelstrom, or a store (uses its latest run)", "store"],
     ["[node]", "node to debug; by default the one that the report blames"],
   ],
   options: {
@@ -33,7 +33,7 @@ export const debug = defineCommand({
         `one of ${DEBUGGERS.join(", ")}; attach supports any other debugger and prints the process ID. ` +
         "By default pdb for Python, node for JavaScript and attach for other languages",
     }),
-    dryRun: flag({ flags: "--dry-run", description: "only check whether the node repeats its mistake" }),
+    dryRun: flag({ flags: "--dry-run", description: "only check whether the failure reproduces" }),
     shrink: flag({
       flags: "--shrink",
       description: "instead of debugging, write the shortest input that makes the node fail to a file",
@@ -43,18 +43,18 @@ export const debug = defineCommand({
   },
   help: `Examples:
   glomers debug                           debug the node that the latest run's report blames
-  glomers debug store/latest n2           another one
+  glomers debug store/latest n2           debug node n2
   glomers debug store/latest --with gdb
 
 Exit codes:
-  0 the node repeated its mistake   1 it did not   254 bad arguments`,
+  0 the failure reproduced   1 it did not   254 bad arguments`,
   read: ({ operands: [run = "", node = null], values }) => ({ run, node, ...values }),
   async run(options, context) {
     const { output, directory, interruption } = context;
     const named = await resolveNamedWorkload(options.workload, directory);
     const folder = findLatestRun(resolve(directory, options.run), options.run);
     const checked = checkRun(folder, { ...NO_OVERRIDES, workload: named?.workload ?? null }, disk);
-    // Only the workload can tell whether the node repeats its mistake, so fail before starting it.
+    // Only the workload can tell whether the failure reproduces, so fail before starting it.
     requireWorkload(checked);
     const target = selectTarget(checked, options.node);
     const program = await resolveReplayedProgram(checked, options.bin, context);

@@ -17,7 +17,7 @@ import { racyCounter, retryingBroadcast, sendOnceBroadcast } from "./demo-server
 export const demo = defineCommand({
   description:
     "Runs three short examples in virtual time and opens their reports: a broadcast that loses a value in a partition, the " +
-    "same one fixed, and a counter that forgets an add. It needs no program of yours.",
+    "same broadcast with retries, and a counter with a lost update. You do not need to write any code.",
   options: {},
   read: () => null,
   run: (_, context) => runDemo(context),

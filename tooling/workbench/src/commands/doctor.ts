@@ -29,13 +29,13 @@ const doctorOptions = {
 
 export const doctor = defineCommand({
   description:
-    "Sees whether this machine has what glomers needs, and what the real Maelstrom needs besides, and says how to fix what " +
-    "is missing. Only what glomers itself needs counts as a failure; glomers maelstrom doctor checks the rest.",
+    "Checks the dependencies of glomers and the real Maelstrom, and shows how to install what " +
+    "is missing. Fails only if a dependency of glomers is missing; glomers maelstrom doctor checks the rest.",
   options: doctorOptions,
   help: `Examples:
-  glomers doctor                  this machine, and the program in this folder
+  glomers doctor                  check this machine and the program in this folder
   glomers doctor --bin ./echo.py  also check whether this program can be started as a node
-  glomers doctor --json           for another program
+  glomers doctor --json           print machine-readable results
 
 Exit codes:
   0 glomers has everything it needs   1 something is missing   254 bad arguments`,
@@ -67,8 +67,7 @@ Exit codes:
 });
 
 export const maelstromDoctor = defineCommand({
-  description:
-    "Sees whether this machine has what the real Maelstrom needs, and says how to fix what is missing.",
+  description: "Checks the dependencies of the real Maelstrom, and shows how to install what is missing.",
   options: doctorOptions,
   help: `Examples:
   glomers maelstrom doctor

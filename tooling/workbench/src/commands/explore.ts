@@ -34,7 +34,7 @@ const command = defineCommand({
       flags: "--node-count <n>",
       fallback: "2",
       parse: integerFrom(1),
-      description: "how many nodes",
+      description: "number of nodes",
     }),
     lines: repeated({
       flags: "--at <line>",

@@ -7,8 +7,8 @@ import { summarizeFailures } from "../sweep/failure-summary.ts";
 
 export const failures = defineCommand({
   description:
-    "Summarises the failures that sweeps have stored in a folder, by cause, as Markdown. Use it in a CI job that collects the " +
-    "stores of many.",
+    "Summarises the failures that sweeps have stored in a folder, by cause, as Markdown. Use it in CI to combine the " +
+    "results of several jobs.",
   operands: [["[dir]", "the folder", "store"]],
   options: {},
   read: ({ operands: [directory = ""] }) => directory,

@@ -52,7 +52,11 @@ export const commands: readonly CommandEntry[] = [
     entry("debug", "run one node of a stored run under a debugger", "debug"),
   ]),
   ...underHeading("Work with stored runs:", [
-    { name: "check", summary: "check stored runs or Jepsen histories", load: () => check },
+    {
+      name: "check",
+      summary: "check stored runs, or histories from the Jepsen test framework",
+      load: () => check,
+    },
     { name: "check-large", summary: "", load: async () => (await import("./check-large.ts")).checkLarge },
     entry("serve", "list stored runs in a browser", "serve"),
     entry("clean", "show the size of old runs, and delete them", "clean"),
@@ -63,7 +67,7 @@ export const commands: readonly CommandEntry[] = [
     entry("doctor", "find missing dependencies", "doctor"),
     {
       name: "maelstrom",
-      summary: "install and run the real Maelstrom",
+      summary: "install and run Maelstrom, the official tester",
       description: "Installs the real Maelstrom, checks its dependencies, and runs it.",
       help: `
 Examples:
@@ -91,7 +95,7 @@ Run glomers maelstrom COMMAND --help for details.`,
 /** Begins as the README does. Commander does not wrap a text with indented lines, so these fit 80 columns. */
 export const programDescription = `Learn distributed systems by solving the Gossip Glomers, six challenges by
 Fly.io, in any language. You write a node, a program that exchanges JSON
-messages. glomers runs a cluster of your nodes, cuts its network, and shows
+messages. glomers runs a cluster of your nodes, injects faults, and shows
 the message and the line of code that caused a failure.
 
 Start here. When you pass a challenge, glomers tells you what to do next.
@@ -104,7 +108,7 @@ Examples:
   glomers new echo --lang go --empty                      start in Go instead of TypeScript
   glomers test -w echo --bin ./echo.py --time-limit 5     test a program in any language
   glomers challenges 3d --bin ./my-node                   run an official challenge on it
-  glomers play --bin ./my-node                            watch it in a browser, and cut its network
+  glomers play --bin ./my-node                            watch it in a browser, and partition its network
   glomers check store/latest                              check a stored run again
   glomers sweep -w echo --module ./server.js --seeds 500  500 runs in virtual time, with random faults
   glomers explore -w broadcast --module ./server.js       try every message order of a small run

@@ -13,26 +13,26 @@ import { type Language, planProject, resolveLanguage } from "../new/project.ts";
 import { type LanguageName, languageNames, type TemplateName } from "../new/template-names.ts";
 import { writeProject } from "../new/write-project.ts";
 
-const LIBRARY_ADVICE = `The playground and our write-ups use our library, whose calls differ from this template's.
-To start on that library, pass --library in place of --lang ts. It needs no install.`;
+const LIBRARY_ADVICE = `The playground and the write-ups use the glomers library, whose API differs from this template's.
+To use it, pass --library instead of --lang ts. There is nothing to install.`;
 
 export const create = defineCommand({
   description: "Creates a folder with a small node, its first test, and a README that shows how to run them.",
-  operands: [["<folder>", "the folder to make"]],
+  operands: [["<folder>", "the folder to create"]],
   options: {
     library: flag({
       flags: "--library",
-      description: "write it in TypeScript on our library, as in the playground; it needs no install",
+      description: "use TypeScript with the glomers library, as the playground does; nothing to install",
     }),
     language: option({
       flags: "--lang <name>",
       parse: oneOf(languageNames),
-      description: `language: ${languageNames.join(", ")}; js if omitted. ts is TypeScript without our library`,
+      description: `language: ${languageNames.join(", ")}; js if omitted. ts is TypeScript without the glomers library`,
     }),
     workload: option({
       flags: "-w, --workload <name>",
       parse: oneOf(workloadNames),
-      description: "what the node must do; echo if omitted",
+      description: "the workload that the node implements; echo if omitted",
     }),
     empty: flag({
       flags: "--empty",
@@ -60,11 +60,14 @@ Exit codes:
     const project = planProject(template, language, workload, folder, cliNames, empty);
     writeProject(project, folder, context);
     const fileNames = [...new Set([...project.files.keys()].map(abbreviatePath))].join(", ");
-    const lines = [`${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`, ""];
+    const lines = [
+      `The folder ${folder} contains a node for ${workload} in ${language.title}: ${fileNames}`,
+      "",
+    ];
     const meantWorkload = workloadNames.find((name) => name === basename(folder));
     if (chosenWorkload === null && meantWorkload !== undefined && meantWorkload !== workload) {
       const advice = `For a node for ${meantWorkload}, delete the folder, and add -w ${meantWorkload} to your command.`;
-      lines.push("The folder's name does not choose what the node does.", advice, "");
+      lines.push("The folder name does not select the workload.", advice, "");
     }
     if (template === "ts") lines.push(LIBRARY_ADVICE, "");
     if (part !== undefined) {
@@ -72,17 +75,14 @@ Exit codes:
       lines.push(`It is for ${namePart(part)}.`, ...renderGoal(part, output), offerTask(part, output), "");
     }
     const { shortcoming } = exercises[workload];
-    if (empty)
-      lines.push(
-        `In ${language.source}, write the handlers marked TODO: the code that answers each request.`,
-      );
+    if (empty) lines.push(`In ${language.source}, implement the request handlers marked TODO.`);
     else if (shortcoming !== undefined) lines.push(shortcoming);
     if (part === undefined) {
       lines.push("Test it with", project.testCommand);
     } else {
       lines.push(
         offerLibraryGuide(language),
-        "This command tests the node, and with --watch again after each change:",
+        "Test the node with this command. The --watch option reruns it after each change:",
         buildLoopCommand(part, folder, context),
       );
     }

@@ -13,9 +13,9 @@ import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/store
 
 export const open = defineCommand({
   description:
-    "Opens the report of a run of glomers or Maelstrom: what went wrong, step by step, and every message. The report is " +
+    "Opens the HTML report for a glomers or Maelstrom run: what went wrong, step by step, and every message. The report is " +
     "a single file, page.html in the run's folder, and works offline.",
-  operands: [["[dir]", "folder of a run, or a store whose latest run is opened", "store"]],
+  operands: [["[dir]", "a run folder, or a store (opens its latest run)", "store"]],
   options: { workload: storedRunWorkloadOption },
   read: ({ operands: [path = ""], values }) => ({ path, ...values }),
   async run({ path, workload }, { output, directory }) {

@@ -11,8 +11,8 @@ import { openBrowser } from "../store/browser.ts";
 
 export const play = defineCommand({
   description:
-    "Serves the playground, for this machine alone: a page on which you solve the challenges step by step. With --bin or --module it runs your own " +
-    "program, and again whenever it changes. Arguments after -- go to the program.",
+    "Serves the playground on localhost, where you can solve the challenges in a browser. With --bin or --module, runs your own " +
+    "program, and reruns it after each change. Arguments after -- are passed to the program.",
   operands: [["[challenge]", "the challenge to begin with, such as 3d"]],
   options: {
     workload: option({
@@ -20,10 +20,10 @@ export const play = defineCommand({
       parse: oneOf([...new Set(PARTS.map(getWorkload))]),
       description: "begin with this workload",
     }),
-    bin: textOption("--bin <file>", "run this program instead of code that is written in the page"),
+    bin: textOption("--bin <file>", "run this program instead of the code in the playground's editor"),
     module: textOption(
       "--module <file>",
-      "the same in virtual time, for a program in Go, JavaScript, TypeScript, Python or Rust",
+      "source to run in virtual time: a program in Go, JavaScript, TypeScript, Python or Rust",
     ),
     port: portOption("8081"),
   },
@@ -48,7 +48,7 @@ export const play = defineCommand({
     await serveUntilAborted(signal, createPlayServer({ page, runner }), "127.0.0.1", port, (baseUrl) => {
       const url = challengeId === null ? baseUrl : `${baseUrl}#${challengeId}`;
       const purpose = subject === null ? "is the playground" : `runs ${subject.file} whenever it changes`;
-      output.print(`${url} ${purpose}; Ctrl-C ends it.`);
+      output.print(`${url} ${purpose}. Press Ctrl-C to stop.`);
       return openBrowser(url);
     });
     return exitCode.valid;

@@ -16,21 +16,21 @@ import { resolveNamedWorkload, storedRunWorkloadOption } from "../workload/store
 export const shrink = defineCommand({
   description:
     "Repeats a failing run with fewer nodes, operations and faults, as long as it fails for the same cause. Stores the smallest " +
-    "run, and a test that repeats the failure.",
+    "run, and a test that reproduces the failure.",
   operands: [["[run]", "folder of a run, or the seed of a run in the store; by default the latest run"]],
   options: {
     workload: storedRunWorkloadOption,
     invariantsFile: option({
       flags: "--invariants <file>",
       parse: (text: string) => text,
-      description: "the run's invariants; a path in a stored run is never loaded",
+      description: "the invariants file; required if the run used one",
     }),
     budgetSeconds: option({
       flags: "--budget <s>",
       parse: positiveNumber,
       description: "time limit in seconds; 30 by default, 120 in real time",
     }),
-    store: textOption("--store <dir>", "where runs are kept", "store"),
+    store: textOption("--store <dir>", "folder for stored runs", "store"),
   },
   help: `Examples:
   glomers shrink                    the latest run
@@ -38,7 +38,7 @@ export const shrink = defineCommand({
   glomers shrink -w ./lock.ts 17    a run of your own workload
 
 Exit codes:
-  those of the small run; 0 if the run does not fail`,
+  Same as for glomers test, applied to the shrunk run; 0 if the original run does not fail`,
   read: ({ operands: [run = null], values }) => ({ run, ...values }),
   async run(options, context) {
     const { output, directory, interruption, readFile } = context;
@@ -48,7 +48,7 @@ Exit codes:
     const { invariantsFile } = options;
     if (invariantsFile === null && recorded.options.invariantsFile !== null) {
       throw new OptionError(
-        `The run had invariants, and a path in a stored run is never loaded: add --invariants ${recorded.options.invariantsFile}`,
+        `The run used an invariants file, which glomers does not load automatically: add --invariants ${recorded.options.invariantsFile}`,
       );
     }
     const subject = await createProgram(recorded.options.subject, context).load();

@@ -56,7 +56,7 @@ function describeDefaults(name: keyof typeof DEFAULTS.bin): string {
 const command = defineCommand({
   description:
     "Runs many seeds, each with random faults, latency and number of nodes. " +
-    "Prints for every seed that is not valid the one command that runs it again, and shrinks the first failure of each " +
+    "Prints a command to reproduce each seed that does not pass, and shrinks the first failure of each " +
     "cause.\n" +
     "Arguments after -- are passed to the program or the module's server.",
   usage: "-w WORKLOAD [--module FILE | --bin FILE] [options] [-- ARGUMENTS]",
@@ -81,19 +81,19 @@ const command = defineCommand({
       flags: "--seeds <n>",
       fallback: "100",
       parse: integerFrom(1),
-      description: "how many seeds to run",
+      description: "number of seeds to run",
     }),
     from: option({
       flags: "--from <seed>",
       fallback: "1",
       parse: integerFrom(0),
-      description: "the first of them",
+      description: "first seed to run",
     }),
     shard: option({
       flags: "--shard <i/n>",
       fallback: "1/1",
       parse: parseShard,
-      description: "run one of n parts of the seeds, such as 2/4 on the second of four machines",
+      description: "run one shard of the seeds, such as 2/4 on the second of four machines",
     }),
     jobs: option({
       flags: "--jobs <n>",
@@ -125,7 +125,7 @@ const command = defineCommand({
     rates: option({
       flags: "--rate <list>",
       parse: listOf(nonNegativeNumber),
-      description: `operations per second to choose from${describeDefaults("rates")}, and ${UNIQUE_IDS_RATES} for a module of unique-ids`,
+      description: `operations per second to choose from${describeDefaults("rates")}, and ${UNIQUE_IDS_RATES} for unique-ids with --module`,
     }),
     timeLimitSeconds: option({
       flags: "--time-limit <s>",
@@ -145,7 +145,7 @@ const command = defineCommand({
     budgetSeconds: option({
       flags: "--budget <s>",
       parse: nonNegativeNumber,
-      description: `seconds in which the first failure of each cause is shrunk, 0 for not at all${describeDefaults("budgetSeconds")}`,
+      description: `time limit in seconds for shrinking the first failure of each cause; 0 disables shrinking${describeDefaults("budgetSeconds")}`,
     }),
     store: textOption("--store <dir>", "folder for failing runs", "store"),
   },
@@ -204,6 +204,6 @@ function parseFaults(text: string): readonly SweepFault[] {
 function parseShard(text: string): Shard {
   const [, part, parts] = (/^([1-9]\d*)\/([1-9]\d*)$/.exec(text) ?? []).map(Number);
   if (part === undefined || parts === undefined || part > parts)
-    throw new InvalidValue("Must be a part and the number of parts, such as 2/4");
+    throw new InvalidValue("Must be a shard and the number of shards, such as 2/4");
   return { part, parts };
 }

@@ -27,8 +27,8 @@ export const workloads = defineCommand({
   operands: [["[name]", `a workload, a service, or an example (${exampleNames.join(", ")})`]],
   options: {},
   help: `Examples:
-  glomers workloads seq-kv                  the JSON of a service
-  glomers workloads kafka                   the JSON of a workload
+  glomers workloads seq-kv                  show a service's messages
+  glomers workloads kafka                   show a workload's messages
   glomers workloads mutex > lock.ts         start from an example
   glomers test -w ./lock.ts --bin ./node    and test your node with it`,
   read({ operands: [name = null] }) {

@@ -28,13 +28,13 @@ function renderComment({ type, fields, reply, task }: Request, prefix: string): 
   const lines = [
     `Request: ${JSON.stringify({ type, ...example })}`,
     `Reply:   ${JSON.stringify({ type: `${type}_ok`, ...reply })}`,
-    task === null ? "The node may use this, but need not." : `TODO: ${task}`,
+    task === null ? "Using this information is optional." : `TODO: ${task}`,
   ];
   return lines.map((line) => `${prefix} ${line}`).join("\n");
 }
 
 function describeGap({ type }: Request): string {
-  return `the ${type} handler is not written yet`;
+  return `the ${type} handler is not implemented`;
 }
 
 /** Returns the fields of an object literal. JavaScript and Ruby leave the keys unquoted. */
@@ -62,7 +62,7 @@ ${renderComment(request, "    //")}
   );
   return `#!/usr/bin/env node
 /**
- * ${title} A handler gets the body and the sender of a message, and returns the reply.
+ * ${title} A handler receives a message's body and sender, and returns the reply.
  * It may be async. README.md shows how to use these imports. Log with console.error.
  */
 import { every, linKv, node, RpcError, rpc, send, seqKv, serve } from "./maelstrom.${extension}";
@@ -101,11 +101,11 @@ function renderServer(title: string, requests: readonly Request[], workload: Wor
   });
   return `/**
  * ${title} A handler may be async, and returns the fields of its reply, without
- * \`type\`. README.md shows messages of your own, RPCs, timers and the key-value stores.
+ * \`type\`. README.md covers custom messages, RPCs, timers and the key-value stores.
  */
 import { ${contract}, type Node, ${isNarrowed ? "narrowValues, " : ""}RpcError } from "@gossip-glomers/protocol";
 ${isNarrowed ? renderNarrowing(contract) : ""}
-/** Sets up one node. Keep its state in here: in a test that calls \`simulate\`, the nodes share this module. */
+/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
 export function server(node: Node): void {
   node.serve(${isNarrowed ? "workload" : contract}, {
 ${handlers.join("\n\n")}
@@ -126,7 +126,7 @@ ${renderComment(request, "        #")}
   return `#!/usr/bin/env python3
 """${title}
 
-It can use maelstrom.node_id, .peers, .send(dest, body) and .every(seconds, task), and await
+Handlers can use maelstrom.node_id, .peers, .send(dest, body) and .every(seconds, task), and await
 maelstrom.rpc(dest, body), .lin_kv.read(key), .write and .cas. README.md has an example. Log to stderr.
 """
 
@@ -155,7 +155,7 @@ ${renderComment(request, "    #")}
 
 # ${title} The block returns the body of the reply, or nil.
 # It can use $id, $peers, send_message, rpc, every, LIN_KV and SEQ_KV: README.md has an example. Log with warn.
-# Handlers run concurrently, so the state that they share needs a Mutex.
+# Handlers run concurrently, so protect shared state with a Mutex.
 require_relative 'maelstrom'
 
 serve do |body, _src|
@@ -176,7 +176,7 @@ ${renderRustReply(request)}
   );
   return `//! ${title} The closure returns the body of the reply, if any.
 //! It can use node.id, .peers, .send, .rpc, .every and .kv: README.md has an example. Log with eprintln!.
-//! Handlers run concurrently, so the state that they share needs a Mutex.
+//! Handlers run concurrently, so protect shared state with a Mutex.
 use node::{unknown, Node};
 use serde_json::json;
 
@@ -205,7 +205,7 @@ function renderGo(title: string, requests: readonly Request[]): string {
 // A handler ends with: return n.Reply(msg, map[string]any{"type": "…_ok"})
 // It can use n.ID(), n.NodeIDs(), n.Send, n.SyncRPC, n.Every and maelstrom.NewSeqKV(n): README.md has an
 // example. Log with log.Printf.
-// Handlers run concurrently, so the state that they share needs a lock.
+// Handlers run concurrently, so protect shared state with a lock.
 package main
 
 import (

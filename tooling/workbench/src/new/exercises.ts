@@ -14,7 +14,7 @@ const SINGLE_NODE = "--node-count 1 --rate 100 --time-limit 5";
 const ADD_SECOND_NODE = "Try `--node-count 2`: the nodes do not communicate yet.";
 const GOSSIP_EXERCISE: Exercise = {
   options: "--node-count 3 --rate 20 --time-limit 5 --recovery 1",
-  next: 'Add `--at "1-3s cut n0"`: this cuts the network for two seconds. Messages sent then are lost, because the node sends everything only once.',
+  next: 'Add `--at "1-3s cut n0"`: this partitions the network for two seconds. Messages sent then are lost, because the node sends everything only once.',
 };
 
 export const exercises: Readonly<Record<WorkloadName, Exercise>> = {

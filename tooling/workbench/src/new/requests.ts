@@ -42,7 +42,7 @@ export const REQUESTS: { readonly [workload in WorkloadName]: readonly Request[]
       type: "generate",
       fields: [],
       reply: { id: "any JSON value" },
-      task: "Reply with an id that no node has given out before.",
+      task: "Reply with an ID that no node has returned before.",
     },
   ],
   broadcast: [
@@ -50,9 +50,9 @@ export const REQUESTS: { readonly [workload in WorkloadName]: readonly Request[]
       type: "broadcast",
       fields: [createIntegerField("message", 7)],
       reply: {},
-      task: "See to it that later reads, on every node, return this number.",
+      task: "Store this value, so that later reads on every node return it.",
     },
-    { type: "read", fields: [], reply: { messages: [7] }, task: "Reply with all numbers, in any order." },
+    { type: "read", fields: [], reply: { messages: [7] }, task: "Reply with all values, in any order." },
     {
       type: "topology",
       fields: [
@@ -157,13 +157,13 @@ export const REQUESTS: { readonly [workload in WorkloadName]: readonly Request[]
       type: "write",
       fields: [createIntegerField("key", 1), createIntegerField("value", 7)],
       reply: {},
-      task: "See to it that later reads, on every node, find this value at the key.",
+      task: "Set the key to this value, so that later reads on every node return it.",
     },
     {
       type: "cas",
       fields: [createIntegerField("key", 1), createIntegerField("from", 7), createIntegerField("to", 8)],
       reply: {},
-      task: 'Atomically change "from" to "to". A missing key is error 20, and another value error 22.',
+      task: 'Atomically change "from" to "to". Return error 20 for a missing key, or 22 for a mismatch.',
     },
   ],
   "txn-list-append": [

@@ -30,7 +30,7 @@ export interface BuildControls {
  */
 export async function runCargoBuild(command: string, build: Build, controls: BuildControls): Promise<string> {
   const executable = findCargoExecutable(await runBuild(command, build, controls), build.cargoBinary);
-  if (executable === null) throw new OptionError(`The build made no executable: ${command}`);
+  if (executable === null) throw new OptionError(`The build did not produce an executable: ${command}`);
   return executable;
 }
 

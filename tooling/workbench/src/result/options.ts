@@ -6,12 +6,12 @@ const GROUP = "For CI, editors and coding agents:";
 /** For the help and for Commander. Their values are read by `readResultRequest`. */
 export const resultOptions: readonly OptionEntry[] = [
   { flags: "--json", description: "print only the verdict and the findings, as JSON", group: GROUP },
-  { flags: "--junit <file>", description: "also write them to a file, as JUnit XML", group: GROUP },
+  { flags: "--junit <file>", description: "also write the results to a file, as JUnit XML", group: GROUP },
 ];
 
 export const verboseOption = flag({
   flags: "--verbose",
-  description: "print the whole report of a failure, and not only one screen",
+  description: "print the full failure report instead of a one-screen summary",
 });
 
 const COMMANDS: readonly string[] = ["test", "challenges", "sweep"];

@@ -5,7 +5,7 @@ import { resolveWorkload } from "./resolve-workload.ts";
 export const storedRunWorkloadOption = option({
   flags: "-w, --workload <file>",
   parse: parseWorkloadReference,
-  description: "the run's workload, if it is a file; a path in a stored run is never loaded",
+  description: "the workload file; required if the run used one",
 });
 
 /** A workload, and the value of `-w` that named it. */

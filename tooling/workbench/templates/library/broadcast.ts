@@ -5,7 +5,7 @@ import { broadcast, message, type Node, narrowValues } from "@gossip-glomers/pro
 const workload = narrowValues(broadcast, (value) => typeof value === "number");
 const gossip = message<{ value: number }>("gossip");
 
-/** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
+/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
 export function server(node: Node): void {
   const messages: number[] = [];
 

@@ -5,7 +5,7 @@ import { gSet, message, type Node, narrowValues } from "@gossip-glomers/protocol
 const workload = narrowValues(gSet, (element) => typeof element === "number");
 const gossip = message<{ element: number }>("gossip");
 
-/** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
+/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
 export function server(node: Node): void {
   const elements: number[] = [];
 

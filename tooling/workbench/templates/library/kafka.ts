@@ -4,7 +4,7 @@ import { kafka, type Node, narrowValues } from "@gossip-glomers/protocol";
 // The workload allows any JSON, but Maelstrom sends only numbers. Any other msg gets an error reply.
 const workload = narrowValues(kafka, (msg) => typeof msg === "number");
 
-/** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
+/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
 export function server(node: Node): void {
   /** The offset of a message is its index. */
   const logs = new Map<string, number[]>();

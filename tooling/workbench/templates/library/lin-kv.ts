@@ -1,7 +1,7 @@
 /** A node for Maelstrom's workload lin-kv. */
 import { type Json, linKvWorkload, type Node, RpcError } from "@gossip-glomers/protocol";
 
-/** Sets up one node. Keep its state in here: in a test that calls `simulate`, the nodes share this module. */
+/** Sets up one node. Keep its state inside this function: in unit tests, nodes share module-level variables. */
 export function server(node: Node): void {
   const store = new Map<Json, Json>();
 

@@ -26,7 +26,7 @@ it.skipIf(!hasGo)(
   async () => {
     const cwd = await runNew(directory, "go-empty", "go", "g-counter", "--empty");
     await expect(run("go", ["test"], { cwd })).rejects.toMatchObject({
-      stdout: expect.stringContaining("the add handler is not written yet"),
+      stdout: expect.stringContaining("the add handler is not implemented"),
     });
     copyFileSync(fixture("cas-counter.go"), join(cwd, "main.go"));
     expect((await run("go", ["test"], { cwd })).stdout).toMatch(/^PASS/m);

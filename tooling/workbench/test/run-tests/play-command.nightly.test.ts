@@ -17,8 +17,7 @@ test.skipIf(!hasBrowser)(
     chmodSync(program, 0o755);
     const play = spawnGlomers(directory.path, ["play", "-w", "echo", "--bin", "./node.py", "--port", "0"]);
     // A link's fragment is the id of the challenge that it opens. Challenge 1 is echo.
-    const [link = "", address = ""] =
-      /(http:[^\s#]+)#1/.exec(await play.waitForOutput("Ctrl-C ends it")) ?? [];
+    const [link = "", address = ""] = /(http:[^\s#]+)#1/.exec(await play.waitForOutput("Ctrl-C")) ?? [];
     const context = await createBrowserContext();
     onTestFinished(() => context.close());
     const page = await context.newPage();

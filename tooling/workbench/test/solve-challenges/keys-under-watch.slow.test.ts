@@ -40,7 +40,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const hints = [1, 2].map((number) => renderHintText(getPart("1"), number, SCREEN).join("\n"));
     expect(await press("h")).toContain(hints[0]);
     expect(await press("h")).toContain(hints[1]);
-    expect(await press("t")).toMatch(/How a node talks.*Hint 1 of.*Hint 2 of/s);
+    expect(await press("t")).toMatch(/init_ok.*Hint 1 of.*Hint 2 of/s);
 
     copyFileSync(join(solved, "server.ts"), join(first, "server.ts"));
     const passed = await terminal.waitForText(PROMPT_END);

@@ -192,7 +192,7 @@ export function testConversations(directory: TempDirectory, languages: readonly 
       await node.expectMessage("c1", { type: "topology_ok", in_reply_to: 2 });
       node.send("c1", { type: "read", msg_id: 3 });
       node.endInput();
-      const text = "the read handler is not written yet";
+      const text = "the read handler is not implemented";
       await node.expectMessage("c1", { type: "error", in_reply_to: 3, code: 10, text });
       expect(await node.waitForExit()).toEqual({ code: 0, stderr: "" });
     });

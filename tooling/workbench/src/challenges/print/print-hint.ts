@@ -13,7 +13,7 @@ import { buildHintCommand, HINT_COUNT, renderHint } from "./render-task.ts";
 /** Its value is true if no number follows it. */
 export const hintOption: Option<string | true | null> = {
   flags: "--hint [n]",
-  description: `print a hint, and run nothing: the first of ${HINT_COUNT}, or hint n. Without a part, it is for the one that you are working on`,
+  description: `print hint n of ${HINT_COUNT} (the first by default) without running tests; if you name no part, uses your current part`,
   read: (reader) => reader.flag("--hint") || reader.optional("--hint", String),
 };
 

@@ -27,7 +27,7 @@ it("a home folder is said to be no project", async () => {
   const home = createProject({ "Downloads/echo.mjs": writeNode("echo_ok") });
   const { err } = await glomersWithEnv({ HOME: home }, home, "challenges", "1", "--list");
   expect(err).toBe(
-    "note: this folder is no project, so a program in the folders below runs only if you name it.\n",
+    "note: this folder is not a project, so a program in a subfolder runs only if you name it.\n",
   );
 });
 

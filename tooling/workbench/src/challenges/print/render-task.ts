@@ -29,9 +29,9 @@ const SERVICE_NOTE =
 
 /** The words before a limit's number. */
 const LIMIT_SUBJECTS: { readonly [name in MetricName]?: string } = {
-  "msgs/op": "The messages between nodes per operation (msgs/op) stay",
+  "msgs/op": "Messages between nodes per operation (msgs/op) stay",
   "median latency": "The median latency stays",
-  "max latency": "The longest latency stays",
+  "max latency": "The maximum latency stays",
 };
 
 /** `challenge 3b, broadcast on five nodes` */
@@ -49,7 +49,7 @@ export function renderLimits({ limit }: Part, screen: Screen): readonly string[]
 }
 
 export function offerTask({ id }: Part, screen: Screen): string {
-  return layOutCommand(`The whole task, with its messages: ${getCliName()} challenges ${id} --list`, screen);
+  return layOutCommand(`Full task: ${getCliName()} challenges ${id} --list`, screen);
 }
 
 export function buildHintCommand({ id }: Part, number = 1): string {
@@ -88,9 +88,9 @@ export function renderTaskText(part: Part, status: PartStatus | undefined, scree
     [bold(`Challenge ${part.id}, ${part.what}`) + renderStatusSuffix(status, screen)],
     ...[goal, ...details].map((paragraph) => renderProse(paragraph, screen)),
   ];
-  if (part.id === "1") sections.push([bold("How a node talks"), ...renderProtocol(screen)]);
+  if (part.id === "1") sections.push([bold("Message format"), ...renderProtocol(screen)]);
   sections.push([
-    bold("Requests that your node gets, and its replies"),
+    bold("Requests that your node receives, and its replies"),
     ...renderRequests(REFERENCES.get(workload), screen),
   ]);
   if (service !== undefined) {
@@ -101,7 +101,7 @@ export function renderTaskText(part: Part, status: PartStatus | undefined, scree
     ]);
   }
   if (part.id !== "1") {
-    const note = `These are the bodies of the messages. The task of challenge 1 shows whole messages. If \`${getCliName()} new\` made your folder, its library fills in \`msg_id\` and \`in_reply_to\`, and its README shows how to call that library.`;
+    const note = `Only message bodies are shown; see challenge 1 for the full format. In a project from \`${getCliName()} new\`, the library fills in \`msg_id\` and \`in_reply_to\`. The project's README shows how to use it.`;
     sections.push(renderProse(note, screen));
   }
   const requirements = conditions.flatMap((text) => renderProse(text, screen, "  - "));
@@ -113,12 +113,12 @@ function renderProtocol(screen: Screen): readonly string[] {
   const renderParagraph = (text: string): readonly string[] => renderProse(text, screen, "  ");
   return [
     ...renderParagraph(
-      "A node reads messages from stdin and writes messages to stdout, each as one line of JSON. It logs to stderr. A message has a sender, a receiver and a *body*. A reply repeats its request’s `msg_id` as `in_reply_to`. The first request, `init`, tells the node its name and those of all nodes:",
+      "A node reads messages from stdin and writes messages to stdout, each as one line of JSON. It logs to stderr. A message has a sender, a receiver and a *body*. A reply repeats its request’s `msg_id` as `in_reply_to`. The first request, `init`, contains the node’s own ID and the IDs of all nodes:",
     ),
     '    {"src":"c0","dest":"n0","body":{"type":"init","msg_id":1,"node_id":"n0","node_ids":["n0"]}}',
     '    {"src":"n0","dest":"c0","body":{"type":"init_ok","in_reply_to":1}}',
     ...renderParagraph(
-      `The library from \`${getCliName()} new\` does all of this. Your code gets the body of a request, and makes the body of the reply.`,
+      `The library from \`${getCliName()} new\` does all of this. Your code receives the request body, and builds the reply body.`,
     ),
   ];
 }
@@ -132,7 +132,7 @@ function renderRequests(reference: Reference | undefined, screen: Screen): reado
 
 function describeLimit(requirement: Requirement): string {
   if ("lessThanPart" in requirement) {
-    return `Aim for fewer messages per client request (msgs/op) than your pass of ${requirement.lessThanPart} took. If you miss that, you pass with a warning.`;
+    return `Aim for fewer messages per client request (msgs/op) than your ${requirement.lessThanPart} solution. Otherwise, the part passes with a warning.`;
   }
   const { measure, relation, than } = requirement;
   const subject = LIMIT_SUBJECTS[measure] ?? `${measure} stays`;
@@ -146,11 +146,11 @@ export function renderHint(part: Part, number: number, screen: Screen): string {
     nextTitle === undefined
       ? renderLastHintNote(screen)
       : [layOutCommand(`The next hint gives ${nextTitle}: ${buildHintCommand(part, number + 1)}`, screen)];
-  return [...renderHintText(part, number, screen), "", offerTask(part, screen), ...ending].join("\n");
+  return [...renderHintText(part, number, screen), "", ...ending].join("\n");
 }
 
 export function renderLastHintNote(screen: Screen): readonly string[] {
-  const note = `That was the last hint. If \`${getCliName()} new\` made your folder, its README shows how to reply, send messages and call a key-value store in your language.`;
+  const note = `That was the last hint. In a project from \`${getCliName()} new\`, the README shows how to reply, send messages and call a key-value store in your language.`;
   return renderProse(note, screen);
 }
 

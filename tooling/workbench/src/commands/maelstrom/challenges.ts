@@ -45,7 +45,7 @@ export const maelstromChallenges = defineCommand({
     list: flag({ flags: "--list", description: "print the table without running anything" }),
     solutions: flag({
       flags: "--solutions",
-      description: "run this project's solutions, whatever is in this folder",
+      description: "test the bundled solutions instead of the code in this folder",
     }),
     jobs: option({
       flags: "--jobs <n>",

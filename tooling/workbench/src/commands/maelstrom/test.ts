@@ -30,7 +30,7 @@ import {
 } from "../../maelstrom/verdict.ts";
 import { resolveBin } from "../../program/resolve-executable.ts";
 
-const OWN_OPTIONS_GROUP = "Options of our own:";
+const OWN_OPTIONS_GROUP = "Options added by glomers:";
 
 export const maelstromTest = defineCommand({
   description:

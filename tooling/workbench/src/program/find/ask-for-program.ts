@@ -59,9 +59,9 @@ function listOffers({ ranked, contenders }: NoChoice): readonly RankedProgram[] 
 export function createNoChoiceError(problem: string, choice: NoChoice, command: Command): OptionError {
   const commands = listProgramCommands(choice, command);
   const lines = [problem];
-  if (commands.length > 0) lines.push("These programs are here, the likeliest first:", ...commands);
+  if (commands.length > 0) lines.push("Programs found, most likely first:", ...commands);
   lines.push(
-    `${commands.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build if it has one:`,
+    `${commands.length > 0 ? "For any other" : "For a program in any language"}, give its executable or its command line, and its build command if it has one:`,
     `  ${formatCommand(EXAMPLE, command)}`,
   );
   return new OptionError(lines.join("\n"));
@@ -85,8 +85,8 @@ export function introduceEntries(hasConfig: boolean): string {
 /** Owners copy their entries from a Makefile or a README, where a shell runs each command in the project. */
 export const ENTRY_RULES = [
   'An entry may also have "args": ["-v"] and "env": { "NAME": "value" }.',
-  "No shell reads an entry: for &&, cd or $, write sh -c '…'.",
-  'A "bin" of several words starts in this folder, and a lone file in a temporary one.',
+  "Entries do not run in a shell: for &&, cd or $, write sh -c '…'.",
+  'If "bin" is a command line, it runs in this folder. A single file runs in a temporary folder.',
 ].join("\n");
 
 /** Returns an indented command for each program on offer. */

@@ -33,9 +33,7 @@ export class Folder {
         `note: the search for programs stopped after ${MAX_FOLDERS.toLocaleString("en-US")} folders. Run this in your program's own folder.`,
       );
     if (this.#contents?.isProject === false && this.#contents.hasNodeCode)
-      notes.push(
-        "note: this folder is no project, so a program in the folders below runs only if you name it.",
-      );
+      notes.push("note: this folder is not a project, so a program in a subfolder runs only if you name it.");
     return notes;
   }
 

@@ -68,7 +68,7 @@ export function adviseOnFalseStart(
   const { entry, readsArguments } = guess.candidate;
   if (falseStart === "exited before init" && readsArguments && program.entry.args.length === 0) {
     return [
-      `${entry} reads its arguments, and got none. Give them after --:`,
+      `${entry} reads command-line arguments, but none were given. Pass them after --:`,
       `  ${formatCommand({ ...program.entry, args: ["ARGUMENTS"] }, command)}`,
     ];
   }
@@ -86,6 +86,6 @@ export function adviseOnFalseStart(
   const commands = listProgramCommands({ ranked, contenders: [] }, command);
   const admission = `${entry} was only a guess. If it is not your node`;
   return commands.length === 0
-    ? [`${admission}, name that with --bin or --module.`]
+    ? [`${admission}, specify the node with --bin or --module.`]
     : [`${admission}:`, ...commands];
 }

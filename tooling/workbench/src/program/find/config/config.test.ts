@@ -50,7 +50,7 @@ describe("a saved file", () => {
   it("is no table, and is not overwritten, if --json was redirected to it", () => {
     const result = '{ "command": "test", "exitCode": 0 }';
     expect([readSaved(""), readSaved(result)]).toEqual([null, null]);
-    expect(() => addEntries(result, [])).toThrow("no table");
+    expect(() => addEntries(result, [])).toThrow("Rename it");
   });
 });
 

@@ -109,7 +109,10 @@ function readBin(node: Node): string {
   const command = readCommand(node);
   if (!command.startsWith("$")) return command;
   const wrapped = JSON.stringify(wrapInShell(`exec ${command}`));
-  throw new Mistake(node, `No shell starts the program, but $ needs one. Write:\n  "bin": ${wrapped}`);
+  throw new Mistake(
+    node,
+    `The program does not run in a shell, but $ needs one. Write:\n  "bin": ${wrapped}`,
+  );
 }
 
 function readBuild(node: Node): string {
@@ -124,7 +127,7 @@ function readBuild(node: Node): string {
   if (syntax === undefined) return command;
   throw new Mistake(
     node,
-    `No shell runs the build, but ${syntax} needs one. Write:\n  "build": ${JSON.stringify(wrapInShell(command))}`,
+    `The build does not run in a shell, but ${syntax} needs one. Write:\n  "build": ${JSON.stringify(wrapInShell(command))}`,
   );
 }
 
@@ -137,7 +140,7 @@ function readVariables(node: Node): Readonly<Record<string, string>> {
   const variables = [...readObject(node, '{ "INTERVAL": "500" }', null)];
   for (const [name, value] of variables) {
     if (!/^[^=\0]+$/.test(name))
-      throw new Mistake(value, `${JSON.stringify(name)} is no name of a variable.`);
+      throw new Mistake(value, `${JSON.stringify(name)} is not a valid variable name.`);
     const [variable] = FOLDER_VARIABLE.exec(readString(value)) ?? [];
     if (variable === undefined) continue;
     const wrapped = JSON.stringify(wrapInShell(`${name}=${readString(value)} exec PROGRAM`));

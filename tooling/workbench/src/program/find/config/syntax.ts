@@ -38,7 +38,8 @@ function describeSymbol(token: string): string {
   if (token.startsWith("#")) return "A comment begins with //, not with #.";
   if (token.startsWith("<<<<<<<")) return "A merge conflict is not resolved.";
   const invisible = /^[\p{Z}\p{C}]/u.exec(token)?.[0].codePointAt(0);
-  if (invisible === undefined) return `${token} is not JSON. Keys and texts need straight double quotes (").`;
+  if (invisible === undefined)
+    return `${token} is not JSON. Keys and strings need straight double quotes (").`;
   return `Delete the invisible character U+${invisible.toString(16).toUpperCase().padStart(4, "0")}.`;
 }
 

@@ -34,7 +34,7 @@ export function addEntries(text: string, lines: readonly string[], schema?: stri
   if (parts === undefined)
     throw createConfigError(
       1,
-      `This is no table of programs. Rename it, to make room for a new ${CONFIG_FILE}.`,
+      `This file does not list any programs. Rename it, to make room for a new ${CONFIG_FILE}.`,
     );
   if (lines.length === 0) return text;
 
