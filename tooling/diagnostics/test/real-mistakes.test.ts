@@ -105,7 +105,9 @@ test("a read that comes back as an append is blamed on the node, not on the clie
   const [finding] = run.diagnose((history, options) =>
     checkListAppend(history, { ...options, consistencyModels: ["serializable"] }),
   );
-  expect(finding?.story.headline).toBe('n0 answered ["r", 9, null] with ["append", 9, null].');
+  expect(finding?.story.headline).toBe(
+    'n0 replied to the operation ["r", 9, null] with ["append", 9, null].',
+  );
   expect(finding?.story.steps.map(({ role }) => role)).toEqual(["request", "answer"]);
 });
 
@@ -119,7 +121,7 @@ test("a handler that never replies is not blamed on a busy machine", () => {
   run.reply(run.callAdd("n0", 3), { type: "add_ok" });
   const findings = run.diagnose(checkCounter, { latenessMs: 4_000 });
   expect(findings.map(({ story }) => story.headline)).toEqual([
-    "No read was ever answered, though every add was.",
+    "No read request got a reply, although every add request did.",
   ]);
 });
 
@@ -128,5 +130,5 @@ test("a node that hangs in every handler is not said to lack the handler of one 
   run.reply(run.call("n0", { type: "topology" }), { type: "topology_ok" });
   run.reply(run.callBroadcast("n0", 1), { type: "broadcast_ok" });
   run.timeOut(run.call("n0", { type: "read" }), run.call("n0", { type: "read" }), run.callBroadcast("n0", 2));
-  expect(run.diagnose(checkSetFull)[0]?.story.headline).toMatch(/^n0 stopped answering/);
+  expect(run.diagnose(checkSetFull)[0]?.story.headline).toMatch(/^n0 stopped responding/);
 });

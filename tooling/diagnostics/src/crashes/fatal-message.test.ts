@@ -36,7 +36,7 @@ test("the message that the last log line quotes is the fatal one, even if others
     `2030/01/01 00:00:00 No handler for {"id":${reply},"src":"n1","dest":"n0","body":{"type":"share_ok"}}`,
   ]);
   expect(explain(run)).toEqual({
-    text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok from n1.',
+    text: 'n0 exited: it has no handler for "share_ok". It had received a share_ok message from n1.',
     messages: [reply - 1, reply],
   });
 });
@@ -62,7 +62,7 @@ test("among open requests, the one whose handler is in the frame is shown, whate
   const crashSite = { frame: "main.(*server).handleRead()", file: "/me/broadcast/main.go" };
   exit(run, panic("fatal error: concurrent map read and map write", crashSite));
   const { text, messages } = explain(run);
-  expect(text).toContain("It had not answered a read from c1 yet. Handlers run concurrently");
+  expect(text).toContain("It had not replied to a read message from c1 yet. Handlers run concurrently");
   expect(messages).toEqual([read.request]);
 });
 
@@ -73,7 +73,7 @@ test("a message that arrived after the error was logged is not blamed", () => {
   run.log("n0", ...stderr);
   run.wait(5).send("n2", "n0", { type: "ping" });
   run.fault("n0", { fault: "exited", code: 2, signal: null, stdout: [], stderr });
-  expect(explain(run).text).toContain("It had received a sync from n1.");
+  expect(explain(run).text).toContain("It had received a sync message from n1.");
 });
 
 const TRACEBACK = ["Traceback:", '  File "/me/node.py", line 9, in run', "KeyError: 4"];
@@ -89,7 +89,7 @@ function runWithDeadMainLoop(): RunBuilder {
 
 test("an error that a node logged before it fell silent is quoted", () => {
   expect(explain(runWithDeadMainLoop()).text).toContain(
-    'After its last reply, n1 wrote to stderr: "KeyError: 4". The error arose at node.py:9.',
+    'After its last reply, n1 wrote to stderr: "KeyError: 4". The error occurred at node.py:9.',
   );
 });
 
@@ -134,5 +134,5 @@ test("a peer's message is not said to await an answer, although it has a msg_id"
   const run = new RunBuilder();
   run.send("n1", "n0", { type: "broadcast_ok", msg_id: 1 });
   exit(run, panic("panic: boom"));
-  expect(explain(run).text).toContain("It had received a broadcast_ok from n1.");
+  expect(explain(run).text).toContain("It had received a broadcast_ok message from n1.");
 });

@@ -111,7 +111,7 @@ test("a line that repeats a service's error reply is an echo and comes last, unl
     ['n1 logged "Error: current value 1 is not 0", from node.js:7.', false],
     ['n0 logged "poll error: current value is unknown".', false],
     [
-      'n0 logged 2 error replies of services, like RPCError(PreconditionFailed, "current value 0 is not -1").',
+      'n0 logged 2 error replies from services, like RPCError(PreconditionFailed, "current value 0 is not -1").',
       true,
     ],
   ]);

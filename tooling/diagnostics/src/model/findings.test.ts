@@ -166,7 +166,7 @@ describe("a history that contradicts a model", () => {
       const finding = run.append("n0", "c").get("n0", "ac").explain()[0];
       expect(finding?.story.because).toBe(
         'That reply would be legal if append("a") took effect, but it failed with the error unavailable. ' +
-          "A definite error promises that nothing happened. If unsure, reply with error 0 or 13.",
+          "A definite error guarantees that nothing happened. If unsure, reply with error 0 or 13.",
       );
       expect(finding?.story.steps.slice(0, 4)).toMatchObject([
         { role: "request", operation: 0 },
@@ -345,7 +345,7 @@ describe("with a call of unknown outcome", () => {
     expect(finding?.story.because).toMatch(
       /^But append\("b"\) has an unknown outcome, and the model did not let it/,
     );
-    expect(finding?.summary).not.toMatch(/whichever others|No choice of the other/);
+    expect(finding?.summary).not.toMatch(/whichever others|whichever other operations/);
     expect(sentences(finding)).toContain('c2 calls append("b") on n0');
   });
 

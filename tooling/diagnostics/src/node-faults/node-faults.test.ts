@@ -118,13 +118,13 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
     [
       "a reply without an envelope",
       { fault: "malformed-message", line: '{"in_reply_to":1}', reason: "/src must be present" },
-      "n0 sent a message whose envelope is wrong.",
+      "n0 sent a message with an invalid envelope.",
       "A message has src, dest and body",
     ],
     [
       "an extra field in the envelope",
       { fault: "malformed-message", line: '{"src":"n0","time":1}', reason: "/time must not be there" },
-      "n0 sent a message whose envelope is wrong.",
+      "n0 sent a message with an invalid envelope.",
       "/time must not be there. A message has src, dest and body",
     ],
     [
@@ -137,25 +137,25 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
       "a reply to an unknown address",
       { fault: "unknown-address", line: '{"src":"n0","dest":"n1","body":{"in_reply_to":1}}', address: "n1" },
       'n0 sent a message to "n1", which does not exist.',
-      "Answer to the src of the request.",
+      "Reply to the src of the request.",
     ],
     [
       "a message from an unknown address",
       { fault: "unknown-address", line: '{"src":"me","dest":"c1"}', address: "me" },
       'n0 sent a message from "me", which does not exist.',
-      "The src of a message is the node_id",
+      "Set src to the node_id",
     ],
     [
       "two messages on a line",
       { fault: "trailing-text", line: "{}{}", text: "{}" },
       "n0 printed more than one message on a line.",
-      "Maelstrom reads the first and silently drops the rest",
+      "Maelstrom reads the first message and silently drops the rest",
     ],
     [
       "too much",
       { fault: "flood", stream: "stderr", line: "x", reason: "more than 50000 lines in a second" },
       "n0 printed more than 50000 lines in a second to stderr.",
-      "Maelstrom would read it all",
+      "Maelstrom would read all",
     ],
   ])("printing %s says what is wrong with the output", (_, fault, headline, because) => {
     const script = new Script();
@@ -174,10 +174,10 @@ The first such line from n0 is "got an echo!". After such a line, Maelstrom itse
     const { findings } = check(script);
     expect(findings).toMatchObject([{ kind: "late-reply", severity: "error", node: "n1", messages: [0] }]);
     expect(findings.map(formatStory)).toEqual([
-      `n1 took 6.1 s to answer an echo.
-c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on, so a late answer is worse than none.
+      `n1 took 6.1 s to reply to an echo request.
+c4 had timed out after 5.0 s. Maelstrom ignores a node after its first late reply, so a late reply is worse than none.
 1.000 request: c4 asks n1 to echo "a"
-7.100 answer: n1 answers, 6.1 s later ✗ ←`,
+7.100 answer: n1 replies 6.1 s later ✗ ←`,
     ]);
   });
 
@@ -195,7 +195,7 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on,
     const line = '{"src":"n1","dest":"c4","body":{"type":"echo_ok","in_reply_to":1}}';
     script.fault(7_100, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
     const story = check(script).findings[0]?.story;
-    expect(story?.because).toContain('n1 had sent "copy" to n2, but the question was lost');
+    expect(story?.because).toContain('n1 had sent "copy" to n2, but the request was lost');
     expect(story?.steps.map(({ role }) => role)).toEqual(["request", "lost", "answer"]);
   });
 
@@ -208,7 +208,7 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on,
     const line = '{"src":"n1","dest":"c4","body":{"type":"echo_ok","in_reply_to":1}}';
     script.fault(6_200, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
     expect(check(script).findings[0]?.story.because).toContain(
-      "The request waited 850 ms in the network, and n1 answered 4.3 s after it arrived.",
+      "The request waited 850 ms in the network, and n1 replied 4.3 s after it arrived.",
     );
   });
 
@@ -223,7 +223,7 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on,
       lateness: 1e8,
     });
     expect(findings.map(({ kind, story }) => [kind, story.headline])).toEqual([
-      ["late-reply", "n1 sent c0 an echo_ok, but c0 had never asked for that."],
+      ["late-reply", "n1 sent c0 an echo_ok message, but c0 had not requested it."],
     ]);
   });
 
@@ -232,13 +232,15 @@ c4 had left after 5.0 s. Maelstrom ignores a node from its first late answer on,
     script.operation(1_000, 4, "n1", "echo", "a", { at: 6_001, type: "info", error: keyword("net-timeout") });
     const line = '{"src":"n1","dest":"c4","body":{"echo":"aaa… (9000 characters more)';
     script.fault(7_100, "n1", { fault: "late-reply", line, client: "c4", request: 1 });
-    expect(check(script).findings[0]?.story.headline).toBe("n1 took 6.1 s to answer an echo.");
+    expect(check(script).findings[0]?.story.headline).toBe("n1 took 6.1 s to reply to an echo request.");
   });
 
   test("a late reply without in_reply_to names the client", () => {
     const script = new Script();
     script.fault(7_100, "n1", { fault: "late-reply", line: "{}", client: "c4", request: null });
-    expect(check(script).findings[0]?.story.headline).toBe("n1 answered c4 when it had left.");
+    expect(check(script).findings[0]?.story.headline).toBe(
+      "n1 replied to c4 after that client had disconnected.",
+    );
   });
 
   test("a repeated fault is one per node, and counts the unrecorded ones", () => {

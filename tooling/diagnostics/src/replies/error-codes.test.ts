@@ -25,19 +25,17 @@ describe("explainInvalidErrorCodes", () => {
       node: "n0",
       messages: [0],
     });
-    expect(finding?.story.headline).toBe(
-      `n0 answered with the error code ${code}, which Maelstrom cannot use.`,
-    );
+    expect(finding?.story.headline).toBe(`n0 returned error code ${code}, which Maelstrom cannot use.`);
   });
 
   test("says that an unknown code makes the check weaker", () => {
     const [finding] = explainInvalidErrorCodes(runFromMessages(replyToClient(errorWithCode("40"))));
-    expect(finding?.story.headline).toBe("n0 answered with the error code 40, which Maelstrom cannot use.");
+    expect(finding?.story.headline).toBe("n0 returned error code 40, which Maelstrom cannot use.");
     expect(finding?.story.because).toContain("may have happened, which makes the check weaker");
   });
 
   test.each([
-    ["error", "n0 refused all 2 echo requests. The code is a string, and must be a number."],
+    ["error", "n0 returned an error for all 2 echo requests. The code is a string, and must be a number."],
     ["echo_ok", "The code is a string, and must be a number."],
   ])("says what is wrong with a code in quotes, if the next reply is %s", (type, because) => {
     const run = runFromMessages(
@@ -58,7 +56,7 @@ describe("explainInvalidErrorCodes", () => {
     );
     expect(others).toEqual([]);
     expect(finding?.story).toMatchObject({
-      headline: "n0 answered with an error that has no code.",
+      headline: "n0 returned an error that has no code.",
       count: 3,
     });
     expect(finding?.messages).toEqual([0, 1, 2]);

@@ -22,13 +22,13 @@ It must be 1, the msg_id of the request. The client drops such an answer and kee
 });
 
 test.each<[what: string, reply: ScriptedMessage, headline: string]>([
-  ["another number", ["n0", "c1", echoOk(7)], "n0 answered an echo request with the wrong in_reply_to, 7."],
-  ["no number", ["n0", "c1", { type: "echo_ok" }], "n0 answered an echo request without in_reply_to."],
-  ["another receiver", ["n0", "n0", echoOk(1)], "n0 sent c1's answer to n0."],
+  ["another number", ["n0", "c1", echoOk(7)], "n0 replied to an echo request with the wrong in_reply_to, 7."],
+  ["no number", ["n0", "c1", { type: "echo_ok" }], "n0 replied to an echo request without in_reply_to."],
+  ["another receiver", ["n0", "n0", echoOk(1)], "n0 sent the reply for c1 to n0 instead."],
   [
     "src and dest as in the request",
     ["c1", "n0", echoOk(1)],
-    "n0 answered an echo request without swapping src and dest.",
+    "n0 replied to an echo request without swapping src and dest.",
   ],
 ])("names the mistake of a reply with %s", (_, reply, headline) => {
   expect(explain(...reply)[0]?.split("\n")[0]).toBe(headline);

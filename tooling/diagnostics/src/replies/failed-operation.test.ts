@@ -38,11 +38,11 @@ test("reports a call whose reply was lost", () => {
 
 test("reports a call that the peer did not answer", () => {
   const ask = (script: Script) => void script.message(12, "n1", "n0", { type: "next", msg_id: 1 });
-  expect(explainTimeout(ask)).toBe('n1 had sent "next" to n0, which did not answer in time.');
+  expect(explainTimeout(ask)).toBe('n1 had sent "next" to n0, which did not reply in time.');
 });
 
 test("blames no call that returned, or that may belong to another request", () => {
-  const none = "n1 gave no answer.";
+  const none = "n1 did not reply.";
   expect(explainTimeout(() => {})).toBe(none);
   const answered = (script: Script) => {
     script.message(12, "n1", "n0", { type: "next", msg_id: 1 });
@@ -58,7 +58,7 @@ test("blames no call that returned, or that may belong to another request", () =
 
 test("does not take a lost heartbeat for a call", () => {
   const beat = (script: Script) => script.drop(301, script.lost(300, "n1", "n0", { type: "heartbeat" }));
-  expect(explainTimeout(beat)).toBe("n1 gave no answer.");
+  expect(explainTimeout(beat)).toBe("n1 did not reply.");
 });
 
 test("reports a node that was down", () => {

@@ -32,15 +32,17 @@ describe("checkExceptions", () => {
   });
 
   test.each([
-    ["{:extra disallowed-key}", `has a field that does not belong there, "extra".`],
-    ["{:id missing-required-key}", `lacks the field "id".`],
-    ['{:value (not (integer? "3"))}', `has a wrong "value".`],
-    ["something else", "breaks its schema."],
+    ["{:extra disallowed-key}", `has an unexpected field, "extra".`],
+    ["{:id missing-required-key}", `is missing the field "id".`],
+    ['{:value (not (integer? "3"))}', `has an invalid value in "value".`],
+    ["something else", "does not match its schema."],
   ])("reads the reason from Maelstrom's exception if there is no trace: %s", (reason, problem) => {
     const { history } = runOfEvents(
       exceptionally([`Malformed RPC response. This is malformed because ${reason}`]).events,
     );
     const { findings } = checkExceptions(runOfHistory(history));
-    expect(findings.map(({ story }) => story.headline)).toEqual([`process 0's answer to an echo ${problem}`]);
+    expect(findings.map(({ story }) => story.headline)).toEqual([
+      `process 0's reply to an echo request ${problem}`,
+    ]);
   });
 });

@@ -103,8 +103,8 @@ function explainError(run: Run, op: Operation, node: string): CaseDraft {
 }
 
 /** Says what the failure means for the check. It stands in for advice if no cause is known. */
-function describeConsequence({ f }: Operation): Phrase {
-  return f === "read" ? phrase("advice-read-cannot-be-checked") : phrase("advice-outcome-unknown", { f });
+function describeConsequence({ f }: Operation): Phrase | undefined {
+  return f === "read" ? phrase("advice-read-cannot-be-checked") : undefined;
 }
 
 function quoteException({ exception }: Operation): Phrase {

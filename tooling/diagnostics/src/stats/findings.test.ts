@@ -17,7 +17,7 @@ describe("checkStats", () => {
       {
         kind: "never-ok",
         summary:
-          "No generate ever succeeded, of 1 attempt. The first to fail is a generate at n2. n2 gave no answer.",
+          "The only generate request did not succeed. The first failure was a generate request to n2. n2 did not reply.",
       },
     ]);
   });
@@ -66,7 +66,7 @@ describe("checkAvailability", () => {
   test("names the first operation that did not succeed", () => {
     expect(checkAvailability(nineOfTen, "total").findings[0]).toMatchObject({
       summary:
-        "1 operation of 10 did not succeed, though every one must. The first to fail is a read. It gave no answer.",
+        "1 of 10 operations did not succeed, but all must succeed. The first failure was a read request. The node did not reply.",
       operations: [9],
     });
   });

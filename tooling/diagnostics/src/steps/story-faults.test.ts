@@ -111,7 +111,7 @@ test("a power loss that lost a write is drawn, although it was over before the s
     run.start("n1");
     return [run.wait(1).send("n1", "n0", PING)];
   });
-  expect(sentences?.[0]).toBe("n1 loses power; not synced, and lost: the last write to /data/log");
+  expect(sentences?.[0]).toBe("n1 loses power; unsynced data is lost: the last write to /data/log");
 });
 
 test("a scripted duplication is drawn, although the story does not have its message", () => {

@@ -23,7 +23,7 @@ test("only a log with timestamps shows that a node wrote nothing", () => {
   builder.reply(builder.callAdd("n0", 2), { type: "add_ok" });
   builder.timeOut(skipped);
   const explain = (run: Run) => explainMissingReplies(run)[0]?.story.because;
-  expect(explain(runOfEvents(builder.events))).toBe("n0 wrote nothing to stderr then.");
+  expect(explain(runOfEvents(builder.events))).toBe("n0 wrote nothing to stderr at that time.");
   expect(explain(reconstruct(builder))).toBe("");
   builder.wait(1).log("n0", "the tail of a trimmed log");
   expect(explain(runOfEvents(builder.events))).toBe("");

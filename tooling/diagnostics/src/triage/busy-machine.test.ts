@@ -43,24 +43,24 @@ function listHeadlines({ events }: Script, { latenessMs }: { readonly latenessMs
 
 test("a late reply is blamed on the machine if its timers were about as late", () => {
   expect(listHeadlines(scriptLateReply(), { latenessMs: 15_000 })).toEqual([
-    "error: This machine was too busy for the test: its own timers were 15.000 s late.",
+    "error: This machine was too busy for the test: the tester's timers fired 15.000 s late.",
   ]);
 });
 
 test("a late reply is blamed on the node if the timers were only slightly late", () => {
   expect(listHeadlines(scriptLateReply(), { latenessMs: 600 })).toEqual([
-    "error: n0 took 19.7 s to answer an echo.",
+    "error: n0 took 19.7 s to reply to an echo request.",
   ]);
 });
 
 test("a timeout is blamed on the machine if it stalled for longer than the client waited", () => {
   expect(listHeadlines(scriptMissingReply(), { latenessMs: 7_000 })).toEqual([
-    "error: This machine was too busy for the test: its own timers were 7.000 s late.",
+    "error: This machine was too busy for the test: the tester's timers fired 7.000 s late.",
   ]);
 });
 
 test("a timeout is blamed on the node if the timers were only slightly late", () => {
   expect(listHeadlines(scriptMissingReply(), { latenessMs: 600 })).toEqual([
-    "error: 1 operation of 2 did not succeed, though every one must.",
+    "error: 1 of 2 operations did not succeed, but all must succeed.",
   ]);
 });

@@ -24,7 +24,7 @@ function headlines(script: Script, lateness = 0): readonly string[] {
   return findings.map(({ story }) => story.headline);
 }
 
-const TOLD = "n0 never answered an echo request by c1, though it answered later ones.";
+const TOLD = "n0 never replied to an echo request from c1, although it replied to later ones.";
 
 describe("a request that a living node never answers", () => {
   test("is told, with what the node wrote then", () => {

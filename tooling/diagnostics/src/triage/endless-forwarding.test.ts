@@ -91,7 +91,7 @@ const FORWARDS_ALL = { topology: GRID, maxForwards: Number.POSITIVE_INFINITY };
 
 test("values that go round through the queues of slow nodes are a storm", () => {
   expect(explainStorm(FORWARDS_ALL)).toMatchInlineSnapshot(
-    `"n0 sent n1 the same message 10 times in 5.1 s. It goes round: 18 copies from other nodes reached n0."`,
+    `"n0 sent n1 the same message 10 times in 5.1 s. The message is forwarded in a loop: 18 copies from other nodes reached n0."`,
   );
 });
 
@@ -100,7 +100,7 @@ test.each<[string, Partial<Behaviour>]>([
   ["in one direction", { topology: ONE_WAY_RING }],
   ["under another name", { toBody: (value) => ({ type: "gossip", values: [value] }) }],
 ])("slow nodes that forward every value %s are a storm", (_, changes) => {
-  expect(explainStorm({ ...FORWARDS_ALL, ...changes })).toContain("It goes round");
+  expect(explainStorm({ ...FORWARDS_ALL, ...changes })).toContain("forwarded in a loop");
 });
 
 test.each<[string, Behaviour]>([

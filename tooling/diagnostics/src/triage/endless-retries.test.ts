@@ -54,7 +54,7 @@ test.each<[string, Protocol]>([
   ["with backoff", sendEachValue((ageMs) => [0, 200, 600].includes(ageMs) || ageMs % 1400 === 0)],
 ])("warns of requests that are never answered, and are retried %s until the end", (_, protocol) => {
   expect(explain(protocol)).toBe(
-    "No gossip request between nodes was ever answered. At the end, n0 was still resending 8 of them to n1.",
+    "No gossip request between nodes ever got a reply. At the end, n0 was still resending 8 of them to n1.",
   );
 });
 

@@ -20,24 +20,28 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
   [
     POLL,
     { type: "poll_ok", msgs: { 7: [1, 2, 3] } },
-    'a poll with [1,2,3] in "msgs". Each entry must be [offset, value].',
+    'a poll request has [1,2,3] in the field "msgs". Each entry must be [offset, value].',
   ],
   [
     POLL,
     { type: "poll_ok", msgs: null },
-    'a poll with null in "msgs". It must be {key: [[offset, value], …]}.',
+    'a poll request has null in the field "msgs". That field must be {key: [[offset, value], …]}.',
   ],
-  [SEND, { type: "send_ok", offset: "3" }, 'a send with "3" in "offset". It must be an integer.'],
-  [SEND, { type: "send_ok" }, 'a send lacks the field "offset".'],
-  [SEND, { type: "send_ok", offset: 3, key: "7" }, 'a send has a field that does not belong there, "key".'],
-  [SEND, { type: "send_ok", index: 3 }, 'lacks the field "offset". It has "index" instead.'],
+  [
+    SEND,
+    { type: "send_ok", offset: "3" },
+    'a send request has "3" in the field "offset". That field must be an integer.',
+  ],
+  [SEND, { type: "send_ok" }, 'a send request is missing the field "offset".'],
+  [SEND, { type: "send_ok", offset: 3, key: "7" }, 'a send request has an unexpected field, "key".'],
+  [SEND, { type: "send_ok", index: 3 }, 'is missing the field "offset". It has "index" instead.'],
   [
     POLL,
     { type: "poll_ok", offsets: {}, msgs: btoa("{}") },
-    'with "e30=" in "msgs". It also has a field that does not belong there, "offsets". It must be',
+    'has "e30=" in the field "msgs". It also has an unexpected field, "offsets". That field must be',
   ],
-  [SEND, { type: "send", offset: 3 }, 'a send has the type "send", not "send_ok".'],
-  [SEND, { offset: 3 }, 'a send lacks the field "type", which must be "send_ok".'],
+  [SEND, { type: "send", offset: 3 }, 'a send request has the wrong type: expected "send_ok", got "send".'],
+  [SEND, { offset: 3 }, 'a send request is missing the field "type", which must be "send_ok".'],
 ])("says what is wrong with the reply to %j: %j", (request, reply, expected) => {
   const run = new RunBuilder();
   run.replyMalformed(run.call("n0", request), reply);
@@ -47,7 +51,7 @@ test.each<[request: ExactRecord & { type: string }, reply: ExactRecord, expected
 test.each([
   [["w", 1, 2], 'Each entry must be ["r", key, value] or ["w", key, value].'],
   [["append", 1, 2], 'Each entry must be ["r", key, list] or ["append", key, value].'],
-  [["r", 1, null], "It must be [[op, key, value], …]."],
+  [["r", 1, null], "That field must be [[op, key, value], …]."],
 ])("names only the micro-operations of the run's workload, if a later one is %j", (later, advice) => {
   const run = new RunBuilder();
   run.replyMalformed(run.call("n0", { type: "txn", txn: [["r", 1, null]] }), {
@@ -66,7 +70,7 @@ test("finds a malformed reply to an operation's follow-up request", () => {
   run.send(poll.client, "n0", { type: "commit_offsets", offsets: { 7: 0 }, msg_id: 2 });
   run.send("n0", poll.client, { type: "commit_offsets_ok", offsets: {}, in_reply_to: 2 });
   run.events.push(...completion);
-  expect(explain(run)).toContain('a commit_offsets has a field that does not belong there, "offsets".');
+  expect(explain(run)).toContain('a commit_offsets request has an unexpected field, "offsets".');
 });
 
 test.each(Object.entries(REPLY_SHAPES))(
@@ -93,5 +97,5 @@ test("finds a malformed reply that a trace from Maelstrom's journal does not lin
   if (completion?.kind !== "op") throw new Error("the completion must be the last event");
   const { reply: _, op, ...unlinked } = completion;
   run.events.push({ ...unlinked, op: { ...op, time: op.time + 1 } });
-  expect(explain(run)).toContain('a send lacks the field "offset".');
+  expect(explain(run)).toContain('a send request is missing the field "offset".');
 });

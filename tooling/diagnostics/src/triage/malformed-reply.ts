@@ -29,8 +29,7 @@ import { findSchemaViolation, type InvalidReply } from "../exceptions/schema-vio
 import type { Finding } from "../finding/finding.ts";
 import { listWitnessSteps, type MessageView } from "../steps/witness-steps.ts";
 import { firstWords, truncateLine } from "../wording/excerpts.ts";
-import type { HeadlinePhrase } from "../wording/headline.ts";
-import { bodyValue, type Phrase, phrase } from "../wording/phrase.ts";
+import { bodyValue, type Phrase, type PhraseOf, phrase } from "../wording/phrase.ts";
 
 /** A node may use any text as a field's name, but it must fit into a headline. */
 const MAX_FIELD_NAME_WORDS = 2;
@@ -77,9 +76,13 @@ function explainFromTrace(
   });
 }
 
+export type ViolationPhrase = PhraseOf<
+  "reply-has-wrong-type" | "reply-lacks-field" | "reply-has-extra-field" | "reply-has-wrong-value"
+>;
+
 /** The sentences about a reply that breaks its schema. */
 interface InvalidReplyDescription {
-  readonly headline: HeadlinePhrase;
+  readonly headline: ViolationPhrase;
   readonly facts: readonly Phrase[];
   readonly advice: readonly Phrase[];
   readonly returned: Phrase;
@@ -115,7 +118,7 @@ function describeViolation(
   request: SendEvent,
   reply: SendEvent,
   { violation }: InvalidReply,
-): HeadlinePhrase {
+): ViolationPhrase {
   const subject = { node: senderOf(reply), type: typeOf(request) };
   if (violation.problem === "wrong-type") {
     return phrase("reply-has-wrong-type", { ...subject, found: bodyValue(bodyField(reply, "type")) });

@@ -28,7 +28,7 @@ describe("a reply that never left the node", () => {
     run.timeOut(run.call("n0", ECHO, "hi"));
     run.fault("n0", { fault: "unterminated-reply", line: '{"dest":"c0"}', client: "c0", request: 1 });
     expect(summarize(run.diagnose(checkEcho))).toEqual([
-      "error unterminated-reply: n0 printed its answer to c0 without a newline, so it was never read. " +
+      "error unterminated-reply: n0 printed its reply to c0 without a newline, so it was never read. " +
         "End each message with a newline.",
     ]);
   });
@@ -80,7 +80,7 @@ describe("an error that a silent node logs over and over", () => {
   test("is the headline, and is reported once", () => {
     expect(hangInBroadcast(new RunBuilder(), Array(40).fill(LINE))).toEqual([
       'error unresponsive: n0 logged 40 errors like "… TypeError: this.send is not a function". ' +
-        "n0 stopped answering: 2 requests had no answer.",
+        "n0 stopped responding: 2 requests got no reply.",
     ]);
   });
 
@@ -88,7 +88,7 @@ describe("an error that a silent node logs over and over", () => {
     const run = new RunBuilder();
     run.log("n0", LINE, LINE, LINE);
     expect(hangInBroadcast(run, [])).toEqual([
-      expect.stringMatching(/^error unresponsive: n0 stopped answering/),
+      expect.stringMatching(/^error unresponsive: n0 stopped responding/),
       expect.stringMatching(/^warning repeated-error: n0 logged 3 errors/),
     ]);
   });

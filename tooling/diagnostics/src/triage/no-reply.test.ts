@@ -36,7 +36,9 @@ describe("the story of an unanswered request", () => {
       call(run, READ, MISSING);
       refusal = call(run, CAS, REFUSED);
     });
-    expect(because).toBe(`seq-kv refused n0's "cas", and n0 sent nothing more for that add.`);
+    expect(because).toBe(
+      `seq-kv returned an error for n0's "cas", and n0 sent nothing more for that add request.`,
+    );
     expect(marked).toBe(refusal);
   });
 
@@ -46,7 +48,9 @@ describe("the story of an unanswered request", () => {
       run.wait(500).callAdd("n0", 3);
       call(run, READ, MISSING);
     });
-    expect(because).toMatch(/nothing more for that add\. The same followed all 2 replies of seq-kv\.$/);
+    expect(because).toMatch(
+      /nothing more for that add request\. The same happened after all 2 replies from seq-kv\.$/,
+    );
   });
 
   test("does not say 'nothing more' if a later call may be for it", () => {
@@ -56,7 +60,9 @@ describe("the story of an unanswered request", () => {
       run.send("n0", "seq-kv", { ...CAS, msg_id: 900 });
       call(run, READ, MISSING);
     });
-    expect(because).toMatch(/^seq-kv refused n0's "read", and n0 sent nothing before its next input\./);
+    expect(because).toMatch(
+      /^seq-kv returned an error for n0's "read", and n0 sent nothing before its next input\./,
+    );
   });
 
   test("marks a call that a peer ignored", () => {
@@ -64,7 +70,7 @@ describe("the story of an unanswered request", () => {
     const { because, marked } = explainAdd((run) => {
       forward = run.send("n0", "n1", { type: "forward", msg_id: 1 });
     });
-    expect(because).toBe('n0 had sent "forward" to n1, which did not answer in time.');
+    expect(because).toBe('n0 had sent "forward" to n1, which did not reply in time.');
     expect(marked).toBe(forward);
   });
 
@@ -92,7 +98,9 @@ describe("the story of an unanswered request", () => {
         run.reply(other, { type: "add_ok" });
       }
     });
-    expect(because).toBe(`seq-kv refused n0's "cas", and n0 sent nothing more for that add.`);
+    expect(because).toBe(
+      `seq-kv returned an error for n0's "cas", and n0 sent nothing more for that add request.`,
+    );
   });
 
   test("does not count the calls of other handlers as retries", () => {

@@ -24,7 +24,7 @@ test.each<[string, string, PrintTrace]>([
   ["no peer", "src/main.rs:7", () => ["thread 'worker' panicked at src/main.rs:7:5:", "no peer"]],
 ])("a valid run warns of a repeated %j at %s", (error, frame, printTrace) => {
   expect(summarize(logRepeatedly(12, printTrace).diagnose(checkSetFull))).toEqual([
-    `warning repeated-error: n0 logged 12 errors like "${error}". The error arose at ${frame}.`,
+    `warning repeated-error: n0 logged 12 errors like "${error}". The error occurred at ${frame}.`,
   ]);
 });
 

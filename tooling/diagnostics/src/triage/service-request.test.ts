@@ -54,7 +54,9 @@ test.each<[field: string, request: ExactRecord, reply: ExactRecord, expected: st
   ],
 ])("a request without %s leads the report, and the wrong total stays", (field, request, reply, expected) => {
   const [first, ...others] = diagnose("seq-kv", request, reply);
-  expect(first?.story.headline).toBe(`n0's ${request.type} to seq-kv lacks the field "${field}".`);
+  expect(first?.story.headline).toBe(
+    `n0's ${request.type} request to seq-kv is missing the field "${field}".`,
+  );
   expect(first?.story.quotes?.at(-1)).toContain(expected);
   expect(others).toMatchObject([{ kind: "wrong-total" }]);
 });

@@ -33,7 +33,7 @@ describe("a node that falls silent", () => {
         kind: "unresponsive",
         severity: "warning",
         summary:
-          "n1 stopped answering: 2 requests had no answer. n1 sent nothing at all after the unanswered echo.",
+          "n1 stopped responding: 2 requests got no reply. n1 sent nothing at all after the unanswered echo request.",
         traits: { mayBeDueToLoad: false },
         at: 3_001_000_000,
         node: "n1",
@@ -52,7 +52,7 @@ describe("a node that falls silent", () => {
     const call = script.message(203, "n1", "n0", { type: "relay", msg_id: 1 });
     script.operation(3_000, 1, "n1", "echo", "b", { at: 8_000, ...unanswered });
     const [finding] = check(script);
-    expect(finding?.story.because).toContain('n1 had sent "relay" to n0, which did not answer in time.');
+    expect(finding?.story.because).toContain('n1 had sent "relay" to n0, which did not reply in time.');
     expect(finding?.story.steps.map(({ message }) => message)).toContain(call);
     expect(finding?.details).toEqual([]);
   });
@@ -117,7 +117,9 @@ describe("a node that falls silent", () => {
     script.message(10, "c0", "n0", { type: "init", msg_id: 1 });
     script.message(12, "n0", "c0", { type: "init_ok", in_reply_to: 1 });
     script.operation(300, 1, "n0", "echo", "b", { at: 5_300, ...unanswered });
-    expect(check(script)[0]?.summary).toMatch(/^n0 answered init, but not echo\. n0 sent nothing at all/);
+    expect(check(script)[0]?.summary).toMatch(
+      /^n0 replied to init, but not to echo\. n0 sent nothing at all/,
+    );
   });
 
   test("owes an answer only to requests", () => {
@@ -131,7 +133,9 @@ describe("a node that falls silent", () => {
   test("is known to be alive if it still talks to other nodes", () => {
     const script = hanging();
     script.message(9_000, "n1", "n0", { type: "gossip" });
-    expect(check(script)[0]?.summary).toMatch(/n1 still sent 1 other message after the unanswered echo\.$/);
+    expect(check(script)[0]?.summary).toMatch(
+      /n1 still sent 1 other message after the unanswered echo request.$/,
+    );
   });
 
   test("is said to have sent nothing if its last message came before the request", () => {
@@ -139,7 +143,7 @@ describe("a node that falls silent", () => {
     script.operation(100, 0, "n0", "echo", "a", { at: 105, ...ok });
     script.message(200, "n0", "n1", { type: "gossip" });
     script.operation(300, 0, "n0", "echo", "b", { at: 5_300, ...unanswered });
-    expect(check(script)[0]?.summary).toContain("n0 sent nothing at all after the unanswered echo.");
+    expect(check(script)[0]?.summary).toContain("n0 sent nothing at all after the unanswered echo request.");
   });
 
   test("is not accused if another node replies in its place, as a Raft leader does", () => {

@@ -21,9 +21,9 @@ import { type LogEntry, listEntries, listEntriesByNode } from "../logs/entries.t
 import { identifyError, quoteRestOfError } from "../logs/logged-errors.ts";
 import type { LoggedError } from "../logs/stack-trace.ts";
 import { listWitnessSteps } from "../steps/witness-steps.ts";
-import { firstWords } from "../wording/excerpts.ts";
+import { firstWords, truncateLine } from "../wording/excerpts.ts";
 import { phrase } from "../wording/phrase.ts";
-import { describeInvalidReply } from "./malformed-reply.ts";
+import { describeInvalidReply, type ViolationPhrase } from "./malformed-reply.ts";
 
 const UNCAUGHT = /^(?:\S+ )?ERROR Uncaught exception; the node keeps running: (.*)/;
 
@@ -66,7 +66,7 @@ export function showsException({ kind, story }: Finding): boolean {
 
 /** Whether an exception stands for a reply that the library has refused to send. */
 export function isRefusedReply({ story }: Finding): boolean {
-  return story.phrases.because.some(({ id }) => id === "reply-refused-by-library");
+  return Object.hasOwn(story.phrases.headline.params ?? {}, "isUnsent");
 }
 
 /** Whether the library has reported an exception of this node, which shows that the node runs on it. */
@@ -102,16 +102,11 @@ function explainGroup(run: Run, occurrences: readonly UncaughtError[]): FindingC
     node,
     steps: [],
     traits: isTimeoutUnderFault(run, first) ? { isDueToFault: true } : undefined,
-    ...(thrown && explainThrow(run, first, thrown, occurrences.length)),
+    ...(thrown && explainThrow(run, first, thrown)),
   });
 }
 
-function explainThrow(
-  run: Run,
-  uncaught: UncaughtError,
-  thrown: ThrownException,
-  count: number,
-): Partial<CaseDraft> {
+function explainThrow(run: Run, uncaught: UncaughtError, thrown: ThrownException): Partial<CaseDraft> {
   const request = findRequest(run, thrown);
   const reply = request && Journal.of(run).replyTo(request);
   const { at } = uncaught;
@@ -124,7 +119,7 @@ function explainThrow(
   if (request !== undefined && reply !== undefined) {
     const steps = listWitnessSteps(run, { messages: [request], symptom: reply });
     const lines = reply.source === undefined ? [] : [reply.source];
-    return { steps, lines, ...explainInvalidReply(run, request, reply, thrown, count) };
+    return { steps, lines, ...explainInvalidReply(run, request, reply, thrown) };
   }
   const call = request === undefined ? findFailedCall(run, uncaught) : undefined;
   if (call === undefined) return { steps: listWitnessSteps(run, markedThrow) };
@@ -146,29 +141,39 @@ export function throwStep({ node, at, position, thrown }: LogEntry): EventStep {
   return { ...step, visit: thrown?.request === undefined ? visit : { ...visit, message: thrown.request } };
 }
 
-/** Words the reply that the library has refused as if it had been sent. */
+/** Explains a handler's result that the library refused to send. If the library knows the cause, that is the headline. */
 function explainInvalidReply(
   run: Run,
   request: SendEvent,
   errorReply: SendEvent,
   { invalidReply }: ThrownException,
-  count: number,
 ): Partial<CaseDraft> {
   const source = errorReply.source ?? null;
   const description =
     invalidReply && describeInvalidReply(run, request, { ...errorReply, body: invalidReply.body });
-  if (!description) return { facts: source === null ? [] : [phrase("raised-in-handler", { source })] };
+  const location = source === null ? [] : [phrase("raised-in-handler", { source })];
+  if (!description) return { facts: location };
+  const { facts, advice, returned, expected } = description;
   const { note } = invalidReply;
+  const headline = addParams(description.headline, { isUnsent: true });
+
+  // A value that JSON cannot carry explains a wrong or missing field, but not an extra or misnamed one.
+  const isAboutValue = headline.id === "reply-has-wrong-value" || headline.id === "reply-lacks-field";
+  if (note !== null && isAboutValue && facts.length === 0) {
+    // The headline already names the request type.
+    const cause = truncateLine(note.replace(`${headline.params.type}_ok: `, ""));
+    // The serialized reply is omitted, because it has `{}` where the code has a promise or a Set.
+    return { headline: addParams(headline, { cause }), facts: location, details: [expected] };
+  }
   const notes = note === null ? [] : [phrase("detail-library-note", { text: note })];
-  return {
-    headline: description.headline,
-    facts: [
-      ...description.facts,
-      ...description.advice,
-      phrase("reply-refused-by-library", { count, source }),
-    ],
-    details: [description.returned, description.expected, ...notes],
-  };
+  return { headline, facts: [...facts, ...advice, ...location], details: [returned, expected, ...notes] };
+}
+
+function addParams<Headline extends ViolationPhrase>(
+  headline: Headline,
+  params: Partial<Headline["params"]>,
+): Headline {
+  return { ...headline, params: { ...headline.params, ...params } };
 }
 
 function findFailedCall(run: Run, uncaught: UncaughtError): SendEvent | undefined {

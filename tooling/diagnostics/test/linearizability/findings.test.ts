@@ -18,19 +18,19 @@ describe("a register", () => {
       "a stale read",
       "0 ok     read  [7 2]",
       "0 ok     read  [7 1]",
-      "process 0's read of key 7 returned 1, which no order explains.",
+      "process 0's read of key 7 returned 1, which no valid order of the operations explains.",
     ],
     [
       "a value from nowhere",
       "1 ok     read  [7 1]",
       "1 ok     read  [7 9]",
-      "process 1's read of key 7 returned 9, which no order explains.",
+      "process 1's read of key 7 returned 9, which no valid order of the operations explains.",
     ],
     [
       "a cas from a value that is not there",
       "[1 2]",
       "[3 2]",
-      "process 1's cas of key 7 from 3 succeeded, which no order explains.",
+      "process 1's cas of key 7 from value 3 succeeded, which no valid order of the operations explains.",
     ],
   ])("%s is invalid, and explained", (_, reply, changed, headline) => {
     const verdict = checkLinearizableByKey(
@@ -65,7 +65,7 @@ describe("a register", () => {
     const { valid, findings } = checkLinearizableByKey(runOfHistory(history));
     expect(valid).toBe(true);
     expect(findings.map(({ severity, story }) => [severity, story.headline])).toEqual([
-      ["warning", "process 0 answered a read of key 0 with error 22."],
+      ["warning", "process 0 returned error 22 for a read of key 0."],
     ]);
   });
 

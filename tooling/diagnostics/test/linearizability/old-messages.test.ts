@@ -46,7 +46,9 @@ test("a reply that came later is not said to come right after the message", () =
 });
 
 test("ordinary gossip that arrives while a node answers alone is no cause", () => {
-  expect(explainRead({ asksPeer: false })?.because).toMatch(/^n0 handled the read without a round trip/);
+  expect(explainRead({ asksPeer: false })?.because).toMatch(
+    /^n0 handled the read request without a round trip/,
+  );
 });
 
 test("a node is not said to miss its own write if a peer's write may have replaced it", () => {

@@ -66,7 +66,10 @@ describe("the change, the kill and the wrong reply are shown", () => {
     run.cas(3, 1);
     run.crash([4, 3]);
     run.read(3);
-    expectLostChange(run.listFindings(), "n0's read of key 0 returned 3, which no order explains.");
+    expectLostChange(
+      run.listFindings(),
+      "n0's read of key 0 returned 3, which no valid order of the operations explains.",
+    );
   });
 
   test("although timed-out cas operations form a chain to the old value", () => {
@@ -75,7 +78,10 @@ describe("the change, the kill and the wrong reply are shown", () => {
     run.cas(1, 3);
     run.crash([1, 2], [2, 0], [0, 1]);
     run.read(1);
-    expectLostChange(run.listFindings(), "n0's read of key 0 returned 1, which no order explains.");
+    expectLostChange(
+      run.listFindings(),
+      "n0's read of key 0 returned 1, which no valid order of the operations explains.",
+    );
   });
 
   test("although a timed-out cas would explain it if it could take effect twice", () => {
@@ -87,7 +93,10 @@ describe("the change, the kill and the wrong reply are shown", () => {
     run.cas(1, 3);
     run.crash();
     run.read(1);
-    expectLostChange(run.listFindings(), "n0's read of key 0 returned 1, which no order explains.");
+    expectLostChange(
+      run.listFindings(),
+      "n0's read of key 0 returned 1, which no valid order of the operations explains.",
+    );
   });
 
   test("if the wrong reply rejects a cas", () => {
@@ -98,7 +107,7 @@ describe("the change, the kill and the wrong reply are shown", () => {
     run.refuse(run.beginCas(2, 3), 22);
     expectLostChange(
       run.listFindings(),
-      "n0's cas of key 0 from 2 failed with precondition-failed, which no order explains.",
+      "n0's cas of key 0 from value 2 failed with precondition-failed, which no valid order of the operations explains.",
     );
   });
 });
@@ -124,7 +133,10 @@ describe("a type of operation that never succeeded", () => {
     run.write(5);
     run.crash();
     run.refuse(run.beginRead(), 20);
-    expectLostChange(run.listFindings(), "n0 said that key 0 does not exist, although the key had held 5.");
+    expectLostChange(
+      run.listFindings(),
+      "n0 replied that key 0 does not exist, although the key had held value 5.",
+    );
   });
 
   test("comes after a wrong answer even if the node refused it for another reason while it was up", () => {

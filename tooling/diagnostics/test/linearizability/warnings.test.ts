@@ -24,7 +24,7 @@ test.each([
     7,
     [
       expect.stringMatching(
-        /^warning missing-key: n0 said that key 7 does not exist, although the key had held 2/,
+        /^warning missing-key: n0 replied that key 7 does not exist, although the key had held value 2/,
       ),
     ],
   ],
@@ -43,7 +43,7 @@ test("reads of null are counted", () => {
   const { run, read } = startRun();
   run.reply(read(7), { type: "read_ok", value: null });
   expect(diagnoseAsMaelstrom(run)).toEqual([
-    expect.stringMatching(/^warning read-of-null: 1 read of 2 got null, the first from n0\./),
+    expect.stringMatching(/^warning read-of-null: 1 of 2 reads returned null, first on n0\./),
   ]);
 });
 
@@ -59,7 +59,7 @@ test("an update that a service applied and the node reported as failed gets a wa
   run.send("lin-kv", "n0", { type: "write_ok", in_reply_to: 1 });
   expect(diagnoseAsMaelstrom(run)).toEqual([
     expect.stringMatching(
-      /^warning done-yet-refused: n0 refused to write 3 to key 7, but the change was accepted/,
+      /^warning done-yet-refused: n0 returned an error for a request to set key 7 to 3, but the change was accepted/,
     ),
   ]);
 });

@@ -269,11 +269,18 @@ interface Promised {
     error: { code: string; name: string | null; text: string | null; isAbridged: boolean };
   };
   "reply-addresses-not-swapped": { node: string; type: string };
-  "reply-has-extra-field": { node: string; type: string; name: string };
-  "reply-has-wrong-type": { node: string; type: string; found: { json: string } };
-  "reply-has-wrong-value": { node: string; type: string; found: { json: string }; name: string };
+  "reply-has-extra-field": { node: string; type: string; name: string; isUnsent?: true };
+  "reply-has-wrong-type": { node: string; type: string; found: { json: string }; isUnsent?: true };
+  "reply-has-wrong-value": {
+    node: string;
+    type: string;
+    found: { json: string };
+    name: string;
+    isUnsent?: true;
+    cause?: string;
+  };
   "reply-invents-write": { node: string; requested: Value; returned: Value };
-  "reply-lacks-field": { node: string; type: string; name: string };
+  "reply-lacks-field": { node: string; type: string; name: string; isUnsent?: true; cause?: string };
   "reply-lacks-newline": { node: string; client: string };
   "reply-late": { node: string; type: string; latency: number };
   "reply-misaddressed": { node: string; client: string; to: string };

@@ -60,8 +60,8 @@ test("write skew is shown as a cycle, without a rule about real time", () => {
   );
   expect(story?.because).not.toContain("later read");
   expect(story?.quotes?.slice(1)).toEqual([
-    "T1 -rw-> T3: T1's read of key 1 missed T3's 1.",
-    "T3 -rw-> T1: T3's read of key 2 missed T1's 1.",
+    "T1 -rw-> T3: T1's read of key 1 missed T3's value 1.",
+    "T3 -rw-> T1: T3's read of key 2 missed T1's value 1.",
   ]);
 });
 
@@ -74,7 +74,7 @@ test("a future read is named, and not the cycles that it causes", () => {
   const history = serial(ok("[[:w 9 3]]"), ok("[[:r 9 4] [:w 9 4]]"), ok("[[:r 9 4] [:w 9 7]]"));
   const { findings } = checkRwRegister(runOfHistory(history));
   expect(findings.map(({ story }) => story.headline)).toEqual([
-    "Future read: process 1 showed 4 in key 9, which that transaction writes only later.",
+    "Future read: process 1 returned value 4 for key 9, which the same transaction writes only after that read.",
   ]);
 });
 
@@ -101,5 +101,5 @@ test("a read that comes back as a write is blamed on the node, not on the client
   run.execute("n0", ["w", 7, 1]);
   run.commit(run.begin("n0", ["r", 7, null]), ["w", 7, 1]);
   run.execute("n0", ["r", 7, 1]);
-  expect(run.diagnoseUnder("serializable")[0]?.story.headline).toMatch(/^n0 answered /);
+  expect(run.diagnoseUnder("serializable")[0]?.story.headline).toMatch(/^n0 replied to /);
 });

@@ -18,8 +18,8 @@ test("a node that returns null after its own write gets one warning for that wri
   run.execute("n0", ["r", 7, null]);
   run.execute("n0", ["r", 7, null]);
   expect(summarize(run.diagnoseUnder(MODEL))).toEqual([
-    "warning vanished-write: Stale read: n0 showed nothing in key 7 after it had confirmed 11. " +
-      "No later read on n0 showed 11 either.",
+    "warning vanished-write: Stale read: n0 returned value nothing for key 7 after it had acknowledged value 11. " +
+      "No later read on n0 returned value 11 either.",
   ]);
 });
 
@@ -29,7 +29,9 @@ test("a node that returns the earlier of its own writes gets a warning", () => {
   run.execute("n0", ["r", 7, 11]);
   const [finding] = run.diagnoseUnder(MODEL);
   expect(finding?.kind).toBe("vanished-write");
-  expect(finding?.story.because).toContain("n0 itself had confirmed 11 before it was asked to write 12.");
+  expect(finding?.story.because).toContain(
+    "n0 itself had acknowledged value 11 before it was asked to write value 12.",
+  );
 });
 
 test("an older write of another node may win", () => {

@@ -7,7 +7,6 @@ import { type Datum, isRecord, isVector, printEdn } from "@gossip-glomers/histor
 import type { SimulateRequest } from "./messages.ts";
 
 const JAVASCRIPT_WORDING: Overrides = {
-  "advice-outcome-unknown": ({ f }) => `The client cannot tell whether the ${f} happened.`,
   "advice-known-addresses": "Nodes are called n0, n1 and so on.",
   "advice-known-peers": "Nodes are called n0, n1 and so on.",
   "advice-maelstrom-mutes-node": "",

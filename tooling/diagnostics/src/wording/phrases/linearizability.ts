@@ -47,15 +47,15 @@ interface ValueAtNode {
 
 /** All shapes of conflict have one sentence, because the story shows the rest. Their other params are for scripts. */
 function describeResult(p: RegisterResult): string {
-  const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from ${p.from}`}`;
+  const call = `${p.f} of key ${p.key}${p.from === null ? "" : ` from value ${p.from}`}`;
   const error = p.outcome.type === "fail" ? p.outcome.error : null;
   const result = error === null ? printOutcome(p.outcome) : `failed with ${error}`;
-  return `${p.node}'s ${call} ${result}, which no order explains.`;
+  return `${p.node}'s ${call} ${result}, which no valid order of the operations explains.`;
 }
 
 export const REGISTER_WORDING = {
   "register-no-round-trip": (p: { node: string; f: string }): string =>
-    `${p.node} handled the ${p.f} without a round trip to another node.`,
+    `${p.node} handled the ${p.f} request without a round trip to another node.`,
   "register-failed-update-applied": ({
     key,
     operation,
@@ -63,34 +63,35 @@ export const REGISTER_WORDING = {
   }: OperationOnKey & { isObserved: boolean }): string => {
     const { node, found, written } = operation;
     const request =
-      found === null ? `write ${written} to key ${key}` : `change key ${key} from ${found} to ${written}`;
-    return `${node} refused to ${request}, but ${isObserved ? "that value appeared" : "the change was accepted"}.`;
+      found === null ? `set key ${key} to ${written}` : `change key ${key} from ${found} to ${written}`;
+    return `${node} returned an error for a request to ${request}, but ${isObserved ? "that value became visible" : "the change was accepted"}.`;
   },
   "register-update-passed-on": (p: { node: string; receiver: string; code: number }): string =>
-    `Error ${p.code} promises that nothing changed, but ${p.receiver} accepted the change from ${p.node}.`,
+    `Error ${p.code} guarantees that nothing changed, but ${p.receiver} accepted the change from ${p.node}.`,
   "register-update-already-sent": (p: { node: string; receiver: string; code: number }): string =>
-    `Error ${p.code} promises that nothing changed, but ${p.node} had already sent the change to ${p.receiver}.`,
+    `Error ${p.code} guarantees that nothing changed, but ${p.node} had already sent the change to ${p.receiver}.`,
 
   "register-key-reported-missing": (p: ValueAtNode & { isNull: boolean }): string => {
-    const claim = p.isNull ? `read null from key ${p.key}` : `said that key ${p.key} does not exist`;
-    return `${p.node} ${claim}, although the key had held ${p.value}.`;
+    const claim = p.isNull ? `returned null for key ${p.key}` : `replied that key ${p.key} does not exist`;
+    return `${p.node} ${claim}, although the key had held value ${p.value}.`;
   },
   "register-read-got-error-22": (p: { node: string; key: string }): string =>
-    `${p.node} answered a read of key ${p.key} with error 22.`,
+    `${p.node} returned error 22 for a read of key ${p.key}.`,
   "register-null-reads": (p: { count: number; readCount: number; node: string }): string => {
     const reads =
-      p.count === p.readCount ? "Every successful read" : `${pluralize(p.count, "read")} of ${p.readCount}`;
-    return `${reads} got null, the first from ${p.node}.`;
+      p.count === p.readCount ? "Every successful read" : `${p.count} of ${pluralize(p.readCount, "read")}`;
+    return `${reads} returned null, first on ${p.node}.`;
   },
 
   // The rule that was broken
-  "advice-only-cas-has-precondition": "Only a cas has a precondition; a missing key is error 20.",
-  "advice-answer-with-error-20": "Answer a missing key with error 20.",
+  "advice-only-cas-has-precondition":
+    "Only a cas request has a precondition. Return error 20 for a missing key.",
+  "advice-answer-with-error-20": "Return error 20 for a missing key.",
 
   // Advice for a cause
-  "advice-unknown-outcome-is-error-0": "If the outcome is unknown, answer with error 0, or not at all.",
+  "advice-unknown-outcome-is-error-0": "If the outcome is unknown, return error 0 or do not reply.",
   "advice-deduplicate-retries":
-    "A copy of that request got an error. Execute a repeated request only once, and answer it as before.",
+    "A copy of that request got an error. Execute a repeated request only once, and resend the original reply.",
 
   // The checker's result
   "register-stale-result": (p: RegisterResult & OperationOnKey & { earlier: OperationEffect }): string =>
@@ -108,19 +109,20 @@ export const REGISTER_WORDING = {
   "detail-sequentially-consistent": (p: { key: string }): string =>
     `Key ${p.key} is not linearizable, but in this run it is sequentially consistent: one order explains all successful operations if their times are ignored.`,
   "key-undecided": (p: { key: string }): string =>
-    `Whether key ${p.key} is linearizable was not decided: too many operations overlap.`,
-  "linearizable-until-operation": (p: { index: number }): string => `It is until operation ${p.index}.`,
-  "linearizable-until": (p: { at: Nanoseconds }): string => `It is until ${formatTime(p.at)}.`,
+    `The checker could not decide whether key ${p.key} is linearizable: too many operations overlap.`,
+  "linearizable-until-operation": (p: { index: number }): string =>
+    `It is linearizable up to operation ${p.index}.`,
+  "linearizable-until": (p: { at: Nanoseconds }): string => `It is linearizable up to ${formatTime(p.at)}.`,
   "contradictions-not-ruled-out":
-    "Nobody found an unwritten or surely overwritten value, but from then on, replies that contradict each other are not ruled out.",
+    "No operation saw a value that was never written or definitely overwritten, but contradictions between later replies are not ruled out.",
   "advice-less-concurrency": "Run fewer operations at a time.",
   "reads-and-writes-linearizable": "Reads and writes are linearizable.",
-  "no-cas-succeeded": "But a run also needs a cas that succeeds.",
+  "no-cas-succeeded": "But at least one cas request must also succeed.",
   "advice-workload-without-cas": "To test without cas, pass -w a workload file that declares read and write.",
   "null-reads-unchecked":
-    "Nobody writes null. Maelstrom believes such a read whatever the key holds, so these were not checked.",
+    "No client writes null. Maelstrom accepts a null read regardless of the key's value, so these reads were not checked.",
   "advice-maelstrom-ignores-failed-reads": "Maelstrom ignores reads that fail.",
-  "no-client-noticed": "This time no client noticed.",
+  "no-client-noticed": "No client observed it in this run.",
 
   // Steps and labels
   "label-key-and-headline": (p: KeyAndHeadline, renderer: Renderer): string =>

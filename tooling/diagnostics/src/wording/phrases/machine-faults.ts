@@ -16,7 +16,7 @@ export const MACHINE_FAULT_WORDING = {
     if (p.lost.length === 0) return `${event}; its disk is intact`;
     const losses = p.lost.slice(0, MAX_LISTED_LOSSES).map(describeLoss);
     if (p.lost.length > losses.length) losses.push(`${p.lost.length - losses.length} more`);
-    return `${event}; not synced, and lost: ${losses.join("; ")}`;
+    return `${event}; unsynced data is lost: ${losses.join("; ")}`;
   },
   "step-clock-skewed": (p: { node: string } & ClockSkew): string => {
     const jump = `jumps ${p.offsetMs < 0 ? "back" : "ahead"} by ${formatDuration(Math.abs(p.offsetMs) * 1e6)}`;
@@ -26,7 +26,7 @@ export const MACHINE_FAULT_WORDING = {
       ? `${p.node}'s wall clock ${drift}`
       : `${p.node}'s wall clock ${jump}, and ${drift}`;
   },
-  "step-clock-reset": (p: { node: string }): string => `${p.node}'s wall clock is set right`,
+  "step-clock-reset": (p: { node: string }): string => `${p.node}'s wall clock is reset to the correct time`,
 };
 
 function describePoint({ when, event, type }: CrashPoint): string {
@@ -40,8 +40,8 @@ function describePoint({ when, event, type }: CrashPoint): string {
 
 function describeLoss(write: LostWrite): string {
   const path = truncateLine(write.path);
-  if (write.kind === "entry") return `a change of the directory entry ${path}`;
+  if (write.kind === "entry") return `a change to the directory entry ${path}`;
   if (write.count === 1) return `${write.isTorn ? "part of " : ""}the last write to ${path}`;
   const writes = `the last ${pluralize(write.count, "write")} to ${path}`;
-  return write.isTorn ? `${writes}, the first in part` : writes;
+  return write.isTorn ? `${writes}, the first only partly` : writes;
 }

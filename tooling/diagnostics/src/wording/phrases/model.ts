@@ -53,19 +53,20 @@ export const MODEL_WORDING = {
       : `There are ${p.count} possible states at that point.`,
   "model-witness": (p: { count: number }): string =>
     p.count === 1
-      ? "No choice of the other operations explains it."
+      ? "That result is impossible, whichever other operations took effect."
       : `These ${p.count} operations contradict each other, whichever others took effect.`,
   "model-witness-with-earlier": (p: { count: number; earlierCount: number }): string =>
     p.count === 1
       ? `No order of the ${pluralize(p.earlierCount, "earlier operation")} explains it.`
-      : `These ${p.count} operations contradict each other, given the ${p.earlierCount} before them.`,
+      : `These ${p.count} operations contradict each other, given the ${pluralize(p.earlierCount, "operation")} before them.`,
   "model-refuses-unknown-outcome": (p: { call: string }): string =>
     `But ${p.call} has an unknown outcome, and the model did not let it take effect.`,
-  "advice-step-without-reply": "If it may have, its step must return a result without an observed reply.",
+  "advice-step-without-reply":
+    "If it may have taken effect, the model's step must return a result even when no reply was observed.",
   "model-failure-took-effect": (p: CallOutcome): string =>
     `That reply would be legal if ${p.call} took effect, but it ${printOutcome(p.outcome)}.`,
   "advice-definite-error":
-    "A definite error promises that nothing happened. If unsure, reply with error 0 or 13.",
+    "A definite error guarantees that nothing happened. If unsure, reply with error 0 or 13.",
   "detail-model-more-states": (p: { count: number; hasMore: boolean }): string =>
     `… and ${p.hasMore ? "at least " : ""}${p.count} more.`,
   "detail-model-allows": (p: { state: string; allowed: readonly DescribedOutcome[] }): string =>

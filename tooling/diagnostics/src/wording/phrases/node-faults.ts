@@ -25,7 +25,7 @@ export const FAULT_WORDING = {
   "messages-share-line": (p: { node: string }): string =>
     `${p.node} printed more than one message on a line.`,
   "message-not-json": (p: { node: string }): string => `${p.node} printed a message that is not JSON.`,
-  "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message whose envelope is wrong.`,
+  "envelope-invalid": (p: { node: string }): string => `${p.node} sent a message with an invalid envelope.`,
   /** `reason` is the parser's error for a line of `node`. */
   "parse-error": (p: { node: string; reason: string }): string => `${p.reason}.`,
   /** `amount` is a phrase such as "more than 50000 lines in a second". */
@@ -38,14 +38,14 @@ export const FAULT_WORDING = {
     `${p.node} sent a message from ${p.address}, which does not exist.`,
 
   "reply-late": (p: { node: string; type: string; latency: Nanoseconds }): string =>
-    `${p.node} took ${formatRoughDuration(p.latency)} to answer ${withArticle(p.type)}.`,
+    `${p.node} took ${formatRoughDuration(p.latency)} to reply to ${withArticle(p.type)} request.`,
   "client-timed-out": (p: { client: string; timeout: Nanoseconds }): string =>
-    `${p.client} had left after ${formatRoughDuration(p.timeout)}.`,
+    `${p.client} had timed out after ${formatRoughDuration(p.timeout)}.`,
   "request-delayed": (p: { node: string; transit: Nanoseconds; handling: Nanoseconds }): string =>
-    `The request waited ${formatRoughDuration(p.transit)} in the network, and ${p.node} answered ` +
+    `The request waited ${formatRoughDuration(p.transit)} in the network, and ${p.node} replied ` +
     `${formatRoughDuration(p.handling)} after it arrived.`,
   "reply-to-closed-client": (p: { node: string; client: string }): string =>
-    `${p.node} answered ${p.client} when it had left.`,
+    `${p.node} replied to ${p.client} after that client had disconnected.`,
 
   // Any fault
   /** A line of stdout keeps its colour codes, because they may be why it is not a message. */
@@ -59,22 +59,22 @@ export const FAULT_WORDING = {
   "advice-maelstrom-mutes-node": "After such a line, Maelstrom itself ignores the node's output.",
 
   // A late or unrequested reply
-  "step-answers-client": (p: { node: string; client: string }): string => `${p.node} answers ${p.client}`,
+  "step-answers-client": (p: { node: string; client: string }): string => `${p.node} replies to ${p.client}`,
   "step-answers-departed-client": (p: { node: string; client: string }): string =>
-    `${p.node} answers ${p.client}, which has left`,
+    `${p.node} replies to ${p.client}, which has disconnected`,
   "step-answers-late": (p: { node: string; latency: Nanoseconds }): string =>
-    `${p.node} answers, ${formatRoughDuration(p.latency)} later`,
+    `${p.node} replies ${formatRoughDuration(p.latency)} later`,
   "advice-answer-src-of-each-request":
-    "Answer the src of each request. Maelstrom now ignores this node's output.",
+    "Reply to the src of each request. Maelstrom now ignores this node's output.",
   "advice-answer-in-time":
-    "Maelstrom ignores a node from its first late answer on, so a late answer is worse than none.",
+    "Maelstrom ignores a node after its first late reply, so a late reply is worse than none.",
 
   // A malformed message or an unknown address
   "advice-envelope-fields": "A message has src, dest and body, and nothing else.",
-  "sent-before-init": (p: { node: string }): string => `${p.node} sent it before it had answered "init".`,
-  "advice-own-address": 'The src of a message is the node_id that "init" gives the node.',
+  "sent-before-init": (p: { node: string }): string => `${p.node} sent it before it had replied to "init".`,
+  "advice-own-address": 'Set src to the node_id from the "init" message.',
   "advice-known-addresses":
-    "Answer to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
+    "Reply to the src of the request. Services are called lin-kv, seq-kv, lww-kv and lin-tso.",
   "advice-known-peers":
     'Take the names of the other nodes from the node_ids in "init". The first node is n0.',
 
@@ -82,7 +82,7 @@ export const FAULT_WORDING = {
   "detail-lost-text": (p: { text: string }): string => `lost: ${p.text}`,
   "advice-print-in-one-call": "Print a message and its newline in one call.",
   "advice-end-with-newline":
-    "Maelstrom reads the first and silently drops the rest. End each message with a newline.",
+    "Maelstrom reads the first message and silently drops the rest. End each message with a newline.",
   "advice-terminate-line": "End each message with a newline.",
 
   // A call that only a real process can make
@@ -94,5 +94,5 @@ export const FAULT_WORDING = {
   // Output that is not a message, or too much of it
   "advice-print-only-messages": "Print only messages to stdout.",
   "advice-log-to-stderr": "Print everything else to stderr.",
-  "advice-maelstrom-reads-all-output": "Maelstrom would read it all and slow down with it.",
+  "advice-maelstrom-reads-all-output": "Maelstrom would read all of this output, which slows it down.",
 } as const;

@@ -55,11 +55,12 @@ interface FailureReply {
 
 export const REPLY_WORDING = {
   "too-few-succeeded": (p: { failedCount: number; totalCount: number; requiredShare: number }): string => {
-    const required = p.requiredShare === 1 ? "every one" : `a share of ${p.requiredShare}`;
-    return `${pluralize(p.failedCount, "operation")} of ${p.totalCount} did not succeed, though ${required} must.`;
+    const required =
+      p.requiredShare === 1 ? "all must succeed" : `the required success rate is ${p.requiredShare}`;
+    return `${p.failedCount} of ${pluralize(p.totalCount, "operation")} did not succeed, but ${required}.`;
   },
   "first-to-fail": (p: { type: string; node?: string }): string =>
-    `The first to fail is ${withArticle(p.type)}${p.node === undefined ? "" : ` at ${p.node}`}.`,
+    `The first failure was ${withArticle(p.type)} request${p.node === undefined ? "" : ` to ${p.node}`}.`,
   "call-unanswered": (p: UnansweredCall): string =>
     `${p.node} had sent ${quoteExcerpt(p.type || "a message", 2)} to ${p.callee}, ${formatCallOutcome(p)}.`,
   "was-down": (p: { node: string }): string => `${p.node} was down.`,
@@ -67,20 +68,20 @@ export const REPLY_WORDING = {
     `The test had paused ${p.node} at ${formatTime(p.at)}.`,
   "replied-with-failure": (p: FailureReply, renderer: Renderer): string =>
     `${p.node} ${renderer.phrase(p.outcome)}.`,
-  "failed-without-reason": (p: { node: string }): string => `${p.node} refused it, and did not say why.`,
+  "failed-without-reason": (p: { node: string }): string => `${p.node} returned an error without a reason.`,
   "follow-up-unanswered": (p: NodeRequest): string =>
-    `${p.node} answered it, but the ${p.type} that followed timed out.`,
+    `${p.node} replied to it, but the ${p.type} request that followed timed out.`,
   "sent-no-reply": (p: { node: string; isLate: boolean }): string =>
-    `${p.node} gave no answer${p.isLate ? " in time" : ""}.`,
+    `${p.node} did not reply${p.isLate ? " in time" : ""}.`,
 
   // Silences
   /** `request` is null unless the node's later messages can all be put down to later input. */
   "silent-after-reply": (p: Call & { isRefused: boolean; request: string | null }): string => {
-    const silence = p.request === null ? "before its next input" : `more for that ${p.request}`;
-    return `${p.callee} ${p.isRefused ? "refused" : "answered"} ${p.node}'s ${nameType(p)}, and ${p.node} sent nothing ${silence}.`;
+    const silence = p.request === null ? "before its next input" : `more for that ${p.request} request`;
+    return `${p.callee} ${p.isRefused ? "returned an error for" : "replied to"} ${p.node}'s ${nameType(p)}, and ${p.node} sent nothing ${silence}.`;
   },
   "silent-after-every-reply": (p: { callee: string; count: number }): string =>
-    `The same followed all ${p.count} replies of ${p.callee}.`,
+    `The same happened after all ${p.count} replies from ${p.callee}.`,
   "repeated-call": (p: RepeatedCall): string => {
     const scope = p.mayIncludeOthers ? " for this or other requests" : "";
     const repeats = `${p.node} kept sending its ${nameType(p)} to ${p.callee}: ${p.count} times${scope}, until ${formatTime(p.lastAt)}.`;
@@ -88,76 +89,76 @@ export const REPLY_WORDING = {
     return p.code === null ? repeats : `${repeats} Every reply was error ${p.code}.`;
   },
   "answered-nothing-after": (p: NodeRequest & { from: string }): string =>
-    `${p.node} answered no request that arrived after ${p.from}'s ${nameType(p)}.`,
+    `${p.node} did not reply to any request that arrived after ${p.from}'s ${nameType(p)}.`,
   "sent-after-request": (p: NodeRequest & { count: number }): string =>
     p.count === 0
-      ? `${p.node} sent nothing at all after the unanswered ${p.type}.`
-      : `${p.node} still sent ${pluralize(p.count, "other message")} after the unanswered ${p.type}.`,
+      ? `${p.node} sent nothing at all after the unanswered ${p.type} request.`
+      : `${p.node} still sent ${pluralize(p.count, "other message")} after the unanswered ${p.type} request.`,
 
   // Operations that ended in an exception
   "request-timed-out": (p: NodeRequest & { time: Nanoseconds }): string =>
-    `${p.node} did not answer ${withArticle(p.type)} within ${formatRoughDuration(p.time)}.`,
+    `${p.node} did not reply to ${withArticle(p.type)} request within ${formatRoughDuration(p.time)}.`,
   "replied-with-unexpected-error": (p: NodeRequest & { error: ErrorReply }, renderer: Renderer): string =>
     endSentence(
-      `${p.node} answered ${withArticle(p.type)} with ${renderer.phrase({ id: "error-reply", params: p.error })}`,
+      `${p.node} replied to ${withArticle(p.type)} request with ${renderer.phrase({ id: "error-reply", params: p.error })}`,
     ),
   "ended-in-exception": (p: NodeRequest): string =>
-    `${capitalize(withArticle(p.type))} at ${p.node} met an error that this workload does not expect.`,
+    `${capitalize(withArticle(p.type))} request to ${p.node} ended with an error that this workload does not expect.`,
   /** `excerpt` is the start of the exception's message. */
   "client-reported": (p: { node: string; excerpt: string }): string => `${capitalize(p.excerpt)}.`,
 
   // Replies that a client could not match to its request
   "reply-addresses-not-swapped": (p: NodeRequest): string =>
-    `${formatAnswered(p)} without swapping src and dest.`,
+    `${formatReplied(p)} without swapping src and dest.`,
   "reply-misaddressed": (p: { node: string; client: string; to: string }): string =>
-    `${p.node} sent ${p.client}'s answer to ${p.to}.`,
-  "in-reply-to-missing": (p: NodeRequest): string => `${formatAnswered(p)} without in_reply_to.`,
+    `${p.node} sent the reply for ${p.client} to ${p.to} instead.`,
+  "in-reply-to-missing": (p: NodeRequest): string => `${formatReplied(p)} without in_reply_to.`,
   "in-reply-to-is-string": (p: NodeRequest & { excerpt: string }): string =>
-    `${formatAnswered(p)} with in_reply_to as a string, ${p.excerpt}.`,
+    `${formatReplied(p)} with in_reply_to as a string, ${p.excerpt}.`,
   "in-reply-to-wrong": (p: NodeRequest & { excerpt: string }): string =>
-    `${formatAnswered(p)} with the wrong in_reply_to, ${p.excerpt}.`,
+    `${formatReplied(p)} with the wrong in_reply_to, ${p.excerpt}.`,
   "request-has-msg-id": (p: { msgId: number }): string => `It must be ${p.msgId}, the msg_id of the request.`,
 
   // Error codes
-  "error-code-missing": (p: { node: string }): string => `${p.node} answered with an error that has no code.`,
+  "error-code-missing": (p: { node: string }): string => `${p.node} returned an error that has no code.`,
   "error-code-unknown": (p: { node: string; excerpt: string }): string =>
-    `${p.node} answered with the error code ${p.excerpt}, which Maelstrom cannot use.`,
+    `${p.node} returned error code ${p.excerpt}, which Maelstrom cannot use.`,
   "type-always-refused": (p: NodeRequest & { count: number }): string =>
-    `${p.node} refused all ${p.count} ${p.type} requests.`,
+    `${p.node} returned an error for all ${p.count} ${p.type} requests.`,
   "advice-code-is-number": "The code is a string, and must be a number.",
 
   // Replies that a client cannot use
-  "advice-client-drops-reply": "The client drops such an answer and keeps waiting.",
-  "advice-swap-src-and-dest": "The src of an answer is the dest of its request, and the other way round.",
+  "advice-client-drops-reply": "The client drops such a reply and keeps waiting.",
+  "advice-swap-src-and-dest": "Set the reply's src to the request's dest, and its dest to the request's src.",
   "detail-message": (p: { messageId: number; json: string }): string => `message ${p.messageId}: ${p.json}`,
   /** `to` is null if the reply went to the client that had asked. */
   "step-unmatched-reply": (p: { node: string; to: string | null; inReplyTo: BodyValue | null }): string => {
-    const reference = p.inReplyTo === null ? "without in_reply_to" : `in_reply_to ${p.inReplyTo.json}`;
-    return `${p.node} answers${p.to === null ? "" : ` ${p.to}`}, ${reference}`;
+    const reference = p.inReplyTo === null ? "without in_reply_to" : `with in_reply_to ${p.inReplyTo.json}`;
+    return `${p.node} replies${p.to === null ? "" : ` to ${p.to}`} ${reference}`;
   },
   "advice-use-known-error-code":
-    "The checker must assume that the operation may have happened, which makes the check weaker. If nothing was done, answer with a code that says so, such as 11.",
+    "The checker must assume that the operation may have happened, which makes the check weaker. If it had no effect, return a definite error code, such as 11.",
 
   // How an operation failed, as verb phrases
-  "outcome-malformed-reply": "gave a malformed answer",
-  "outcome-unusable-reply": "gave no answer that the client could use",
+  "outcome-malformed-reply": "sent a malformed reply",
+  "outcome-unusable-reply": "sent no reply that the client could use",
   "outcome-error-reply": (reply: ErrorReply, renderer: Renderer): string =>
-    `answered with ${renderer.phrase({ id: "error-reply", params: reply })}`,
-  "outcome-error-text": (p: { text: string }): string => `answered ${quoteExcerpt(p.text, 8)}`,
+    `returned ${renderer.phrase({ id: "error-reply", params: reply })}`,
+  "outcome-error-text": (p: { text: string }): string => `returned the error ${quoteExcerpt(p.text, 8)}`,
   "outcome-error-name": (p: { error: Operand }, renderer: Renderer): string =>
-    `answered with the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
+    `returned the error ${firstWords(formatOperand(p.error, renderer, MAX_STEP_VALUE_CHARS), 1)}`,
 } as const;
 
 function nameType({ type }: { readonly type: string }): string {
   return type === "" ? "message" : quoteExcerpt(type, 2);
 }
 
-function formatAnswered({ node, type }: NodeRequest): string {
-  return `${node} answered ${withArticle(type)} request`;
+function formatReplied({ node, type }: NodeRequest): string {
+  return `${node} replied to ${withArticle(type)} request`;
 }
 
 function formatCallOutcome({ outcome, reason }: UnansweredCall): string {
-  if (outcome === "no-reply") return "which did not answer in time";
+  if (outcome === "no-reply") return "which did not reply in time";
   const circumstance = reason === null || reason === "loss" ? "" : DROP_CLAUSES[reason];
-  return `but the ${outcome === "request-lost" ? "question" : "answer"} was lost${circumstance}`;
+  return `but the ${outcome === "request-lost" ? "request" : "reply"} was lost${circumstance}`;
 }

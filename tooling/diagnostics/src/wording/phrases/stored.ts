@@ -38,8 +38,8 @@ export const STORED_RUN_WORDING = {
   "advice-run-until-killed":
     "A node must run until it is killed. Try it in the temporary directory, where nodes run.",
   "no-line-on-stdout":
-    "No whole line came from its stdout. Output in a buffer does not count, so a node must end each message with a newline, and flush stdout.",
-  "replied-after-timeout": "Its reply came after the client had given up.",
+    "It printed no complete line to stdout. Buffered output is not sent, so end each message with a newline, and flush stdout.",
+  "replied-after-timeout": "Its reply arrived after the client had timed out.",
   "advice-reply-to-setup": (p: { type: string; msgId: number }): string =>
     `Reply to ${p.type} with exactly {"type":"${p.type}_ok","in_reply_to":${p.msgId}} in the body, on one line of stdout, and flush it.`,
   "advice-setup-reply-type": (p: { type: string }): string =>
@@ -56,7 +56,7 @@ export const STORED_RUN_WORDING = {
   "maelstrom-could-not-start": (p: { program: string }): string =>
     `Maelstrom crashed before it reached a verdict, because it could not start ${p.program}.`,
   "advice-make-executable":
-    "If that is a file, make it executable with chmod +x. If it is a folder, give --bin the program in it.",
+    "If that is a file, make it executable with chmod +x. If it is a folder, pass the program inside it to --bin.",
   "advice-correct-bin-path":
     "Either that file does not exist, or the interpreter in its #! line does not. Check the path in --bin. A compiled program must be built first.",
   "advice-run-doctor": "To find out why, run `glomers maelstrom doctor --bin FILE`.",
@@ -72,11 +72,11 @@ export const STORED_RUN_WORDING = {
   "advice-double-concurrency":
     "Without -w, Maelstrom runs the workload lin-kv. If you meant another, name it with -w. For lin-kv, add --concurrency 2n.",
 
-  "stopped-during-init": "Maelstrom was still waiting for the nodes to answer init.",
+  "stopped-during-init": "Maelstrom was still waiting for the nodes to reply to init.",
   "advice-let-run-finish":
     "The history is stored only after the last operation, so let the test run to its end.",
   "log-breaks-off":
-    "There is no history, and jepsen.log breaks off, so the test was killed or is still running.",
+    "There is no history, and jepsen.log ends abruptly, so the test was killed or is still running.",
   "history-removed": "The test stored a history, but this folder lacks its history.edn.",
   "no-history-or-log": "There is no history, and no jepsen.log that would say why.",
 
@@ -84,7 +84,7 @@ export const STORED_RUN_WORDING = {
   "analysis-threw": (p: { checker: string | null; text: string }): string =>
     `The test's own ${p.checker === null ? "analysis" : `checker "${p.checker}"`} failed with ${p.text}.`,
   "analysis-breaks-off":
-    "jepsen.log breaks off during the analysis. Unless the test is still running, it was interrupted or killed, perhaps for lack of memory.",
+    "jepsen.log ends abruptly during the analysis. Unless the test is still running, it was interrupted or killed, perhaps for lack of memory.",
   "advice-enlarge-heap":
     "Send smaller messages, lower --rate or --time-limit, or give Java more memory, as with JAVA_TOOL_OPTIONS=-Xmx4g.",
   "advice-install-tool": (p: { tool: string }): string => `The test itself needs ${p.tool}: install it.`,
@@ -124,7 +124,7 @@ export const STORED_RUN_WORDING = {
   "advice-set-delivery-guarantee":
     "For Jepsen's total-queue, use --consistency-models at-least-once, and for its unordered queue, at-most-once.",
   "assumed-eventual-set": (p: { count: number }): string =>
-    `Stale reads lack ${pluralize(p.count, "element")}. The set was assumed to be eventually consistent, which allows that.`,
+    `Stale reads are missing ${pluralize(p.count, "element")}. The set was assumed to be eventually consistent, which allows that.`,
   "advice-forbid-stale-reads": "To forbid it, use --consistency-models linearizable.",
   "assumed-availability":
     "The stored verdict says that too few operations succeeded, but not how many were required, so this was checked with --availability total.",
@@ -143,21 +143,21 @@ export const STORED_RUN_WORDING = {
   "difference-excused": (p: { field: string }): string =>
     `${p.field} differs from the stored value for a known reason.`,
   "detail-ours-and-stored": (p: Record<"ours" | "stored", HistoryValue>, renderer: Renderer): string =>
-    `ours ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
+    `glomers ${renderer.value(p.ours)}, stored ${renderer.value(p.stored)}`,
   "excuse-no-graphs":
     "The stored verdict is unknown only because the test could not draw its graphs (gnuplot was missing or failed).",
   "excuse-gave-up":
-    "The test's own checker ran out of time or memory on this history and reached no verdict. glomers did.",
+    "The test's own checker ran out of time or memory on this history and reached no verdict, but glomers reached one.",
   "excuse-older-elle":
     "These results are from a Jepsen test with an older version of Elle, which knows fewer kinds of anomalies. glomers also found everything that it found.",
   "excuse-elle-timeout":
     "The stored verdict is valid but lists violated models, because Elle ran out of time and the test dropped only part of the result.",
   "excuse-kind-timeout":
-    "Elle gives up on a group of transactions after one second, so what it then names depends on the speed of the machine. Our search is bounded by work, not by time, and gets to the end.",
+    "Elle gives up on a group of transactions after one second, so the anomalies that it reports depend on the machine's speed. glomers limits its search by steps instead of time, and completes it.",
   "excuse-kind-search-order":
-    "Of kinds of cycles that follow from each other, Elle names those of which it happens to meet a cycle first. Ours names the worst.",
+    "When one kind of cycle implies another, Elle reports whichever it finds first. glomers reports the most severe.",
   "excuse-kind-older-name":
-    "Elle before 0.2 did not tell dependencies on items from those on predicates in the names of kinds.",
+    "Elle before 0.2 did not distinguish item dependencies from predicate dependencies in anomaly names.",
   "stored-verdict": "The verdict and the explanation are the stored ones.",
   "stored-verdict-without-findings":
     "The verdict is the stored one, and findings.json is missing or malformed.",

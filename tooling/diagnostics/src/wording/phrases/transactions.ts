@@ -91,22 +91,22 @@ interface TwoClients {
 export const TRANSACTION_WORDING = {
   // Headlines
   "txn-aborted-read": (p: ValueAtNode): string =>
-    `Aborted read: ${p.node} showed ${p.value} in key ${p.key}, which only a failed transaction wrote.`,
+    `Aborted read: ${p.node} returned value ${p.value} for key ${p.key}, which only a failed transaction wrote.`,
   "txn-intermediate-read": (p: ValueAtNode & { finalValue: string }): string =>
-    `Intermediate read: ${p.node} showed half a transaction: key ${p.key} with ${p.value}, not ${p.finalValue}.`,
+    `Intermediate read: ${p.node} returned value ${p.value} for key ${p.key}, but the writing transaction's final value was ${p.finalValue}.`,
   "txn-garbage-read": (p: ValueAtNode): string =>
-    `Garbage read: ${p.node} showed ${p.value} in key ${p.key}, which nobody had written there.`,
+    `Garbage read: ${p.node} returned value ${p.value} for key ${p.key}, but no client had written it to that key.`,
   "txn-future-read": (p: ValueAtNode): string =>
-    `Future read: ${p.node} showed ${p.value} in key ${p.key}, which that transaction writes only later.`,
+    `Future read: ${p.node} returned value ${p.value} for key ${p.key}, which the same transaction writes only after that read.`,
   "txn-stale-read": (p: ReadAtNode & { writer: string; value: string }): string => {
     const writer = nameOrIt(p.writer, p.node);
     if (Array.isArray(p.result)) {
-      return `Stale read: ${p.node} showed key ${p.key} without ${p.value}, which ${writer} had confirmed.`;
+      return `Stale read: ${p.node} returned the list at key ${p.key} without value ${p.value}, which ${writer} had acknowledged.`;
     }
-    return `Stale read: ${p.node} showed ${formatReadResult(p.result)} in key ${p.key} after ${writer} had confirmed ${p.value}.`;
+    return `Stale read: ${p.node} returned ${formatReadResult(p.result)} for key ${p.key} after ${writer} had acknowledged value ${p.value}.`;
   },
   "txn-read-skew": (p: KeyAtNode & { missedKey: string }): string =>
-    `Read skew: ${p.node} showed half a transaction, in key ${p.key} but not key ${p.missedKey}.`,
+    `Read skew: ${p.node} returned a transaction's write to key ${p.key}, but not its write to key ${p.missedKey}.`,
   "txn-lost-update": (p: TwoClients & { result: ReadResult }): string =>
     endSentence(
       `Lost update: ${p.client} and ${p.otherClient} each changed key ${p.key} after reading ${formatReadResult(p.result)}`,
@@ -115,39 +115,39 @@ export const TRANSACTION_WORDING = {
     `Write skew: ${p.client} and ${p.otherClient} missed each other's writes (keys ${p.key} and ${p.otherKey}).`,
   "txn-cycle": (p: { count: number }): string =>
     p.count === 2
-      ? "Two transactions would each have to precede the other."
-      : `${p.count} transactions would each have to precede the next, and the last the first.`,
+      ? "Dependency cycle: two transactions would each have to precede the other."
+      : `Dependency cycle: each of ${p.count} transactions would have to precede the next one in the cycle.`,
   "txn-non-repeatable-read": (p: ReadAtNode & { earlierResult: ReadResult }): string =>
-    `Non-repeatable read: ${p.node} showed one transaction ${formatReadResult(p.earlierResult)}, then ${formatReadResult(p.result)} in key ${p.key}.`,
+    `Non-repeatable read: ${p.node} returned ${formatReadResult(p.earlierResult)} and then ${formatReadResult(p.result)} for key ${p.key} within one transaction.`,
   "txn-own-write-missed": (p: ReadAtNode & { value: string }): string =>
-    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, though the transaction writes ${p.value} before that read.`,
+    `${p.node} returned ${formatReadResult(p.result)} for key ${p.key}, although the same transaction wrote value ${p.value} before that read.`,
   "txn-read-contradicts-own-steps": (p: ReadAtNode): string =>
-    `${p.node} showed ${formatReadResult(p.result)} in key ${p.key}, which contradicts that transaction's earlier steps.`,
+    `${p.node} returned ${formatReadResult(p.result)} for key ${p.key}, which contradicts that transaction's earlier operations.`,
   "txn-duplicate-element": (p: ValueAtNode & { count: number }): string =>
-    `${p.value} was appended to key ${p.key} once, but ${p.node} showed it ${formatTimes(p.count)}.`,
+    `Duplicate element: value ${p.value} was appended to key ${p.key} once, but ${p.node} returned it ${formatTimes(p.count)}.`,
   "txn-incompatible-order": (p: TwoReads): string =>
     endSentence(
       `Incompatible order: ${p.otherNode} read ${formatReadResult(p.otherResult)} from key ${p.key}, but ${p.node} read ${formatReadResult(p.result)}`,
     ),
   "txn-reordered-appends": (p: KeyAtNode & { first: string; second: string }): string =>
-    `${p.node} showed a transaction's ${p.second} in key ${p.key} without its ${p.first} before it.`,
+    `${p.node} returned value ${p.second} for key ${p.key} without value ${p.first} before it, although one transaction appended ${p.first} and then ${p.second}.`,
   "txn-reply-alters-step": (p: {
     node: string;
     requested: QuotedMicroOp;
     returned: QuotedMicroOp | null;
   }): string =>
-    `${p.node} answered ${formatQuotedMicroOp(p.requested)} with ${formatQuotedMicroOp(p.returned)}.`,
-  "txn-never-replicated": (): string => "The nodes never send each other anything.",
+    `${p.node} replied to the operation ${formatQuotedMicroOp(p.requested)} with ${formatQuotedMicroOp(p.returned)}.`,
+  "txn-never-replicated": (): string => "The nodes exchanged no messages.",
 
   "txn-writes-confirmed-in-turn": (p: ValueAtNode & { olderValue: string }): string =>
-    `${p.node} itself had confirmed ${p.olderValue} before it was asked to write ${p.value}.`,
+    `${p.node} itself had acknowledged value ${p.olderValue} before it was asked to write value ${p.value}.`,
   "txn-write-never-shown-again": (p: ValueAtNode): string =>
-    `No later read on ${p.node} showed ${p.value} either.`,
+    `No later read on ${p.node} returned value ${p.value} either.`,
 
   // The rule that a malformed reply breaks
-  "advice-read-returns-list":
-    "Answer with the list of all that was appended to the key, or with null if nothing was.",
-  "advice-repeat-every-step": "The answer must repeat every step as it was asked. Only reads get a value.",
+  "advice-read-returns-list": "Return the list of all values appended to the key, or null if there are none.",
+  "advice-repeat-every-step":
+    "The reply must repeat every operation in the request, and fill in only the values of reads.",
 
   // Steps
   "step-txn-request": (p: { client: string; microOps: readonly RequestedMicroOp[] }): string =>
@@ -155,15 +155,15 @@ export const TRANSACTION_WORDING = {
   "step-txn-aborts": ({ node, client }: Parties): string =>
     node === null ? `${client}'s transaction aborts` : `${node} aborts ${client}'s transaction`,
   "step-txn-commits": ({ node, client }: Parties): string =>
-    node === null ? `${client}'s transaction commits` : `${node} confirms ${client}'s transaction`,
+    node === null ? `${client}'s transaction commits` : `${node} acknowledges ${client}'s transaction`,
   "step-txn-returns": (p: Parties & { hasWrites: boolean; reads: readonly ReturnedRead[] }): string => {
-    const subject = p.node === null ? `${p.client} gets` : `${p.node} answers ${p.client}`;
+    const subject = p.node === null ? `${p.client} receives` : `${p.node} replies to ${p.client}`;
     return `${subject}: ${p.hasWrites ? "ok, " : ""}${p.reads.map(formatRead).join(", ")}`;
   },
   "step-txn-labelled": (p: LabelledStep, renderer: Renderer): string =>
     `T${p.transaction}: ${renderer.phrase(p.step)}`,
   "step-sends-key": (p: { from: string; to: string; key: string; values: readonly number[] }): string =>
-    `${p.from} sends ${p.to} key ${p.key} with ${p.values.join(", ")}`,
+    `${p.from} sends ${p.values.length === 1 ? "value" : "values"} ${p.values.join(", ")} for key ${p.key} to ${p.to}`,
 
   // Details
   "detail-phenomenon": (p: { phenomenon: Phenomenon }): string => PHENOMENA[p.phenomenon],
@@ -173,15 +173,15 @@ export const TRANSACTION_WORDING = {
     `Anomaly: ${nameAnomaly(p.name)}. It violates ${p.model}.`,
   "anomaly-allowed": "The consistency model of this run allows that.",
   "detail-allowed-by-model":
-    "Elle does not look for this under the consistency model that was asked for; under a stronger one it does.",
+    "Elle does not check for this anomaly under the requested consistency model, but does under a stronger one.",
 
   // The dependencies of a cycle
   "txn-dependency-wr": (p: Edge & { key: string; value: string }): string =>
-    `T${p.from} -wr-> T${p.to}: T${p.to} read T${p.from}'s ${p.value} in key ${p.key}.`,
+    `T${p.from} -wr-> T${p.to}: T${p.to} read T${p.from}'s value ${p.value} from key ${p.key}.`,
   "txn-dependency-ww": (p: Edge & { key: string; older: string; newer: string }): string =>
-    `T${p.from} -ww-> T${p.to}: T${p.to}'s ${p.newer} follows T${p.from}'s ${p.older} in key ${p.key}.`,
+    `T${p.from} -ww-> T${p.to}: T${p.to}'s value ${p.newer} follows T${p.from}'s value ${p.older} in key ${p.key}.`,
   "txn-dependency-rw": (p: Edge & { key: string; value: string }): string =>
-    `T${p.from} -rw-> T${p.to}: T${p.from}'s read of key ${p.key} missed T${p.to}'s ${p.value}.`,
+    `T${p.from} -rw-> T${p.to}: T${p.from}'s read of key ${p.key} missed T${p.to}'s value ${p.value}.`,
   "txn-dependency-process": (p: Edge & { client: string }): string =>
     `T${p.from} -process-> T${p.to}: ${p.client} ran T${p.from} before T${p.to}.`,
   "txn-dependency-realtime": (p: Edge): string =>
@@ -195,12 +195,12 @@ export const TRANSACTION_WORDING = {
   "every-write-order-fails": ({ keys }: { keys: readonly string[] }): string =>
     `Every order of their writes to ${keys.length === 1 ? "key" : "keys"} ${keys.join(", ")} leads to a cycle of dependencies that this model forbids.`,
   "version-order-revealed": (p: VersionOrder & { reader: number }): string =>
-    `T${p.reader}'s read of key ${p.key} shows that ${p.older} comes before ${p.newer}.`,
+    `T${p.reader}'s read of key ${p.key} shows that value ${p.older} comes before value ${p.newer}.`,
   "version-order-forced": (p: VersionOrder & { cycle: readonly CycleStop[] }): string =>
-    `${p.older} comes before ${p.newer} in key ${p.key}, or else ${formatCycle(p.cycle)} would be a cycle.`,
+    `Value ${p.older} comes before value ${p.newer} in key ${p.key}, or else ${formatCycle(p.cycle)} would be a cycle.`,
   "proof-is-truncated": "The rest of the proof is left out.",
   "cycle-too-long-to-show": "The transactions' dependencies form a cycle that is too long to show.",
-  "cycle-has-no-order": "So no order of them explains what they saw.",
+  "cycle-has-no-order": "So no order of these transactions explains their results.",
 
   // Models that were not decided
   "consistency-model-undecided": (p: { model: string }): string =>
@@ -217,10 +217,10 @@ export const TRANSACTION_WORDING = {
   "weaker-model-holds": (p: { model: string }): string => `It does satisfy ${p.model}.`,
   "models-unchecked": ({ models }: Models): string => `Nothing was checked for ${models.join(" and ")}.`,
   "models-without-anomalies": ({ models }: Models): string =>
-    `Elle knows the name, but no anomaly that breaks ${models.length === 1 ? "this model" : "these models"}. Among those that are checked are ${WELL_KNOWN_MODELS}.`,
+    `Elle recognises the name, but defines no anomaly that violates ${models.length === 1 ? "this model" : "these models"}. Models that can be checked include ${WELL_KNOWN_MODELS}.`,
   "models-unknown": ({ models }: Models): string =>
     `Elle has no consistency model ${models.join(", ")}, so nothing was checked.`,
-  "advice-known-models": (): string => `Among the known ones are ${WELL_KNOWN_MODELS}.`,
+  "advice-known-models": (): string => `Known models include ${WELL_KNOWN_MODELS}.`,
 
   // Histories that Elle cannot check
   "no-dependencies-to-check":
@@ -229,30 +229,30 @@ export const TRANSACTION_WORDING = {
   "cycle-search-timeout": "Too many transactions depend on each other for all cycles to be found.",
   "advice-shorter-run": "A shorter run, or one with fewer clients, can be checked completely.",
   "phantom-element": (p: { node: string; key: string; value: string }): string =>
-    `${p.node} showed ${p.value} in key ${p.key}, which nobody had appended there.`,
+    `${p.node} returned value ${p.value} for key ${p.key}, but no client had appended it to that key.`,
   "phantom-element-stops-check":
     "Elle cannot order transactions around such an element, so nothing else was checked.",
   "duplicate-append": (p: { key: string; value: string }): string =>
-    `Clients appended ${p.value} to key ${p.key} twice.`,
+    `Clients appended value ${p.value} to key ${p.key} twice.`,
   "duplicate-write": (p: { key: string; value: string }): string =>
-    `Clients wrote ${p.value} to key ${p.key} twice.`,
+    `Clients wrote value ${p.value} to key ${p.key} twice.`,
   "reply-invents-write": (
     p: { node: string; requested: HistoryValue; returned: HistoryValue },
     renderer: Renderer,
   ): string =>
-    `${p.node} answered the step ${formatOperand(p.requested, renderer)} with ${formatOperand(p.returned, renderer)}.`,
+    `${p.node} replied to the operation ${formatOperand(p.requested, renderer)} with ${formatOperand(p.returned, renderer)}.`,
   "duplicate-stops-check": "A value identifies its writer only if it is unique, so nothing was checked.",
   "read-is-not-a-list": (p: { node: string; key: string; value: string }): string =>
-    `${p.node} answered a read of key ${p.key} with ${p.value}, which is not a list.`,
+    `${p.node} replied to a read of key ${p.key} with ${p.value}, which is not a list.`,
   "mixed-keys": (p: { node: string }): string =>
-    `${p.node} answers with keys of another type than the request had.`,
+    `${p.node} returned keys of a different type than in the request.`,
   "advice-keep-key-types": (p: {
     keyType: string;
     key: string;
     otherKeyType: string;
     otherKey: string;
   }): string =>
-    `Some keys are ${p.keyType}s, as ${p.key}, and others ${p.otherKeyType}s, as ${p.otherKey}. Answer with the keys of the request.`,
+    `Some keys are ${p.keyType}s, such as ${p.key}, and others ${p.otherKeyType}s, such as ${p.otherKey}. Return the keys exactly as in the request.`,
 } as const;
 
 /** The key is left out if the previous micro-operation has the same one. */
