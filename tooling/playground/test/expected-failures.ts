@@ -98,7 +98,7 @@ export const WRONG_SOLUTIONS: readonly WrongSolution[] = [
     step: "3c",
     mistake: "keeps its numbers in lin-kv",
     edits: [[/^.*$/s, NUMBERS_IN_STORE]],
-    failure: /which no node can have told it, after a reply from lin-kv/,
+    failure: /which it cannot have received from any node, after a reply from lin-kv/,
   },
   {
     step: "3c",

@@ -116,7 +116,7 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
   // One second is enough, and takes a third of the time.
   const options = withOption(step.options, "--time-limit", "1");
   await page.goto(`${PAGE_URL}${await encodeLink({ ...createWorkspace(step), code, options })}`);
-  await page.locator(".grade", { hasText: "n0 is cut off from the other nodes" }).waitFor();
+  await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
   await page.locator(".explanation h1", { hasText: "never heard of" }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
   await page.getByRole("button", { name: "Heal the network" }).click();

@@ -26,8 +26,8 @@ function checkOwnTransactions({ run, header }: RecordedRun): Breach | null {
     label: "transactions through a service",
     headline: `The nodes are not totally available: each of ${found.count} transactions with a write waited for a service, the first for ${found.serviceReply.src}.`,
     because:
-      "The history is valid only because partitions spare the services. The challenge asks a node to complete a transaction " +
-      "while it is cut off: answer from its own copy, and send the writes from node to node afterwards.",
+      "The history is valid only because partitions do not affect the services. The challenge asks a node to complete a transaction " +
+      "during a partition: reply from local state, and send the writes from node to node afterwards.",
     request: found.request.id,
     messages: [found.serviceReply.id],
   };
@@ -41,10 +41,10 @@ function checkOwnValues(run: Run): Breach | null {
   const { src: service, dest: reader } = serviceReply;
   return {
     label: "values kept in a service",
-    headline: `${reader} returned ${value}, which no node can have told it, after a reply from ${service}.`,
+    headline: `${reader} returned value ${value}, which it cannot have received from any node, after a reply from ${service}.`,
     because:
-      `A client gave ${value} to ${origin}, and no chain of messages between nodes led from there to ${reader} before the read. ` +
-      "The history is valid, but the challenge asks each node to answer from its own values: send them from node to node.",
+      `A client sent value ${value} to ${origin}, and no chain of messages between nodes led from there to ${reader} before the read. ` +
+      "The history is valid, but the challenge asks each node to reply from local state: send the values from node to node.",
     request: read?.id,
     messages: [broadcast.id, serviceReply.id],
   };

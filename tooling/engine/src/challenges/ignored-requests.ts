@@ -27,7 +27,7 @@ export function findIgnoredRequests(run: Run): Breach | null {
     const count = silent.reduce((sum, [, requests]) => sum + requests.length, 0);
     return {
       label: `unanswered ${type} requests`,
-      headline: `${nodes} never answered ${/^[aeiou]/.test(type) ? "an" : "a"} ${type}.`,
+      headline: `${nodes} never replied to any ${type} request.`,
       because: `All ${count} ${type} requests to ${nodes} timed out, in a run without faults. The history is valid only because each may or may not have taken effect.`,
       request: Math.min(...silent.flatMap(([, [first]]) => first?.request.id ?? [])),
       messages: [],

@@ -67,7 +67,7 @@ export function planRuns(
   const followUp: PlannedRun = {
     name: "healthy cluster",
     kind: "follow-up",
-    difference: "The network stays whole.",
+    difference: "This test has no partitions.",
     askedBy: null,
     args: withoutOptions(official.args, [runOptions.nemesis]),
     demandsAnswers: true,
@@ -83,7 +83,7 @@ function planProcessRun(part: Part, need: ProcessRunNeed): PlannedRun {
     ...describeProcessRun(part),
     name: "process",
     kind: "hard",
-    difference: "The same program has passed its runs in virtual time.",
+    difference: "The same program passed its tests in virtual time.",
     endsAtFatalMistake: true,
     clock: "real",
     needsIo: need === "after I/O",

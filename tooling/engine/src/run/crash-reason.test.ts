@@ -64,8 +64,8 @@ test("the node's protocol violations are followed by the tail of its stderr", ()
   ]);
   const [, violation, stderr, first] = explainCrash(error, run).split("\n");
   expect(violation).toMatch(/^n0 printed text to stdout/);
-  expect([stderr, first]).toEqual(["It wrote to stderr, last:", "  line 8"]);
-  expect(explainCrash(error, run, { isBrief: true })).toContain("last:\n  line 36\n");
+  expect([stderr, first]).toEqual(["Its last output on stderr:", "  line 8"]);
+  expect(explainCrash(error, run, { isBrief: true })).toContain("stderr:\n  line 36\n");
 });
 
 test("names only the missing newline, and does not blame the machine for it", () => {

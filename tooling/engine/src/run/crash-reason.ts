@@ -78,7 +78,7 @@ export function explainCrash(
   lines.push(...findings.filter((finding) => finding !== deadlock).map(({ summary }) => summary));
 
   const stderr = readStderrTail(run, node);
-  lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "It wrote to stderr, last:");
+  lines.push(stderr.length === 0 ? "It wrote nothing to stderr." : "Its last output on stderr:");
   const isExitExplained = facts.some(({ id }) => id === "crashed" || id === "exited-without-handler");
   const isCauseKnown = findings.length > 0 || isExitExplained || serviceRequests.length > 0;
   const briefLines = isCauseKnown ? BRIEF_STDERR_LINES.besideCause : BRIEF_STDERR_LINES.alone;

@@ -33,7 +33,7 @@ export function detectSharedState(events: readonly TraceEvent[], nodes: readonly
       messages[event.id] = event;
       if (isolated.has(event.src) && returnsRemoteWrites(event, writes)) {
         return (
-          `${event.src} answered a read with what clients gave to other nodes, but no node had sent it a message yet. ` +
+          `${event.src} returned data that clients had sent to other nodes, but no node had sent it a message yet. ` +
           "Keep all state inside `server`: the nodes share everything outside it, but only in virtual time."
         );
       }

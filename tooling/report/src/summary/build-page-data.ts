@@ -39,7 +39,7 @@ import {
 const MAX_LOG_LINES = 200;
 
 const DEBUG_NOTE =
-  "This runs a single node, sends it the same messages again, and stops before those that led to its mistake.";
+  "This runs a single node, sends it the same messages again, and stops before the messages that led to the failure.";
 
 /** @param debugCommand - the command that runs the faulty node under a debugger */
 export function buildPageData(judged: JudgedRun, debugCommand: string | null = null): PageData {

@@ -18,7 +18,7 @@ function createResults({ valid, crashes }: { valid: boolean; crashes: number }):
 
 test("does not say that the operations of an invalid run succeeded", () => {
   expect(describeOperations(createResults({ valid: false, crashes: 0 }))).toBe(
-    "all 5 operations ended with ok",
+    "all 5 operations returned ok",
   );
 });
 
@@ -29,13 +29,13 @@ test("does not count declared errors against the operations that succeeded", () 
     availability: { "ok-fraction": 0.9019608 },
   };
   expect(countDeclaredErrors(results)).toBe(32);
-  expect(describeOperations(results)).toBe("60 of 102 operations ended with ok");
+  expect(describeOperations(results)).toBe("60 of 102 operations returned ok");
 });
 
 test("does not count the planned crashes of clients as operations", () => {
   expect(describeOperations(createResults({ valid: true, crashes: 2 }))).toBe("all 5 operations succeeded");
   expect(describeOperations(createResults({ valid: false, crashes: 1 }))).toBe(
-    "all 5 operations ended with ok",
+    "all 5 operations returned ok",
   );
 });
 
@@ -62,5 +62,5 @@ test("a log without times has no poll lag", () => {
 test("the headline of a valid broadcast counts its nodes and partitions", () => {
   const results = createResults({ valid: true, crashes: 0 });
   const { headline } = describeSuccess({ workload: "broadcast", nodeCount: 5, partitionCount: 1 }, results);
-  expect(headline).toBe("Every value reached all 5 nodes, through a partition.");
+  expect(headline).toBe("Every value reached all 5 nodes, despite a partition.");
 });

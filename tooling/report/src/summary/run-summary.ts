@@ -15,7 +15,7 @@ const FAULT_LABELS: { readonly [fault in TestOptions["nemesis" | "faults"][numbe
   partition: "partitions",
   pause: "pauses",
   kill: "kills",
-  "one-way": "one-way cuts",
+  "one-way": "one-way partitions",
   "power-loss": "power losses",
   clock: "skewed clocks",
   straggle: "stragglers",
@@ -84,7 +84,7 @@ export function describeOperations(results: DatumRecord, history: readonly Opera
   // In an invalid run some `ok` replies were wrong, so "succeeded" would claim too much. With declared errors
   // it would claim too little, because those are correct replies.
   const isMisleading = (results["valid?"] === false && ok > 0) || countDeclaredErrors(results) > 0;
-  const verb = isMisleading ? "ended with ok" : "succeeded";
+  const verb = isMisleading ? "returned ok" : "succeeded";
   if (total === 1 && ok === 1) return `the only operation ${verb}`;
   const share = ok === total ? "all" : `${ok} of`;
   return `${share} ${pluralize(total, "operation")} ${verb}`;
@@ -110,7 +110,7 @@ export function describeSuccess(shape: RunShape, results: DatumRecord): Headline
   const { headline, because } = describeGuarantee(shape, results);
   const { info } = countOperations(results);
   if (info === 0) return { headline, because };
-  return { headline, because: `${because} ${pluralize(info, "operation")} got no clear answer.` };
+  return { headline, because: `${because} ${pluralize(info, "operation")} had an unknown outcome.` };
 }
 
 function describeGuarantee(shape: RunShape, results: DatumRecord): Headline {
@@ -167,7 +167,7 @@ function describeGuarantee(shape: RunShape, results: DatumRecord): Headline {
 /** A clause to append to a sentence, or nothing. */
 function describePartitions(count: number): string {
   if (count === 0) return "";
-  return count === 1 ? ", through a partition" : `, through ${count} partitions`;
+  return count === 1 ? ", despite a partition" : `, despite ${count} partitions`;
 }
 
 /** A clause to append to a sentence. Empty for a bare history (no messages) and a single node (no peers). */
@@ -182,5 +182,5 @@ function describeMessageCost(nodeCount: number, results: DatumRecord): string {
 
 /** The number of operations would say little, because the final phase may repeat one a hundred times. */
 export function describeShrunkRun({ header }: Pick<JudgedRun, "header">): string {
-  return `The same failure in a simpler run on ${pluralize(header.nodes.length, "node")}`;
+  return `Shrunk run (a simpler run that reproduces the failure), on ${pluralize(header.nodes.length, "node")}`;
 }

@@ -31,7 +31,7 @@ describe("renderResults", () => {
     ).toContain(`2     unique ids under partitions: pass, 31.3 s
   To pass   correct results, no failed request
   Target    correct results, no failed request, server messages ≤ 0
-  Result    no messages between nodes, 100 % of requests succeeded
+  Result    100 % of requests succeeded
 `);
   });
 

@@ -122,7 +122,7 @@ function hasTarget(part: Part): boolean {
 
 function renderLegend(parts: readonly Part[], columns: number): readonly string[] {
   const sentences = [
-    "msgs/op: messages among nodes and key-value stores, per request of a client.",
+    "msgs/op: messages among nodes and key-value stores, per client request.",
     "latency: time from a value's acknowledgement until every read has it.",
   ];
   if (parts.some(hasTarget)) {

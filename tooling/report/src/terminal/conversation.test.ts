@@ -21,7 +21,7 @@ function render(valid: boolean, type = "gossip", isBrief = false): string {
 
 test("shows only the rows in which something always or never happens", () => {
   expect(render(false).split("\n")).toEqual([
-    "Patterns in the messages of the whole run:",
+    "Message patterns in the whole run:",
     "  type    from → to      sent  answered  refused",
     "  gossip  node → node    2     none      0",
     "  cas     node → lin-kv  1     0         all, with error code 22",
@@ -47,7 +47,7 @@ test("in place of the table, one line names the requests that got no reply of an
 });
 
 test.each([
-  [false, /^Patterns in the messages of the original run:/],
+  [false, /^Message patterns in the original run:/],
   [true, /^Never answered in the original run: 1 "gossip"/],
 ])("beside a shrunk run, the counts are said to be those of the original (brief: %s)", (isBrief, title) => {
   const trace = new TraceBuilder();
@@ -65,6 +65,6 @@ test("requests that fare differently are counted by their outcome", () => {
   trace.message(5, "n1", "n0", { type: "error", code: 11, in_reply_to: 2 });
   const rows = countConversation(trace.run()).filter(({ type }) => type === "bump");
   expect(rows.map((row) => describeMixedRow(row, false))).toEqual([
-    'Of 3 "bump" between nodes in the whole run: 0 lost, 1 answered, 1 unanswered, 1 refused with code 11.',
+    '3 "bump" messages between nodes in the whole run: 0 lost, 1 answered, 1 unanswered, 1 failed with code 11.',
   ]);
 });

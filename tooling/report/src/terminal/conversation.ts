@@ -53,15 +53,15 @@ export function renderConversation(
   return [...mixed, ...renderRegularities(judged, style, { isBrief, isBesideShrunkRun })];
 }
 
-/** `Of 172 "bump" between nodes in the whole run: 0 lost, 161 answered, 11 refused with code 11.` */
+/** `172 "bump" messages between nodes in the whole run: 0 lost, 161 answered, 11 failed with code 11.` */
 export function describeMixedRow(row: ConversationRow, isBesideShrunkRun: boolean): string {
   const { type, sent, answered, refused, ignored } = row;
   const counts = [`${formatLost(row)} lost`, `${groupDigits(answered)} answered`];
   // An overloaded node may not have read them yet, so the trace does not prove that it ignored them.
   if (ignored > 0) counts.push(`${groupDigits(ignored)} unanswered`);
-  if (refused.size > 0) counts.push(formatRefusals(row, "refused with"));
+  if (refused.size > 0) counts.push(formatRefusals(row, "failed with"));
   const scope = isBesideShrunkRun ? "original" : "whole";
-  return `Of ${groupDigits(sent)} "${formatType(type)}" between nodes in the ${scope} run: ${counts.join(", ")}.`;
+  return `${groupDigits(sent)} "${formatType(type)}" messages between nodes in the ${scope} run: ${counts.join(", ")}.`;
 }
 
 function renderRegularities(
@@ -94,7 +94,7 @@ function renderRegularities(
   const headings = CONVERSATION_HEADINGS.filter(isShown).map(palette.dim);
   const lines = alignColumns([headings, ...cells.map((row) => row.filter(isShown).map(format))]).split("\n");
   if (rows.length > shown.length) lines.push(`and ${rows.length - shown.length} more`);
-  const title = `Patterns in the messages of the ${isBesideShrunkRun ? "original" : "whole"} run:`;
+  const title = `Message patterns in the ${isBesideShrunkRun ? "original" : "whole"} run:`;
   return [title, ...lines.map((line) => `  ${line}`)];
 }
 

@@ -27,24 +27,27 @@ export function requiresAvailability(part: Part): boolean {
   return part.args.includes("--availability");
 }
 
-/** `1.65 messages per operation, 901.8 kB in all, max latency 299 ms` */
+/** `1.65 messages per operation, 900 kB total, max latency 299 ms` */
 export function describeMeasures(part: Part, measures: Metrics): string {
-  // Two measures say that there were no messages.
-  return [...new Set(selectMeasures(part, measures).map(describeMeasure))].join(", ");
+  return selectMeasures(part, measures).filter(isWorthShowing).map(describeMeasure).join(", ");
 }
 
-const NO_MESSAGES = "no messages between nodes";
+/** A count of zero messages tells nothing about nodes that need not communicate. */
+function isWorthShowing([name, value]: Measure): boolean {
+  const countsMessages = name === "msgs/op" || name === "server messages";
+  return !countsMessages || value !== 0;
+}
 
 function describeMeasure([name, value]: Measure): string {
   const amount = formatMetric(name, value);
   switch (name) {
     case "msgs/op":
-      return value === 0 ? NO_MESSAGES : `${amount} messages per operation`;
+      return `${amount} messages per operation`;
     case "server messages":
-      return value === 0 ? NO_MESSAGES : `${amount} messages among nodes and stores`;
+      return `${amount} messages among nodes and stores`;
     case "server bytes":
       // The bytes of the same messages, which include those to and from services.
-      return `${amount} in all`;
+      return `${formatMetric(name, value, 2)} total`;
     case "availability":
       // Rounding to the nearest would turn a few failures into 100 %.
       return `${Math.floor(value * 10_000) / 100} % of requests succeeded`;
@@ -54,7 +57,7 @@ function describeMeasure([name, value]: Measure): string {
     case "max side latency":
       return `max latency ${amount} within a side of a partition`;
     case "worst lag":
-      return `polls at most ${amount} behind`;
+      return `max poll lag ${amount}`;
     case "failed sends while cut":
       return `${amount} sends failed during partitions`;
     case "unstored adds":

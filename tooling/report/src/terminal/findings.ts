@@ -190,7 +190,7 @@ function listFurtherCases(story: Story): string {
 function offerFurtherCases({ others, count }: Story): string {
   if (others.length === 0) return "";
   const shown = others.length < count - 1 ? `the next ${others.length}` : "each case";
-  return `The run's web page shows ${shown}. To write that page, add --page to glomers check.`;
+  return `The HTML report shows ${shown}. To generate it, add --page to glomers check.`;
 }
 
 /** `2 more findings, also at n1 and n2` */

@@ -40,10 +40,10 @@ export function renderOverviewFigures(part: Part, measures: Metrics): string {
 /** Explains the words that the lines of these parts have. */
 export function renderOverviewLegend(parts: readonly Part[], columns: number): string {
   const sentences = [
-    "An operation is one request of a client.",
-    "Messages per operation (msgs/op) counts those among nodes and key-value stores.",
+    "An operation is one client request.",
+    "Messages per operation (msgs/op) counts messages among nodes and key-value stores.",
   ];
-  if (parts.some(limitsLatency)) sentences.push("Latency is the time until every node shows a new value.");
+  if (parts.some(limitsLatency)) sentences.push("Latency is the time until every node returns a new value.");
   if (parts.some(({ what }) => what.includes("partitions")))
     sentences.push("A partition splits the network.");
   if (parts.some(({ limit }) => limit === null))

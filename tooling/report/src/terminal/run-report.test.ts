@@ -89,8 +89,8 @@ describe("renderRunReport", () => {
     expect(renderRunReport(run, { store, colours: false })).toBe(
       `VALID    echo on 1 node: all 50 operations succeeded in 10.0 s.
 
-Answers     after 13 ms (median), 13 ms (99 %), 13 ms (max)
-Messages    102 with clients, 0 between servers, 0 per operation
+Replies     latency p50 13 ms, p99 13 ms, max 13 ms
+Messages    102 with clients, 0 between nodes, 0 per operation
 Store       store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
 
@@ -120,8 +120,8 @@ Also found:
   warning  n1 left its last request without an answer. It said nothing at all from then on.
 
 Run         echo on 1 node: all 50 operations succeeded in 10.0 s.
-Answers     after 13 ms (median), 13 ms (99 %), 13 ms (max)
-Messages    102 with clients, 0 between servers, 0 per operation
+Replies     latency p50 13 ms, p99 13 ms, max 13 ms
+Messages    102 with clients, 0 between nodes, 0 per operation
 Store       store/echo/20260101T000000.000Z
 Again       glomers test -w echo --bin ./echo.py --seed 7
             The same seed repeats operations and faults, but timing may lead to another failure.
@@ -143,9 +143,7 @@ Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻`,
       { ...run, valid: false, status: "invalid", findings },
       { store, colours: false },
     );
-    expect(text.replace(/\s+/g, " ")).toContain(
-      `The run's web page shows ${shown}. To write that page, add --page`,
-    );
+    expect(text.replace(/\s+/g, " ")).toContain(`The HTML report shows ${shown}. To generate it, add --page`);
   });
 
   it("gives a further finding its whole cause, and the number of its cases", () => {

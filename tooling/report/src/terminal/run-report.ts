@@ -159,7 +159,7 @@ export function renderDate(
 }
 
 export function describeDate(wallClockDay: string): string {
-  return `A node's clock showed ${wallClockDay}. --start-date chooses another day.`;
+  return `The simulated date was ${wallClockDay}. To change it, pass --start-date.`;
 }
 
 /** Renders only the verdict and its reason. */

@@ -102,7 +102,9 @@ function drawDiagram(
     }
   }
   if (lanes.width === 0) return rows;
-  const legend = needsLegend ? palette.dim(`${INFORMED_LIFELINE} marks nodes that were told the value`) : "";
+  const legend = needsLegend
+    ? palette.dim(`${INFORMED_LIFELINE} marks nodes that have received the value`)
+    : "";
   return [`${gutter}${lanes.drawHeading()}${legend}`.trimEnd(), ...rows];
 }
 

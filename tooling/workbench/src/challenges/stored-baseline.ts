@@ -28,7 +28,7 @@ export function createStoredLookup(snapshot: InputSnapshot): LookUpMetrics {
   return (id) => {
     const baselines = listStoredPasses(id, snapshot.scope).map(toBaseline);
     const chosen = baselines.find(({ isSameProgram }) => !isSameProgram) ?? baselines[0];
-    return chosen ?? `run ${id} first, in this folder or one beside it, with the code that is to be beaten`;
+    return chosen ?? `run ${id} first, in this folder or one beside it, with the code to compare against`;
   };
 }
 

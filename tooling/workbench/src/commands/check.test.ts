@@ -54,7 +54,9 @@ describe("checking one run", () => {
     const { code, out } = await check(["echo/015"]);
     expect(code).toBe(exitCode.invalid);
     expect(out).toMatch(/^INVALID {2}n0 refused to echo "Please echo 101"\.\n/);
-    expect(out).toMatch(/\n\nStored {6}INVALID was saved with the run\. This check gives the same verdict$/);
+    expect(out).toMatch(
+      /\n\nStored {6}INVALID is the verdict saved with the run\. This check gives the same verdict$/,
+    );
   });
 
   test("lists the fields in which the stored results differ", async () => {
@@ -282,7 +284,7 @@ describe("a history file", () => {
         "  process 1 reads key 0  (operation 2)",
         "▶ process 1 answers 3  (operation 3)",
         "",
-        "Run         lin-kv in register.edn: all 2 operations ended with ok.",
+        "Run         lin-kv in register.edn: all 2 operations returned ok.",
       ].join("\n"),
     );
   });

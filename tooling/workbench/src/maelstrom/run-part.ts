@@ -133,7 +133,7 @@ function examineResult(
 function warnOfEarlierFailures(part: Part, { counted, replaced }: Settlement<MaelstromAttempt>) {
   const failures = replaced.map(({ failed, cause }) => ({
     ...describeShortfall(part, failed.evidence),
-    run: "official",
+    run: failed.evidence.run,
     cause,
     keep: () => failed.store,
   }));

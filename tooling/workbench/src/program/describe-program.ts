@@ -32,7 +32,7 @@ export function describeEvidence(evidence: Evidence | null, source?: string): st
     case "messages":
       return "it handles the challenge's messages";
     case "earlier part":
-      return "the program of the latest part here";
+      return "the program used for the latest part here";
     case undefined:
       return "the only program here";
   }

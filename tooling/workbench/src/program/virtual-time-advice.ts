@@ -9,7 +9,7 @@ import type { Context } from "../cli/context.ts";
 import { LANGUAGES } from "./runtimes/detect.ts";
 
 export const REAL_TIME_NOTE =
-  "Code takes no time on this simulated clock, so latencies may be higher in real time (--bin).";
+  "The test ran in virtual time, where code runs instantly, so latencies may be higher in real time (--bin).";
 
 /**
  * Returns a line that offers the current command with `--module` in place of `--bin`. Returns null if the subject is no executable,

@@ -16,7 +16,7 @@ describe("a line of progress", () => {
 
   it("says whether a partition is on", () => {
     expect(formatProgress(after(2, 9, { partitioned: true }), null, seconds(10))).toBe(
-      "2.0 s of 10 s   4.5 ops/s   9 succeeded   network split",
+      "2.0 s of 10 s   4.5 ops/s   9 succeeded   network partitioned",
     );
   });
 });

@@ -14,7 +14,7 @@ const BAR_WIDTH = 20;
 /** The progress of a failed run in virtual time, between its verdict and its report. */
 export const SEEKING_CAUSE = "looking for the cause…";
 
-export const SHRINKING = "looking for a smaller run that fails too…";
+export const SHRINKING = "shrinking the failing run…";
 
 type ProgressOutput = Pick<Output, "interactive" | "status" | "print">;
 
@@ -73,7 +73,7 @@ export function formatProgress(
   ];
   if (fail > 0) fields.push(`${fail} failed`);
   if (info > 0) fields.push(`${info} with unknown outcome`);
-  if (partitioned) fields.push("network split");
+  if (partitioned) fields.push("network partitioned");
   if (isPastLimit) fields.push(describeWait(inFlight));
   return fields.join("   ");
 }

@@ -9,7 +9,7 @@ test("says that nothing was removed, and how to go on after the budget ran out",
     describeProgress({ seed: 14, runCount: 9, before, after: { ...before, messages: 890 }, timeout }),
   ).toEqual([
     "Could not remove a node, operation or fault of seed 14 in 9 runs: 3 nodes, 283 operations, 13 faults, 890 messages.",
-    "The budget of 30 s ran out. A larger one may give a smaller run: glomers shrink --budget 300 run",
+    "Shrinking stopped at its time budget of 30 s. More time may find a smaller run: glomers shrink --budget 300 run",
   ]);
 });
 

@@ -17,7 +17,9 @@ export function describeProgress({ seed, runCount, before, after, timeout }: Shr
     : [`Could not remove a node, operation or fault of seed ${seed} ${result}`];
   if (timeout !== null) {
     const { budgetSeconds, command } = timeout;
-    lines.push(`The budget of ${budgetSeconds} s ran out. A larger one may give a smaller run: ${command}`);
+    lines.push(
+      `Shrinking stopped at its time budget of ${budgetSeconds} s. More time may find a smaller run: ${command}`,
+    );
   }
   return lines;
 }

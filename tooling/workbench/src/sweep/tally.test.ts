@@ -16,7 +16,7 @@ test("figures come from valid runs only", () => {
   const tally = createTally(["valid", 3], ["valid", 1], ["valid", 2], ["invalid", 99]);
   expect(tally.spreads).toEqual([{ name: "msgs/op", min: "1", median: "2", max: "3" }]);
   expect(sweepSummary(tally, 2000, false)).toBe(
-    "4 seeds: 3 valid, 1 invalid, 0 unknown.   2.0 runs/s, 1 h of the nodes' time in 2.0 s\n\n" +
+    "4 seeds: 3 valid, 1 invalid, 0 unknown.   2.0 runs/s, 1 h simulated in 2.0 s\n\n" +
       "of the valid runs  min  median  max\n" +
       "msgs/op            1    2       3",
   );
@@ -47,7 +47,7 @@ test("crashes are listed only if there were any", () => {
 
 test("the summary of an empty sweep has no NaN and no table", () => {
   expect(sweepSummary(new Tally(), 0, false)).toBe(
-    "0 seeds: 0 valid, 0 invalid, 0 unknown.   0.0 runs/s, 0 h of the nodes' time in 0.0 s",
+    "0 seeds: 0 valid, 0 invalid, 0 unknown.   0.0 runs/s, 0 s simulated in 0.0 s",
   );
 });
 

@@ -191,11 +191,19 @@ export function stopText(failures: number, left: number): string {
   return `Stopped after ${pluralize(failures, "failure")}, with ${pluralize(left, "seed")} left. To see more, run it again with --max-failures ${10 * failures}.`;
 }
 
+/** `40 s`, `8.4 min`, `2.5 h` */
+function formatHours(hours: number): string {
+  const round = (value: number): number => Number(value.toPrecision(2));
+  if (hours >= 1) return `${round(hours)} h`;
+  const minutes = hours * 60;
+  return minutes >= 1 ? `${round(minutes)} min` : `${round(minutes * 60)} s`;
+}
+
 export function sweepSummary(tally: Tally, elapsedMs: number, colours: boolean): string {
   const colors = picocolors.createColors(colours);
   const counts = tally.failures > 0 ? colors.red(tally.countsText) : colors.green(tally.countsText);
   const time = `${(elapsedMs / 1000).toFixed(1)} s`;
-  const virtual = `${Number(tally.virtualHours.toPrecision(2))} h of the nodes' time`;
+  const virtual = `${formatHours(tally.virtualHours)} simulated`;
   return [
     `${pluralize(tally.runs, "seed")}: ${counts}.   ${rateText(tally.runs, elapsedMs)}, ${virtual} in ${time}`,
     ...(tally.spreads.length === 0 ? [] : ["", spreadText(tally)]),

@@ -6,8 +6,6 @@
 
 import { resolve } from "node:path";
 import { type Subject, type TestOptions, usesRecovery, type Workload } from "@gossip-glomers/engine";
-import { wrapText } from "@gossip-glomers/report/terminal";
-import { getCommandColumns } from "../cli/command-layout.ts";
 import type { Context } from "../cli/context.ts";
 import { type ExitCode, exitCode } from "../cli/exit-code.ts";
 import { displayPath } from "../files.ts";
@@ -24,15 +22,12 @@ const WATCH_DEFAULTS: readonly (readonly [flag: string, value: string])[] = [
   ["--recovery", "2"],
 ];
 
-/** The number of earlier verdicts that are listed below the latest report. */
-const MAX_EARLIER_VERDICTS = 5;
-
 /** If data has changed during this many rounds in a row, the nodes are taken to write it themselves. */
 const MAX_RESTARTS_FOR_DATA = 2;
 
 const WRITTEN_DATA_NOTE =
-  "Files beside the program change during each run, so they start the next one only if they change later. " +
-  "Add those that the nodes write to .gitignore.";
+  "Files next to the program change during every run, so only changes between runs now trigger a rerun. " +
+  "Add the files that your nodes write to .gitignore.";
 
 export interface WatchedCommand {
   readonly subjects: readonly Subject[];
@@ -46,12 +41,6 @@ export interface WatchedCommand {
 
 /** Talks to the user after a round, until the signal is aborted by a change or an interruption. */
 type Prompt = (round: RoundResult, signal: AbortSignal) => Promise<"repeat" | "stop">;
-
-interface EndedRound {
-  readonly code: number;
-  /** The time of day. */
-  readonly time: string;
-}
 
 export function watchAndTest(options: TestOptions, workload: Workload, context: Context): Promise<ExitCode> {
   const { subject, store, workloadFile } = options;
@@ -96,7 +85,6 @@ export async function watchAndRepeat(
     hasKeys: prompt !== undefined,
   });
   const ownRuns = new OwnRuns();
-  const earlierRounds: EndedRound[] = [];
   let roundsWithDataChange = 0;
   try {
     while (interruption.cause === null) {
@@ -122,10 +110,6 @@ export async function watchAndRepeat(
       if (isCancelled) continue;
       if (expectedData === null && end.data !== start.data) output.print(WRITTEN_DATA_NOTE);
       expectedData ??= end.data;
-      if (earlierRounds.length > 0)
-        output.print(wrapText(describeRounds(code, earlierRounds), getCommandColumns(output)).join("\n"));
-      earlierRounds.unshift({ code, time: new Date().toLocaleTimeString() });
-      earlierRounds.splice(MAX_EARLIER_VERDICTS);
       if (prompt === undefined) {
         output.print(describeWait(watchedPaths));
         await change;
@@ -159,19 +143,7 @@ function buildChildOptions(argv: readonly string[], hasRecovery: boolean): reado
   return args;
 }
 
-/** @param code - the exit code of the round that has just ended */
-export function describeRounds(code: number, earlierRounds: readonly EndedRound[]): string {
-  const earlier = earlierRounds.map((round) => `${describeExitCode(round.code)} at ${round.time}`);
-  return `This run ${describeExitCode(code)}. Earlier runs: ${earlier.join(", ")}`;
-}
-
 export function describeWait(watchedPaths: readonly string[]): string {
   const names = [...new Set(watchedPaths)].map((path) => (path === "." ? "this folder" : path));
-  return `Waiting for a change in ${names.join(" or ")}. Press Ctrl-C to stop.`;
-}
-
-function describeExitCode(code: number): string {
-  if (code === exitCode.valid) return "passed";
-  if (code === exitCode.invalid) return "failed";
-  return code === exitCode.unknown ? "had no verdict" : "ended with an error";
+  return `Watching ${names.join(" and ")} for changes. Press Ctrl-C to stop.`;
 }

@@ -105,10 +105,10 @@ describe("a command line and a build", () => {
     const build = ["--build", "cp node.sh generated.sh"];
     const watch = spawnGlomers(path, ["challenges", "1", "--watch", "--bin", "sh generated.sh", ...build]);
     onTestFinished(() => watch.kill("SIGKILL"));
-    await watch.waitForOutput("Waiting for a change in this folder");
+    await watch.waitForOutput("Watching this folder");
     writeFileSync(join(path, "node.sh"), "exit 5");
     await watch.waitForOutput("exited with code 5");
-    await watch.waitForOutput("Earlier runs: failed");
+    await watch.waitForOutput(/Press Ctrl-C.*Press Ctrl-C/s);
     watch.kill("SIGINT");
     expect((await watch.finished).code).toBe(130);
   });

@@ -6,10 +6,9 @@ import { phrase } from "@gossip-glomers/diagnostics";
 import { exampleNames } from "@gossip-glomers/engine";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { simulate } from "../../src/simulate/simulate.ts";
-import { describeRounds } from "../../src/watch/watch.ts";
 import { createServer } from "../fixtures/lock-server.mjs";
 import { fixture, glomers, glomersInChild, spawnGlomers, useTempDirectories } from "../utils/glomers.ts";
-import { ANY_WORD, toPattern } from "../utils/wording.ts";
+import { toPattern } from "../utils/wording.ts";
 import lock from "./workloads/lock.ts";
 
 const createDirectory = useTempDirectories();
@@ -138,7 +137,7 @@ test("--watch tests again when the workload changes, and outlives a mistake in i
   await watch.waitForOutput("Ctrl-C");
   const source = readFileSync(join(path, "lock.ts"), "utf8");
   writeFileSync(join(path, "lock.ts"), `${source} (`);
-  await watch.waitForOutput(toPattern(describeRounds(254, [{ code: 0, time: ANY_WORD }])));
+  await watch.waitForOutput(toPattern("Ctrl-C", "Ctrl-C"));
   writeFileSync(join(path, "lock.ts"), source.replace('"lock"', '"renamed"'));
   await watch.waitForOutput(/^VALID +renamed /m);
   watch.kill("SIGINT");

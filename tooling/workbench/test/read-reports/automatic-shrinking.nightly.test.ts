@@ -37,7 +37,7 @@ test("a log that hides a key's only message is shrunk to one send, under the sam
   const args = ["-w", "kafka", "--node-count", "1", "--rate", "20", "--time-limit", "1", ...program];
   const { out } = await glomers(directory.path, "test", ...args);
   expect(out).toMatch(/^INVALID +No successful poll showed value/m);
-  expect(out).toMatch(/^The same failure in a simpler run on 1 node:/m);
+  expect(out).toMatch(/^Shrunk run .* on 1 node:/m);
   expect(out).not.toContain("No poll ever");
   expect(out.match(/ to send \d+/g)).toHaveLength(1);
   expect(out).toMatch(/poll_ok.*\d+ more/);
@@ -79,6 +79,6 @@ test.each([
     directory.path,
     ..."challenges 4 --module server.mjs --seed 1".split(" "),
   );
-  expect(out).toMatch(/✗ incorrect behaviour in the smoke run.*but the adds sum to/s);
-  expect([code, out.includes("in a simpler run")]).toEqual([1, true]);
+  expect(out).toMatch(/✗ incorrect behaviour\n.*but the adds sum to/s);
+  expect([code, out.includes("Shrunk run")]).toEqual([1, true]);
 });

@@ -16,8 +16,18 @@ import { MAX_ROWS, omitListing } from "../utils/one-screen.ts";
 const MAX_PIPED_PARTS = MAX_ROWS + 1;
 
 it.each([
-  ["4", "ignores-adds-under-load", "n1 and n2 never answered an add.", /asks n\d to add.*\n.*gives up/],
-  ["3c", "values-in-service", "which no node can have told it", /^▶.*lin-kv tells n\d that "n0" is \[0\]/m],
+  [
+    "4",
+    "ignores-adds-under-load",
+    "n1 and n2 never replied to any add request.",
+    /asks n\d to add.*\n.*gives up/,
+  ],
+  [
+    "3c",
+    "values-in-service",
+    "which it cannot have received from any node",
+    /^▶.*lin-kv tells n\d that "n0" is \[0\]/m,
+  ],
   ["6b", "waits-for-service", "not totally available", /^▶.*lin-kv sets/m],
   ["1", "sometimes-malformed", "has a field that does not belong there", /^▶.*malformed answer/m],
   ["3e --official", "leaf-clears-queue", "messages per operation; the limit is 20.", /n\d+ sends n\d+/],
@@ -46,8 +56,7 @@ it.each([
 it("an error in reply to the setup is no crash on the screen, although scripts are still told so", async () => {
   const { directory, out } = await runPart("3a", "refuses-topology");
   const checked = await glomers(directory, "check", "store/latest");
-  for (const text of [out, checked.out])
-    expect(text).toContain("a node could not be set up in the smoke run");
+  for (const text of [out, checked.out]) expect(text).toContain("a node could not be set up");
   const { row: part } = JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out);
   expect(part.shortfalls).toEqual(["crash in the smoke run"]);
 });

@@ -16,7 +16,7 @@ it("says so if the other nodes stop answering too", async () => {
 it("a shrunk run with endless gossip is folded to fit, and keeps the two messages that conflict", async () => {
   const { out, rows } = await run("challenges 6c", "newest-snapshot.mjs");
   expect(rows.length).toBeLessThanOrEqual(MAX_ROWS);
-  expect(out).toMatch(/^The same failure in a simpler run/m);
+  expect(out).toMatch(/^Shrunk run/m);
   expect(out.match(/Maelstrom.*/g)).toEqual(["Maelstrom accepts this run.)"]);
   expect(out).toMatch(/n0 sends n1 "snapshot": stamp \d+, data \{"0":1\}/);
   expect(out).toMatch(/n1 sends n0 "snapshot": stamp \d+, data \{"1":1\}/);

@@ -19,7 +19,7 @@ it("the stored run of a failed part names the part, and explains its numbers", a
   cpSync(join(SAMPLE, "echo/015"), join(folder, "run"), { recursive: true });
   const { out } = await glomers(folder, "check", "run");
   expect(out).toMatch(/^Part +Challenge 1 failed: it is wrong\.$/m);
-  expect(out).toMatch(/^Numbers +"operation N" is entry N of the run's history\.edn/m);
+  expect(out).toMatch(/^Numbers +"operation N" refers to entry N .*history\.edn/m);
 });
 
 it("the solutions say that they are simulated, and that the folder's node was not tested", async () => {
@@ -29,7 +29,7 @@ it("the solutions say that they are simulated, and that the folder's node was no
   });
   const folder = createProject({ "main.py": '"init_ok dest in_reply_to"' });
   const { out } = await glomersInstalledIn(installation, folder, "challenges", "--virtual", "--official");
-  expect(out).toMatch(/^Program {2}the solutions that come with glomers, and no node of yours$/m);
+  expect(out).toMatch(/^Program {2}the solutions that come with glomers \(not your code\)$/m);
   expect(out).toContain("This is a simulation in virtual time");
   expect(out).toContain("main.py was not tested. To test it: ");
 });

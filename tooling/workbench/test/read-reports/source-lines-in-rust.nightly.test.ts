@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { useDebianCrates } from "../utils/debian-crates.ts";
 import { createTempDirectory, fixture, glomers, type TempDirectory } from "../utils/glomers.ts";
+import { readFailedRun } from "../utils/hard-runs.ts";
 import { isSupported, listSenders, locate } from "../utils/rust-programs.ts";
 
 /** The first build compiles serde_json. */
@@ -43,14 +44,16 @@ describe.runIf(isSupported)("a challenge on the Rust template", { timeout: 600_0
   it("fails a deadlock that stops only sends, and lists its lines", async () => {
     const { code, text } = await challenge("5a");
     expect(code).toBe(exitCode.invalid);
-    expect(text).toContain("incorrect behaviour in the smoke run");
+    expect(text).toContain("incorrect behaviour");
+    expect(await readFailedRun(project)).toBe("smoke");
     expect(text).toContain(`its handler waits for a lock at ${locate("second-lock", sources)}.`);
     expect(text).toContain(basename(locate("first-lock", sources)));
   });
 
   it("fails sends that hang although the holder of their lock has a timer", async () => {
     const { code, text } = await challenge("5a", "--", "slow");
-    expect(text).toContain("incorrect behaviour in the smoke run");
+    expect(text).toContain("incorrect behaviour");
+    expect(await readFailedRun(project)).toBe("smoke");
     expect(code).toBe(exitCode.invalid);
   });
 });

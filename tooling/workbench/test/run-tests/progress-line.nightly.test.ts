@@ -46,7 +46,7 @@ it("says in a terminal that the hard runs have passed, above the official run's 
      export const server = (node) => node.on(echo, (request) => ({ echo: request.echo }));`,
   );
   const stdout = await runInTerminal(["challenges", "1", "--module", "server.mjs", "--seed", "1"]);
-  expect(stdout).toMatch(/The brief runs have passed\..*\r\n.*official run {3}[█░]{20}/);
+  expect(stdout).toMatch(/The extra tests passed\..*\r\n.*official test {3}[█░]{20}/);
   expect(stdout).toContain("1 part passed.");
 });
 

@@ -14,7 +14,7 @@ it("comes to rest although the node writes a file beside itself, and still notic
   writeFileSync(join(project.path, "code.txt"), "4");
   const watch = spawnGlomers(project.path, "challenges 1 --bin node.sh --watch".split(" "));
   onTestFinished(() => watch.kill("SIGKILL"));
-  await watch.waitForOutput("Add those that the nodes write to .gitignore.");
+  await watch.waitForOutput("Add the files that your nodes write to .gitignore.");
   writeFileSync(join(project.path, "code.txt"), "5");
   await watch.waitForOutput("exited with code 5");
   watch.kill("SIGINT");
@@ -31,7 +31,7 @@ it("a save cancels a run, whose report is not printed", async () => {
   const watch = spawnGlomers(project.path, args);
   await waitFor(() => expect(project.readCurrentRun("history.edn")).toContain(":ok"));
   writeFileSync(node, "#!/bin/sh\nexit 5\n");
-  await watch.waitForOutput("Waiting for a change");
+  await watch.waitForOutput("Ctrl-C");
   watch.kill("SIGINT");
   const { out, err } = await watch.finished;
   expect(err).toContain("exited with code 5");
@@ -52,10 +52,10 @@ it("a save cancels the shrinking of a failure, even within a run that hangs", as
   const watch = spawnGlomers(project.path, [...args, "--module", "node.mjs", "--watch"], undefined, env);
   await watch.waitForOutput(SHRINKING);
   writeFileSync(node, source.replace("const reply =", "process.exit(5);\nconst reply ="));
-  await watch.waitForOutput("Waiting for a change");
+  await watch.waitForOutput("Ctrl-C");
   watch.kill("SIGINT");
   const { out, err } = await watch.finished;
   expect(out + err).toContain("exited with code 5");
   expect(out).not.toContain("Shrunk");
-  expect(out).not.toContain("Earlier runs");
+  expect(out.match(/Press Ctrl-C/g)).toHaveLength(1);
 });

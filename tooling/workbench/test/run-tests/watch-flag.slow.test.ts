@@ -3,9 +3,9 @@
 import { readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
-import { describeRounds, describeWait } from "../../src/watch/watch.ts";
+import { describeWait } from "../../src/watch/watch.ts";
 import { createTempDirectory, spawnGlomers } from "../utils/glomers.ts";
-import { ANY_WORD, toPattern } from "../utils/wording.ts";
+import { toPattern } from "../utils/wording.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -33,7 +33,7 @@ it("tests a module again after it is saved, and exits on Ctrl-C", async () => {
   await watch.waitForOutput(describeWait(["."]));
   save("'something else'");
   await watch.waitForOutput("INVALID  ");
-  await watch.waitForOutput(toPattern(describeRounds(1, [{ code: 0, time: ANY_WORD }])));
+  await watch.waitForOutput(toPattern("INVALID", describeWait(["."])));
   watch.kill("SIGINT");
   const { code, out } = await watch.finished;
   expect(code).toBe(130);

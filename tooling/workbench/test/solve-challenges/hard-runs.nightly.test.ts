@@ -2,7 +2,7 @@
 import { splitShellWords } from "@gossip-glomers/engine";
 import { afterAll, describe, expect, it } from "vitest";
 import { createTempDirectory, glomers } from "../utils/glomers.ts";
-import { LUCKY_COUNTER_SEED, run, runHardOnly } from "../utils/hard-runs.ts";
+import { LUCKY_COUNTER_SEED, readFailedRun, run, runHardOnly } from "../utils/hard-runs.ts";
 
 const directory = createTempDirectory();
 afterAll(() => directory.remove());
@@ -15,7 +15,7 @@ describe("a part fails", () => {
       "plain-read",
       LUCKY_COUNTER_SEED,
     );
-    expect(out).toContain("incorrect behaviour in the stale reads run");
+    expect(out).toContain('incorrect behaviour in the extra test "stale reads"');
     expect(out.replace(/\s+/g, " ")).toContain("seq-kv is as stale as it may be");
     expect(code).toBe(1);
 
@@ -25,38 +25,43 @@ describe("a part fails", () => {
     expect(repeated.out).toContain(headline.exec(out)?.[0]);
   });
 
-  it.each([
-    ["4", "lost-update", /incorrect behaviour in the (smoke|stale reads|contention) run/],
-    ["3c", "no-retry", /incorrect behaviour in the healed partition run/],
-    ["3d", "no-retry", /incorrect behaviour in the healed partition run.*\sThe\schallenge's\spage\sasks/s],
+  it.each<[part: string, mode: string, reason: RegExp, failedRun?: RegExp]>([
+    ["4", "lost-update", /incorrect behaviour/, /smoke|stale reads|contention/],
+    ["3c", "no-retry", /incorrect behaviour in the extra test "healed partition"/],
+    [
+      "3d",
+      "no-retry",
+      /incorrect behaviour in the extra test "healed partition".*\sThe\schallenge\srequires/s,
+    ],
     [
       "3e",
       "no-retry",
-      /incorrect behaviour in the healed partition run.*\sbuilds\son\s3d,\swhose\spage\sasks/s,
+      /incorrect behaviour in the extra test "healed partition".*\sbuilds\son\s3d,\swhich\srequires/s,
     ],
     ["3b", "hangs-late", /✗ 3b .* incorrect behaviour$.*n1 (stopped answering|never answered)/ms],
-    ["6b", "waits-for-service", /transactions through a service in the \w+ run.*not totally available/s],
-    ["3c", "values-in-service", /values kept in a service in the smoke run/],
+    ["6b", "waits-for-service", /transactions through a service.*not totally available/s, /^(?!official)/],
+    ["3c", "values-in-service", /values kept in a service\n/, /smoke/],
     ["3c --official", "values-in-service", /✗ 3c .* values kept in a service$/m],
+    ["4", "fails-on-missing-key", /incorrect behaviour\n.*did not find the key "total" in seq-kv/s, /smoke/],
+    ["4", "ignores-adds", /incorrect behaviour\n.*n[12] did not serve an add request at the end/s, /smoke/],
     [
       "4",
-      "fails-on-missing-key",
-      /incorrect behaviour in the smoke run.*did not find the key "total" in seq-kv/s,
+      "ignores-adds-under-load",
+      /in the extra test "healthy cluster".*n1 and n2 never replied to any add request\./s,
     ],
-    ["4", "ignores-adds", /in the smoke run.*n[12] did not serve an add request at the end/s],
-    ["4", "ignores-adds-under-load", /in the healthy cluster run.*n1 and n2 never answered an add\./s],
-    ["5b", "steps-over-gap", /incorrect behaviour in the slow node run/],
-    ["3a", "unwritten", /incorrect behaviour in the smoke run/],
+    ["5b", "steps-over-gap", /incorrect behaviour in the extra test "slow node"/],
+    ["3a", "unwritten", /incorrect behaviour\n/, /smoke/],
     ["1", "sometimes-malformed", /✗ 1 .* malformed reply$/m],
-  ])("%s: %s", async (part, mode, reason) => {
+  ])("%s: %s", async (part, mode, reason, failedRun) => {
     const { code, out } = await run(directory.path, `challenges ${part} --verbose`, mode);
     expect(out).toMatch(reason);
     expect(code).toBe(1);
+    if (failedRun !== undefined) expect(await readFailedRun(directory.path)).toMatch(failedRun);
   });
 
   it("if its counter gives up on a refused cas, also with a seed whose random adds hide that", async () => {
     const { code, out } = await run(directory.path, "challenges 4", "gives-up-on-cas", LUCKY_COUNTER_SEED);
-    expect(out).toContain("in the last add run");
+    expect(out).toContain('in the extra test "last add"');
     expect(code).toBe(1);
   });
 
@@ -76,10 +81,10 @@ describe("a part passes", () => {
   });
 
   it.each([
-    ["4", "polling", /warning in the stale reads run: The nodes keep asking seq-kv/],
-    ["4", "waits-in-init", /warning in the stale reads run: The nodes keep asking seq-kv/],
+    ["4", "polling", /warning in the extra test "stale reads": The nodes poll seq-kv/],
+    ["4", "waits-in-init", /warning in the extra test "stale reads": The nodes poll seq-kv/],
     ["3a", "warms-up", /not tested: much of the smoke and contention runs/],
-    ["3a --official", "no-retry", /not tested: the hard runs and the final phase, which --official skips/],
+    ["3a --official", "no-retry", /not tested: the extra tests and the final phase, which --official skips/],
     ["1", "slow-echo", /not tested: the full load, .* only 1\d of 50 operations/],
     ["3a", "answers-init-twice", /twice\. On Maelstrom .* ignores the node .* already answer init/],
     ["3a", "repeats-values", /warning: .*(twice|more than once)/],

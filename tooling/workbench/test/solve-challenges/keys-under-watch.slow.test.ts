@@ -45,7 +45,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     copyFileSync(join(solved, "server.ts"), join(first, "server.ts"));
     const passed = await terminal.waitForText(PROMPT_END);
     expect(passed).toContain("is a request handler");
-    expect(passed).toContain("Our write-up: ");
+    expect(passed).toContain("Our solution, explained: ");
 
     const next = await press("n");
     expect(next).toContain(renderGoal(getPart("2"), SCREEN).join("\n"));
@@ -81,9 +81,9 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const terminal = openTerminal(broadcast, "glomers challenges 3d --watch");
     expect(await terminal.waitForText(PROMPT_END)).toContain("below 400 ms");
     terminal.type("s");
-    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 4, edit ../g-counter/server.ts");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("Watching ../g-counter/server.ts");
     terminal.type("b");
-    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 1, edit ../echo/server.ts");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("Watching ../echo/server.ts");
   });
 
   it("names the part that has failed, also if no result is recorded", async () => {
@@ -92,7 +92,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const ids = await createNode(root, "unique-ids", "-w", "unique-ids", "--empty");
     writeFileSync(join(ids, "server.ts"), "let let let\n");
     const terminal = openTerminal(root, "glomers challenges 1 2 --watch --official");
-    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 2, edit unique-ids/");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("Watching unique-ids/");
   });
 
   it("keeps --store in a new folder, whose path may begin with a hyphen", async () => {
@@ -103,7 +103,7 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const terminal = openTerminal(root, command);
     await terminal.waitForText(PROMPT_END);
     terminal.type("n");
-    expect(await terminal.waitForText(PROMPT_END)).toContain("To solve 2, edit -course/unique-ids/server.ts");
+    expect(await terminal.waitForText(PROMPT_END)).toContain("Watching -course/unique-ids/server.ts");
     expect(readdirSync(store)).toContain("unique-ids");
   });
 
@@ -124,6 +124,6 @@ describe.skipIf(!canTest("python3"))("a watch in a terminal", () => {
     const terminal = openTerminal(echo, "set -m; glomers challenges 1 --watch & wait");
     expect(await terminal.waitForText(WAIT_END)).toContain("glomers challenges 1 --hint");
     copyFileSync(join(solved, "server.ts"), join(echo, "server.ts"));
-    expect(await terminal.waitForText(WAIT_END)).toContain("1 part passed.");
+    expect(await terminal.waitForText(WAIT_END)).toContain("✓");
   });
 });

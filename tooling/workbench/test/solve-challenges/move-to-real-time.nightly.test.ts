@@ -40,7 +40,7 @@ describe("a program that uses what virtual time lacks", () => {
       outcome: "passed",
       moves: ["official: lack"],
       notices: [
-        expect.stringMatching(/^The official run moves to real time\. n0 uses process\.resourceUsage/),
+        expect.stringMatching(/^The official test moves to real time\. n0 uses process\.resourceUsage/),
       ],
     });
   });
@@ -274,14 +274,14 @@ describe("the budget", () => {
 
   it("ends the official run of a naive log in JavaScript, and no hard run", async () => {
     const task = createTask(KAFKA, fixture("one-key-log/node.mjs"));
-    expect(await findFirstMovedRun(task, createProject({}))).toBe("official run");
+    expect(await findFirstMovedRun(task, createProject({}))).toBe("official test");
   });
 
   it.skipIf(!hasGo)("does the same in Go", { timeout: GO_BUILD_TIMEOUT_MS }, async () => {
     const folder = createProject({});
     await glomers(folder, "new", "mine", "--lang", "go", "-w", "kafka");
     copyFileSync(fixture("one-key-log/main.go"), join(folder, "mine/main.go"));
-    expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official run");
+    expect(await findFirstMovedRun(createTask(KAFKA, "mine"), folder)).toBe("official test");
   });
 
   /** A real run would take half a minute, so the part ends where it would begin. */

@@ -65,7 +65,7 @@ describe.each([
   it("has the same verdict under --watch", async () => {
     const watch = spawnGlomers(copySubtleNodes(), listArguments("--watch"));
     onTestFinished(() => watch.kill("SIGKILL"));
-    const out = await watch.waitForOutput("Waiting for a change");
+    const out = await watch.waitForOutput("Ctrl-C");
     expect(out).toContain(code === PASSED ? "1 part passed." : `Challenge ${part} failed`);
   });
 });

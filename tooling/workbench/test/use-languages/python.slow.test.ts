@@ -7,12 +7,12 @@ import { canTest } from "@gossip-glomers/config/languages";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { exitCode } from "../../src/cli/exit-code.ts";
 import { snapshotInputs } from "../../src/program/inputs/snapshot.ts";
-import { describeRounds, describeWait } from "../../src/watch/watch.ts";
+import { describeWait } from "../../src/watch/watch.ts";
 import { challenge, ONE_ECHO } from "../utils/echo-runs.ts";
 import { glomers, glomersInChild, spawnGlomers, WITH_PROCESS_RUN } from "../utils/glomers.ts";
 import { ECHO, WRONG_ECHO } from "../utils/python-programs.ts";
 import { verifyPrintedReports } from "../utils/verify-printed-reports.ts";
-import { ANY_WORD, toPattern } from "../utils/wording.ts";
+import { toPattern } from "../utils/wording.ts";
 
 verifyPrintedReports();
 
@@ -103,7 +103,7 @@ assert open(os.path.join(os.path.dirname(__file__), "data.txt")).read() == "4"
     onTestFinished(() => watch.kill("SIGKILL"));
     await watch.waitForOutput(describeWait(["."]));
     writeFiles(folder, { "echo.py": WRONG_ECHO });
-    await watch.waitForOutput(toPattern(describeRounds(1, [{ code: 0, time: ANY_WORD }])));
+    await watch.waitForOutput(toPattern("INVALID", describeWait(["."])));
     const watched = readRun();
     expect(listKeeperFolders()).toHaveLength(1);
     watch.kill("SIGINT");

@@ -242,7 +242,7 @@ describe.runIf(isSupported)("a Cargo project", () => {
       "shared/src/lib.rs": WRONG_ECHO.replace("fn main", "pub fn main"),
     });
     const watch = spawnGlomers(folder, ["challenges", "1", "--module", "echo", "--watch"]);
-    expect(await watch.waitForOutput("Waiting for a change")).toContain("Challenge 1 failed");
+    expect(await watch.waitForOutput("Ctrl-C")).toContain("Challenge 1 failed");
     writeFiles(folder, { "shared/src/lib.rs": ECHO.replace("fn main", "pub fn main") });
     await watch.waitForOutput("✓ 1");
     watch.kill("SIGINT");

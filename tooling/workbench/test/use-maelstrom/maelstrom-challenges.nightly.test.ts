@@ -16,7 +16,7 @@ it("reports verdicts, metrics and our findings, in the terminal and in files", a
   );
   expect([code, err]).toEqual([1, ""]);
   expect(out).toMatch(
-    /✓ 1 {5}[\d.]+ s {3}no messages between nodes {3}store\/maelstrom\/1\/store\/echo\/\S+\n.* {2}warning: n0 sent nothing more after 1\./s,
+    /✓ 1 {5}[\d.]+ s {3}passed {3}store\/maelstrom\/1\/store\/echo\/\S+\n.* {2}warning: n0 sent nothing more after 1\./s,
   );
   expect(out).toMatch(/✗ 2 {5}[\d.]+ s {3}incorrect behaviour/);
   expect(out).toContain("INVALID  Maelstrom's verdict is invalid (exit code 1).");

@@ -71,3 +71,8 @@ export async function runHardOnly(
     return { run, evidence, verdict };
   });
 }
+
+/** Returns the name of the run in which the latest part failed. The screen does not name the smoke run. */
+export async function readFailedRun(directory: string): Promise<string> {
+  return JSON.parse((await glomers(directory, "check", "store/latest", "--json")).out).row.run;
+}

@@ -207,7 +207,7 @@ function createUnassignedError(part: Part, choice: NoChoice, folder: Folder, con
   return new OptionError(
     [
       message,
-      "Your choice is remembered for this folder. --solutions runs those that come with glomers.",
+      "Your choice is remembered for this folder. --solutions runs the solutions that come with glomers.",
       introduceEntries(folder.config !== null),
       suggestEntry(part.id, choice),
       ENTRY_RULES,

@@ -165,8 +165,7 @@ export function isInWorkspace(directory: string): boolean {
 
 /** Returns the line that says whose solutions are about to run. */
 export function describeSolutions(context: Pick<Context, "directory" | "installDirectory">): string {
-  if (usesShippedSolutions(context))
-    return "Program  the solutions that come with glomers, and no node of yours";
+  if (usesShippedSolutions(context)) return "Program  the solutions that come with glomers (not your code)";
   const folder = join(findWorkspace(context.directory) ?? context.directory, "packages");
   return `Program  the solutions in the folder ${displayPath(folder, context.directory)}/`;
 }

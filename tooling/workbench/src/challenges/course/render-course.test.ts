@@ -14,16 +14,18 @@ it("a write-up is a file on this machine only if glomers runs from a clone", () 
   const writeUp = join("packages", part.challenge, "README.md");
   const clone = createProject({ [COURSE_ENDING.guide]: "" });
   const locate = (installDirectory: string) => renderSummary(part, { installDirectory, output }).at(-1);
-  expect(locate(join(clone, "tooling/glomers/dist"))).toBe(`Our write-up: ${join(clone, writeUp)}`);
+  expect(locate(join(clone, "tooling/glomers/dist"))).toBe(
+    `Our solution, explained: ${join(clone, writeUp)}`,
+  );
   expect(locate(join(createProject({}), "node_modules/glomers/dist"))).toBe(
-    `Our write-up: ${writeUp}, in the repository of glomers`,
+    `Our solution, explained: ${writeUp}, in the glomers repository`,
   );
 });
 
 it("the ending names the parts that were skipped, and does not call the course complete", () => {
   const solved = COURSE.filter(({ id }) => id !== "3d" && id !== "3e");
   const text = renderEnding(solved, { installDirectory: createProject({}), output }).join("\n");
-  expect(text).toMatch(/Still open: 3d, 3e\..*Raft/s);
+  expect(text).toMatch(/still to solve: 3d, 3e\..*Raft/s);
   expect(text).not.toContain("complete");
 });
 

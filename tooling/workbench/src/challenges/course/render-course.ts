@@ -16,14 +16,14 @@ type Installation = Pick<Context, "installDirectory"> & { readonly output: Scree
 export function renderSummary(part: Part, context: Installation): readonly string[] {
   const { bold } = createStyle(context.output.colours).palette;
   return [
-    bold(`The idea of challenge ${part.id}`),
+    bold("Key idea"),
     ...renderProse(getTask(part.id).summary, context.output, "  "),
-    `Our write-up: ${locatePage(`packages/${part.challenge}/README.md`, context)}`,
+    `Our solution, explained: ${locatePage(`packages/${part.challenge}/README.md`, context)}`,
   ];
 }
 
 export function describeProgress(solved: readonly Part[]): string {
-  return `You have solved ${solved.length} of the ${COURSE.length} parts of the six challenges.`;
+  return `Progress: ${solved.length} of ${COURSE.length} parts solved.`;
 }
 
 /** Follows a pass after which no later part is open. */
@@ -34,7 +34,7 @@ export function renderEnding(solved: readonly Part[], context: Installation): re
   return [
     ...(openIds.length === 0
       ? [bold("The course is complete.")]
-      : wrapText(`No later part is left. Still open: ${openIds.join(", ")}.`, output.columns)),
+      : wrapText(`Earlier parts still to solve: ${openIds.join(", ")}.`, output.columns)),
     ...renderProse(COURSE_ENDING.text, output),
     `To read and test Raft: ${locatePage(COURSE_ENDING.guide, context)}`,
   ];
@@ -55,7 +55,7 @@ export function renderMaelstromSteps(
   const path = relative(directory, folder);
   const build = path === "" ? NPM_BUILD_COMMAND : `${formatCd(path)} && ${NPM_BUILD_COMMAND}`;
   const introduction =
-    "To run your node on Maelstrom, the official tester, with its folder in place of MAELSTROM:";
+    "To run your node on Maelstrom, the official tester (replace MAELSTROM with its folder):";
   const commands = [build, buildMaelstromCommand(part.args)];
   return [
     ...wrapText(introduction, output.columns),
@@ -85,5 +85,5 @@ export function renderCourseList(
 function locatePage(page: string, { installDirectory }: Installation): string {
   const clone = resolve(installDirectory, "../../..");
   const isClone = isFile(join(clone, COURSE_ENDING.guide));
-  return isClone ? join(clone, page) : `${page}, in the repository of glomers`;
+  return isClone ? join(clone, page) : `${page}, in the glomers repository`;
 }

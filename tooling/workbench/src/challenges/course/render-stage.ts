@@ -50,12 +50,11 @@ export function renderPrompt(stage: Stage, keys: readonly Key[], shell: Shell): 
   return lines.join("\n");
 }
 
-function describeNextAction({ part, hasPassed, sourceFile, nextStep }: Stage, shell: Shell): string {
+function describeNextAction({ hasPassed, sourceFile, nextStep }: Stage, shell: Shell): string {
   const { bold } = createStyle(shell.output.colours).palette;
   const formatPath = (path: string): string => bold(escapeControls(relative(shell.directory, path) || "."));
   const source = sourceFile === null ? "your node" : formatPath(sourceFile);
-  if (!hasPassed) return `To solve ${part.id}, edit ${source}. Each save tests it again.`;
-  if (nextStep === null) return `Each save of ${source} tests it again.`;
+  if (!hasPassed || nextStep === null) return `Watching ${source} for changes.`;
   const invitation = `Press n to begin ${nextStep.part.id}`;
   if (!("folder" in nextStep)) return `${invitation}.`;
   return `${invitation}, in the ${nextStep.kind === "create" ? "new " : ""}folder ${formatPath(nextStep.folder)}.`;

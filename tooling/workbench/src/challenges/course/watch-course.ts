@@ -162,7 +162,9 @@ class CourseWatch {
   #printWayBack(): void {
     const { directory, argv, programArgs, output } = this.#context;
     const words = [...argv, ...(programArgs.length > 0 ? ["--", ...programArgs] : [])];
-    output.print(layOutCommand(`To go on later: ${formatCommandIn(directory, words, this.#shell)}`, output));
+    output.print(
+      layOutCommand(`To continue later: ${formatCommandIn(directory, words, this.#shell)}`, output),
+    );
   }
 
   #printLines(lines: readonly string[]): Effect {

@@ -46,11 +46,8 @@ it.each([
 
 it.each([
   ["official", "Challenge 3c failed."],
-  ["smoke", "Challenge 3c failed in the first and simplest of its test runs."],
-  [
-    "healed partition",
-    "Challenge 3c failed in the healed partition run, a brief run of ours before Fly.io's official run.",
-  ],
-] as const)("a failure in the %s run is stated with that run", (run, text) => {
+  ["smoke", "Challenge 3c failed."],
+  ["healed partition", 'Challenge 3c failed in the extra test "healed partition".'],
+] as const)("a failure in the %s run names the run only if that explains it", (run, text) => {
   expect(stateVerdict("3c", run)).toBe(text);
 });

@@ -1,5 +1,5 @@
 /** The last lines of `challenges`: the verdict, and what to do next. */
-import { buildRepeatCommand, type Part, shellQuote } from "@gossip-glomers/engine";
+import { buildRepeatCommand, nameRun, type Part, shellQuote } from "@gossip-glomers/engine";
 import {
   describeDate,
   type PartSummary,
@@ -65,7 +65,7 @@ export function concludePass(
   const limited = parts.findLast(hasLimits);
   if (subject.kind === "module" && limited !== undefined && !hasRunInRealTime(attempts.get(limited.id))) {
     const command = listRealTimeCommand(limited, program, sharedWords, context);
-    const offer = command.length === 0 ? "" : " If you want to measure them there:";
+    const offer = command.length === 0 ? "" : " To measure them in real time:";
     lines.push(
       ...wrapText(`This pass counts. ${REAL_TIME_NOTE}${offer}`, context.output.columns),
       ...command,
@@ -162,7 +162,7 @@ export async function concludeFailure(
     const lastMissed = findLastMissedPart(part, new Map(decided?.verdict.metrics));
     const next = planNextStep(lastMissed, program, sharedWords, context);
     const skip = next === null || hasKeys ? "" : ` To skip to challenge ${next.part.id}: ${next.command}`;
-    if (next !== null) offers.push(`The results are correct, and only a limit is missed.${skip}`);
+    if (next !== null) offers.push(`The results are correct, but a performance limit was missed.${skip}`);
   }
   lines.push(...offers.filter((offer) => offer !== null).map((offer) => layOutCommand(offer, output)));
 
@@ -178,12 +178,10 @@ export async function concludeFailure(
 }
 
 export function stateVerdict(id: string, run: DecidedPart["verdict"]["run"]): string {
-  if (run === "official") return `Challenge ${id} failed.`;
-  if (run === "process") return `Challenge ${id} failed in the process run, in real time.`;
-  // A learner's first failure is in this run, and its name would tell them nothing.
-  if (run === "smoke") return `Challenge ${id} failed in the first and simplest of its test runs.`;
-  const when = run === "healthy cluster" ? "a run of ours after" : "a brief run of ours before";
-  return `Challenge ${id} failed in the ${run} run, ${when} Fly.io's official run.`;
+  // The smoke run adds no fault, so its name would not help to explain the failure.
+  if (run === "official" || run === "smoke") return `Challenge ${id} failed.`;
+  if (run === "process") return `Challenge ${id} failed when the program ran as a process, in real time.`;
+  return `Challenge ${id} failed in the ${nameRun(run)}.`;
 }
 
 export function renderAgain(seed: number, { argv, programArgs, output }: Context): string {

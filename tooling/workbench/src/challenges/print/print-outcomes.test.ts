@@ -5,7 +5,7 @@ import { describePartialPass } from "./print-outcomes.ts";
 
 it("a pass with options of `test` names those that a full pass must not have", () => {
   expect(describePartialPass(["--preempt", "5"])).toBe(
-    "This is not a full pass: that needs a run without --preempt 5.",
+    "This is not a full pass. For that, rerun without --preempt 5.",
   );
 });
 

@@ -4,6 +4,8 @@ import {
   type Attempts,
   type Cause,
   type Conditions,
+  nameRun,
+  type RunName,
   type Settlement,
   settle,
 } from "@gossip-glomers/engine";
@@ -32,7 +34,7 @@ export async function makeAttempts<A extends Attempt>(
 }
 
 /** Returns the line that announces a repeat for which the other parts must end first. */
-export function describeRepeatAlone(run: string, cause: Cause): string {
-  const circumstance = cause === "load" ? "The machine was too busy for" : "Other parts ran beside";
-  return `${circumstance} the ${run} run, so that is repeated alone.`;
+export function describeRepeatAlone(run: RunName, cause: Cause): string {
+  const circumstance = cause === "load" ? "The machine was too busy for" : "Other parts ran in parallel with";
+  return `${circumstance} the ${nameRun(run)}. Rerunning it alone.`;
 }

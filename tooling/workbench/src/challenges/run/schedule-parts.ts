@@ -202,7 +202,7 @@ function describeShortfalls({ screenShortfalls, interference }: Verdict): string
 
 /** The notes follow when all parts have ended. The page's address names the run's folder, too. */
 function describePass(part: Part, { verdict, report: { store, pageUrl, logs } }: DecidedPart): string {
-  const measures = describeMeasures(part, new Map(verdict.metrics));
+  const measures = describeMeasures(part, new Map(verdict.metrics)) || "passed";
   if (pageUrl === null) return `${measures}   ${store ?? ""}`.trimEnd();
   return `${measures}\n  Page  ${pageUrl}${logs === undefined ? "" : `\n  Logs  ${logs}`}`;
 }

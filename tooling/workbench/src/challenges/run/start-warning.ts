@@ -33,12 +33,12 @@ export async function warnOfStart(
 function describeProblem(problem: StartProblem): Pick<ResultFinding, "headline" | "cause"> {
   if (problem.kind === "alias")
     return {
-      headline: `Node cannot load what tsc makes of ${problem.file}, which imports "${problem.specifier}".`,
+      headline: `Node cannot load tsc's output for ${problem.file}, which imports "${problem.specifier}".`,
       cause: "tsc leaves an alias from tsconfig.json as it is written. Import the file by a relative path.",
     };
   return {
     headline: `${problem.file} does not start by its shebang, as it would have to on Maelstrom.`,
-    cause: `Node ${process.versions.node} says: "${problem.error}". Unless you build it first, mend that.`,
+    cause: `Node ${process.versions.node} says: "${problem.error}". Unless you build it first, fix that.`,
   };
 }
 

@@ -1,7 +1,7 @@
-import { PARTS, planRuns } from "@gossip-glomers/engine";
+import { nameRun, PARTS, planRuns } from "@gossip-glomers/engine";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createRecordedOutput } from "../../cli/recorded-output.fixture.ts";
-import { captionRun, nameStage } from "./part-progress.ts";
+import { captionRun } from "./part-progress.ts";
 import { StatusBoard } from "./status-board.ts";
 
 beforeEach(() => void vi.useFakeTimers());
@@ -24,7 +24,7 @@ it("numbers the hard runs of a part, and does not count the process run among th
   const part = PARTS.find(({ id }) => id === "3c");
   if (part === undefined) throw new Error("there is no part 3c");
   const captions = planRuns(part, { processRun: "always" }).map((run) => captionRun(part, run) ?? "");
-  const positions = captions.flatMap((caption) => /^Brief run (\d of \d)/.exec(caption)?.[1] ?? []);
+  const positions = captions.flatMap((caption) => /^Extra test (\d of \d)/.exec(caption)?.[1] ?? []);
   expect(positions).toEqual(positions.map((_, index) => `${index + 1} of ${positions.length}`));
   expect(positions.length).toBeGreaterThan(1);
 });
@@ -32,6 +32,11 @@ it("numbers the hard runs of a part, and does not count the process run among th
 it("shows the progress of challenge 1 without a term that only the manual explains", () => {
   const part = PARTS.find(({ id }) => id === "1");
   if (part === undefined) throw new Error("there is no part 1");
-  const texts = planRuns(part).flatMap((run) => [captionRun(part, run), nameStage(run)]);
-  expect(texts).toEqual(["Brief run 1 of 1, to catch common bugs early.", "first run", null, "official run"]);
+  const texts = planRuns(part).flatMap((run) => [captionRun(part, run), nameRun(run.name)]);
+  expect(texts).toEqual([
+    "Extra test 1 of 1, to catch common bugs early.",
+    "first extra test",
+    null,
+    "official test",
+  ]);
 });

@@ -1,5 +1,6 @@
 /** A timeout fits any history, so a part can pass although its clients waited in vain. The pass then says so. */
 import { describeUnansweredRequests, render } from "@gossip-glomers/diagnostics";
+import { nameRun } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import type { ExecutedRun } from "./execute-plan.ts";
 
@@ -9,7 +10,7 @@ export function warnOfUnansweredRequests(runs: readonly ExecutedRun[]): ResultFi
     if (run.outcome.kind === "crashed" || evidence.excuse !== undefined) continue;
     const [total, ...circumstances] = describeUnansweredRequests(run.outcome.judged.run);
     if (total === undefined) continue;
-    const place = planned.kind === "official" ? "" : `In the ${planned.name} run, `;
+    const place = planned.kind === "official" ? "" : `In the ${nameRun(planned.name)}, `;
     const warning = describeMessage("unanswered-requests", place + render(total));
     return { ...warning, severity: "warning", cause: render(circumstances) };
   }

@@ -15,9 +15,9 @@ it("a failure that does not recur gets a warning that names its cause and its ru
     {
       kind: "unrepeated-failure",
       severity: "warning",
-      headline: "The smoke run had a failure that did not recur in a repeat.",
+      headline: "The first extra test had a failure that did not recur in a repeat.",
       cause:
-        "The failure: n1 stopped answering. Either the busy machine delayed the nodes, or a bug shows only at times. The run is in store/1",
+        "The failure: n1 stopped answering. Either the busy machine delayed the nodes, or the node has an intermittent bug. The run is in store/1",
     },
   ]);
 });
@@ -31,7 +31,7 @@ it("a failure of a process whose repeat has failed too is not said to be gone", 
 it("a repeat that fails in another way does not erase the first failure", () => {
   expect(keepUnrepeated([silence], { kind: "exited", headline: "n0 crashed." })).toMatchObject([
     {
-      headline: "An earlier attempt failed too, in the smoke run.",
+      headline: "An earlier attempt failed too, in the first extra test.",
       cause: "The failure: n1 stopped answering. The run is in store/1",
     },
   ]);

@@ -1,5 +1,5 @@
 /** A repeat erases no failure. One that does not recur is stored, and gets a warning. */
-import { type Cause, decide, type Evidence, type Part } from "@gossip-glomers/engine";
+import { type Cause, decide, type Evidence, nameRun, type Part, type RunName } from "@gossip-glomers/engine";
 import { describeMessage, type ResultFinding } from "@gossip-glomers/report/terminal";
 import { displayPath } from "../../files.ts";
 import { describeRun } from "../../result/describe-run.ts";
@@ -11,7 +11,7 @@ type Failure = Pick<ResultFinding, "kind" | "headline">;
 
 /** A failed attempt that a repeat has replaced. */
 interface EarlierFailure extends Failure {
-  readonly run: string;
+  readonly run: RunName;
   readonly cause: Cause;
   /** Whether the last repeat has failed too, but a pass in virtual time stands, since a cause of ours may explain that. */
   readonly isUnsettled?: boolean;
@@ -82,7 +82,7 @@ export function keepUnrepeated(
     const { headline, doubt } =
       final === null
         ? describeBesidePass(failure)
-        : { headline: `An earlier attempt failed too, in the ${run} run.`, doubt: null };
+        : { headline: `An earlier attempt failed too, in the ${nameRun(run)}.`, doubt: null };
     const store = keep();
     const sentences = [
       `The failure: ${failure.headline}`,
@@ -102,12 +102,12 @@ function describeBesidePass(failure: EarlierFailure): { readonly headline: strin
   const { circumstance, explanation } = describeCause(failure);
   if (failure.isUnsettled)
     return {
-      headline: `The ${failure.run} run had a failure that no repeat could rule out.`,
+      headline: `The ${nameRun(failure.run)} had a failure that no repeat could rule out.`,
       doubt: `Either ${explanation}, or the node has a bug.`,
     };
   return {
-    headline: `The ${failure.run} run had a failure that did not recur ${circumstance}.`,
-    doubt: `Either ${explanation}, or a bug shows only at times.`,
+    headline: `The ${nameRun(failure.run)} had a failure that did not recur ${circumstance}.`,
+    doubt: `Either ${explanation}, or the node has an intermittent bug.`,
   };
 }
 

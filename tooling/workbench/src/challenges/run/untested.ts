@@ -1,6 +1,6 @@
 /** Says what a pass has not tested. */
 import { extname } from "node:path";
-import type { Evidence } from "@gossip-glomers/engine";
+import { type Evidence, nameRun } from "@gossip-glomers/engine";
 import { NS_PER_SECOND } from "@gossip-glomers/history";
 import type { CompletedRun } from "../../run/run-test.ts";
 
@@ -41,21 +41,23 @@ function describeMissingLoad({ outcome, options }: CompletedRun): string | null 
   ).length;
   if (taken >= offered / 2) return null;
   const counts = `${taken.toLocaleString("en-US")} of ${offered.toLocaleString("en-US")}`;
-  return `the full load, as slow replies let the clients begin only ${counts} operations`;
+  return `the full load, because slow replies limited the clients to ${counts} operations`;
 }
 
 function describeMissingHardRuns(hardRuns: readonly Evidence[]): string | null {
-  if (hardRuns.length === 0) return "the hard runs and the final phase, which --official skips";
-  const short = hardRuns.filter(({ excuse }) => excuse === "too short").map(({ run }) => run);
+  if (hardRuns.length === 0) return "the extra tests and the final phase, which --official skips";
+  const short = hardRuns
+    .filter(({ excuse }) => excuse === "too short")
+    .map(({ run }) => `the ${nameRun(run)}`);
   if (short.length === 0) return null;
   const names = new Intl.ListFormat("en-GB").format(short);
-  return `much of the ${names} ${short.length === 1 ? "run" : "runs"}, as one kind of operation never succeeded in so short a run`;
+  return `much of ${names}, because one request type never succeeded in the short time available`;
 }
 
 function describeSlowRun(hardRuns: readonly Evidence[]): string | null {
   const slow = hardRuns.find(({ excuse }) => excuse === "too slow");
   if (slow === undefined) return null;
-  return `much of the ${slow.run} run, as the nodes broke down under a delay that the official run lacks`;
+  return `much of the ${nameRun(slow.run)}, because the nodes broke down under a delay that the official test does not have`;
 }
 
 function describeGapOfBuild({ subject }: CompletedRun): string | null {

@@ -1,5 +1,6 @@
 /** Words the warnings of the runs of a challenge. */
 import { type Finding, showsException } from "@gossip-glomers/diagnostics";
+import { nameRun } from "@gossip-glomers/engine";
 import {
   countFurtherCases,
   createStyle,
@@ -14,7 +15,7 @@ import type { ExecutedRun } from "./execute-plan.ts";
 import type { Presentation } from "./render-failure.ts";
 
 const WAITS_FOR_SEQ_KV =
-  "The nodes keep asking seq-kv until it catches up. Maelstrom's does so by chance, but sequential consistency never promises it.";
+  "The nodes poll seq-kv until it catches up. Maelstrom's seq-kv catches up by chance, but sequential consistency does not guarantee that.";
 
 /** Returns one line for each kind of warning in the runs of a challenge that passed. */
 export function listWarnings(official: CompletedRun, hardRuns: readonly ExecutedRun[]): readonly string[] {
@@ -24,7 +25,7 @@ export function listWarnings(official: CompletedRun, hardRuns: readonly Executed
   };
   for (const finding of listFindings(official)) add(finding.kind, "warning", describeWarning(finding));
   for (const { planned, run, evidence } of hardRuns) {
-    const label = `warning in the ${planned.name} run`;
+    const label = `warning in the ${nameRun(planned.name)}`;
     if (evidence.excuse === "waits for seq-kv") add(evidence.excuse, label, WAITS_FOR_SEQ_KV);
     for (const finding of listFindings(run)) add(finding.kind, label, describeWarning(finding));
   }
