@@ -38,7 +38,7 @@ test("a crash shows the error and the request that was still open", () => {
   );
   expect(finding).toMatchObject({ kind: "exited", severity: "error", messages: [openRequest] });
   expect(formatStory(finding)).toBe(`n0 crashed: "KeyError: 'msg_id'".
-It had not answered an echo from c2 yet.
+It had not replied to an echo message from c2 yet.
 0.020 request: c2 sends "echo" to n0
 0.100 killed: n0 exits ←`);
 });

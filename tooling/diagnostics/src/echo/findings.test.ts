@@ -60,7 +60,7 @@ describe("checkEcho", () => {
     const { valid, findings } = checkEcho(runOfEvents(script.events));
     expect(valid).toBe(false);
     expect(findings.map(({ story }) => [story.headline, story.because])).toEqual([
-      ['n1 failed to echo "a".', 'It answered "try later". An error does not count as an echo.'],
+      ['n1 failed to echo "a".', 'It returned the error "try later". An error does not count as an echo.'],
     ]);
   });
 

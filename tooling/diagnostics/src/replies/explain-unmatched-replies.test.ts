@@ -14,10 +14,10 @@ function explain(...reply: ScriptedMessage): readonly string[] {
 
 test("quotes an in_reply_to that is a string, and names the right one", () => {
   expect(explain("n0", "c1", echoOk("1"))).toEqual([
-    `n0 answered an echo request with in_reply_to as a string, "1".
-It must be 1, the msg_id of the request. The client drops such an answer and keeps waiting.
+    `n0 replied to an echo request with in_reply_to as a string, "1".
+It must be 1, the msg_id of the request. The client drops such a reply and keeps waiting.
 0.000 request: c1 sends "echo" to n0
-0.001 answer: n0 answers, in_reply_to "1" ✗ ←`,
+0.001 answer: n0 replies with in_reply_to "1" ✗ ←`,
   ]);
 });
 

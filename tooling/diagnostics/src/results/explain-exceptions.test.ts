@@ -14,7 +14,7 @@ describe("checkExceptions", () => {
       reply: { type: "error", code: 13, text: "no such file", in_reply_to: 1 },
     });
     const [finding] = checkExceptions(runOfEvents(script.events)).findings;
-    expect(finding?.story.headline).toBe("n0 answered an add with error 13, crash: no such file.");
+    expect(finding?.story.headline).toBe("n0 replied to an add request with error 13, crash: no such file.");
     expect(finding?.story.steps.at(-1)?.sentence).toBe("n0 returns error 13, crash: no such file");
   });
 
