@@ -4,10 +4,10 @@
  *
  * For a broadcast of 5 that never reaches n1, the steps are:
  *
- *     role       sentence                                 marks
- *     request    c1 asks n0 to broadcast 5                gives: ["n0"]
- *     lost       n0 tells n1, but the message is lost     isGuilty
- *     answer     n1 answers without 5                     takes: ["n1"], isWrong
+ *     role       sentence                                              marks
+ *     request    c1 sends value 5 to n0                                gives: ["n0"]
+ *     lost       n0 sends the value to n1, but the message is lost     isGuilty
+ *     answer     c2 reads from n1: value 5 is missing                  takes: ["n1"], isWrong
  *
  * Stories are printed by `--json`, so their field names and roles are a public format. They are declared with
  * `type` because TypeScript does not accept an `interface` where JSON is expected.
@@ -84,7 +84,7 @@ export type StepRole =
 
 export type StoryStep = {
   readonly role: StepRole;
-  /** One short sentence: "n1 tells n0, but the message is lost". */
+  /** One short sentence: "n1 sends the value to n0, but the message is lost". */
   readonly sentence: string;
   /** The data from which `sentence` was rendered. */
   readonly phrase: Phrase;

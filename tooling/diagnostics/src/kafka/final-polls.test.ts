@@ -15,14 +15,14 @@ const SIX_EMPTY_POLLS = Array.from({ length: 6 }, () => []);
 
 test("rejects a node whose final polls stall before an acknowledged record", () => {
   expect(consumeAtPeer([FIRST], ...SIX_EMPTY_POLLS)).toEqual([
-    "error stale-poll: The last polls at n1 lack value 6 of key 7, although it was acknowledged. These nodes " +
-      "exchanged no messages, so each knows only what its own clients gave it.",
+    "error stale-poll: Value 6 of key 7 was acknowledged, but is missing from the final polls on n1. The nodes " +
+      "exchanged no messages, so nothing was replicated.",
     expect.stringMatching(/^warning verdicts-differ/),
   ]);
 });
 
 test("rejects a node whose final polls begin after an acknowledged record", () => {
-  expect(consumeAtPeer([SECOND])[0]).toMatch(/^error stale-poll: The last polls at n1 lack value 5 of key 7/);
+  expect(consumeAtPeer([SECOND])[0]).toMatch(/^error stale-poll: Value 5 of key 7 .* final polls on n1/);
 });
 
 test("accepts a node that catches up, however late", () => {

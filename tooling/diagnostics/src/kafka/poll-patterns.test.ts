@@ -28,7 +28,7 @@ test("a correct log has no findings", () => {
 
 test("polls that never return anything are one finding", () => {
   expect(explainPolls([])).toEqual([
-    "error nothing-polled: No poll ever returned a message, of any key. 3 polls asked a node for messages " +
+    "error nothing-polled: No poll ever returned a message for any key. 3 polls asked a node for messages " +
       "that it had already acknowledged.",
   ]);
 });
@@ -42,7 +42,7 @@ test("swapped pairs are one finding", () => {
 
 test("offsets that are all shifted by one are one finding", () => {
   expect(explainPolls(LOG.map(shift))).toEqual([
-    "error inconsistent-offsets: Polls show each message 1 above the offset that its send returned. " +
+    "error inconsistent-offsets: Each message's offset is 1 higher in polls than in the reply to its send request. " +
       "For key 7, n0 returned [1,1] instead of [0,1]. Send and poll must count offsets from the same start.",
   ]);
 });
@@ -54,7 +54,7 @@ test("a single correct pair rules out that pairs are swapped", () => {
 
 test("a single correct pair rules out that offsets are shifted", () => {
   const entries = LOG.map((entry) => (entry.offset === 0 ? entry : shift(entry)));
-  expect(explainPolls(entries).join()).not.toContain("Polls show each");
+  expect(explainPolls(entries).join()).not.toContain("Each message's offset");
 });
 
 test("sends that all get the same offset are one finding, which leads the empty polls", () => {

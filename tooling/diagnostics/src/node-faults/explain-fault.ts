@@ -32,7 +32,7 @@ import { explainUnterminatedReply } from "./unterminated-reply.ts";
 
 const MUTED = phrase("advice-maelstrom-mutes-node");
 
-// Limits on quotations, which keep a story within its word limit. The details have the whole line.
+// Limits on quotations, which keep a sentence readable. The details have the whole line.
 const MAX_LINE_WORDS = 8;
 const MAX_ADDRESS_WORDS = 3;
 const MAX_JSON_ERROR_WORDS = 24;

@@ -64,7 +64,7 @@ test("reports a retry only if it was sent before a reply could arrive", () => {
     return render(explainMessageCost(run, ["n0", "n1"]));
   };
   expect(explainRetryAt(150)).toContain("1 of 2 requests were retries, sent before a reply could arrive.");
-  expect(explainRetryAt(250)).not.toContain("again");
+  expect(explainRetryAt(250)).not.toContain("retries");
 });
 
 test("does not call a request redundant if it replaces one that was lost", () => {

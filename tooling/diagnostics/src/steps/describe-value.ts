@@ -43,7 +43,7 @@ function classifyPresence(
   return isNested ? "nested" : "missing";
 }
 
-/** `n1 tells n0`, or `n1 sends n0 "gossip" without 5`. Returns undefined unless the trace shows either. */
+/** Says that a message carries the value, or that it does not. Returns undefined unless the trace shows which. */
 export function describeSpread(run: Run, message: SendEvent, spread: Spread): Phrase | undefined {
   const flow = ValueFlow.of(run);
   const { id, dest: to } = message;

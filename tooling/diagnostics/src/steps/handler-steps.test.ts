@@ -39,7 +39,7 @@ test("a refused call is shown however many calls follow it", () => {
     for (let id = 1; id <= 20; id++)
       callService(run, id, { type: "read", key: "a" }, { type: "read_ok", value: id });
   });
-  expect(sentences).toContain('seq-kv refuses to set "next" from 6 to 7 for n0');
+  expect(sentences).toContain(`seq-kv rejects n0's request to set "next" from 6 to 7`);
   expect(sentences.length).toBeLessThanOrEqual(12);
 });
 
@@ -71,7 +71,7 @@ test("a stale read is shown with the write that was meant to prevent it", () => 
   expect(findings[0]?.story.because).toContain("a node must first change a key itself.");
   // n0 itself has stored the sum that it misses.
   expect(findings[0]?.story.because).not.toContain("had changed no key");
-  expect(listSentences(findings)).toContain('seq-kv sets "sync" to 0 for n0, as it was before');
+  expect(listSentences(findings)).toContain('seq-kv sets "sync" to 0 for n0, which changes nothing');
 });
 
 test("a wrong total is shown with an add whose message to the reader was lost, although a service is used", () => {

@@ -3,8 +3,8 @@
  * finds the mistake unaided, so a story needs no recogniser. A wrong read of 3 gains the step in the middle:
  *
  *     c1 asks n0 to read key 0
- *     lin-kv tells n0 that key 0 is 5
- *     n0 answers 3
+ *     lin-kv replies to n0 that key 0 is 5
+ *     n0 returns 3
  */
 import { isSameDatum } from "@gossip-glomers/checkers";
 import {

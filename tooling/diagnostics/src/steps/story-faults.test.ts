@@ -221,7 +221,7 @@ test("the messages that a script lost before the story ended are counted", () =>
     dropPing("n1", "n0");
     return [last];
   });
-  expect(sentences?.[0]).toBe('n1 sends "ping" to n0, but the message is lost');
+  expect(sentences?.[0]).toBe('n1 sends n0 "ping", but the message is lost');
   expect(quotes).toEqual(['Also lost: 2 "ping" n1→n0.']);
 });
 

@@ -132,7 +132,7 @@ function listRelevantFaults(run: Run, steps: readonly Step[], span: Span): reado
   ];
 }
 
-/** Before a script's partition that the story leaves out, "the network is whole again" would mislead. */
+/** Before a script's partition that the story leaves out, "partition heals" would mislead. */
 function drawEndAmong(run: Run, fault: Fault, relevant: readonly Fault[]): readonly Step[] {
   const isLeftOut = (other: Fault) =>
     isPartition(other) && isScripted(other) && other.from >= fault.to && !relevant.includes(other);

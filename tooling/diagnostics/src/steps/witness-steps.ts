@@ -68,7 +68,7 @@ export function listWitnessSteps(run: Run, witness: Witness): readonly Step[] {
   return steps.map((step) => nameConfirmedClient(run, step, operationSteps));
 }
 
-/** If another client's step comes between a request and its reply, "n0 confirms it" would not say which. */
+/** If another client's step comes between a request and its reply, "n0 replies ok" would not say which. */
 function nameConfirmedClient(run: Run, step: Step, operationSteps: readonly Step[]): Step {
   if (step.phrase.id !== "step-confirms" || step.operation === undefined) return step;
   const { request, reply } = exchangeOf(run, step.operation);

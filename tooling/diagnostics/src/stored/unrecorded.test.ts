@@ -84,7 +84,7 @@ test.each([
   builder.reply(call, { type: "read_ok", value: 2 }, { type: "ok", value: [0, 2] });
   const run = isFromMaelstrom ? reconstruct(builder) : runOfEvents(builder.events);
   const steps = listRegisterCalls(run).map(({ end }) => replyStep(run, end, { isWrong: true }));
-  expect(steps.map((step) => render(step.phrase))).toEqual([`${replier} answers 2`]);
+  expect(steps.map((step) => render(step.phrase))).toEqual([`${replier} returns 2`]);
   const { quotes } = completeStory(run, steps, findSubject(run, phrase("case-unexplained"), steps), false);
   expect(quotes.some(({ id }) => id === "detail-unproven-replier")).toBe(replier !== "n1");
 });

@@ -6,7 +6,7 @@
  *
  *     n0 crashed at 2 s.              leads
  *     No read ever succeeded.         is dropped, because it says nothing new
- *     n1 never heard of 5.            stays, as every anomaly does
+ *     Value 5 never reached n1        stays, as every anomaly does
  *
  * Whatever may have made the run invalid is an error. Triage reads the traits of a finding (traits.ts) and
  * the evidence that it cites, and never its wording.

@@ -97,6 +97,6 @@ test.each([
 test("a read may not lag in a bare history without final reads", () => {
   const findings = addAndRead([0], false).diagnose((run) => checkCounter(run, { isBareHistory: true }));
   expect(summarize(findings)[0]).toMatch(
-    /^error stale-total: n0 answered 0 when the acknowledged adds had made it at least 3.*:final\? true/,
+    /^error stale-total: Stale read on n0: expected at least 3 after the acknowledged adds, got 0.*:final\? true/,
   );
 });

@@ -38,11 +38,13 @@ test.each<[string, Scenario]>([
     `n0 replied right after receiving n1's "pong" message, which was sent 1.5 s before the read began.`,
   );
   expect(story?.steps.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining('"pong"'));
-  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 answers 1");
+  expect(story?.steps.find(({ isGuilty }) => isGuilty)?.sentence).toBe("n0 returns 1");
 });
 
 test("a reply that came later is not said to come right after the message", () => {
-  expect(explainRead({ asksPeer: true, waitMs: 40 })?.because).toMatch(/^n0 answered 40 ms after n1's/);
+  expect(explainRead({ asksPeer: true, waitMs: 40 })?.because).toMatch(
+    /^n0 replied 40 ms after receiving n1's/,
+  );
 });
 
 test("ordinary gossip that arrives while a node answers alone is no cause", () => {

@@ -115,7 +115,7 @@ function omitsValue(message: RawMessage, params: Params["step-sends-without"], r
   return hasRoom && hadValue(raw, from, value, message.sendPosition) && !message.values.includes(value);
 }
 
-/** Unwraps a step such as "n0 tells n1, but the message is lost". */
+/** Unwraps a step such as "n0 sends the value to n1, but the message is lost". */
 export function withoutDeliveryNotes(phrase: Phrase): Phrase {
   switch (phrase.id) {
     case "step-but-lost":

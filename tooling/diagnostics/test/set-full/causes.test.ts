@@ -90,7 +90,7 @@ test("shows the lost message of a node that encodes its values, and does not say
   const story = diagnoseEvents(run.events)[0]?.story;
   expect(story?.because).toBe(
     'n1 had value 5, but its "update" message to n0 was lost during a partition. ' +
-      "What these messages carry cannot be read from the trace.",
+      "The values in these messages could not be decoded.",
   );
   expect(story?.steps.find(({ isGuilty }) => isGuilty)?.role).toBe("lost");
 });
@@ -170,7 +170,9 @@ test("tells a node that sends nothing who its neighbours are", () => {
   run.send("c9", "n0", { type: "topology", topology: { n0: ["n1"], n1: ["n0"] } });
   run.reply(run.callBroadcast("n0", 5), { type: "broadcast_ok" });
   readSet(run.wait(5000), "n1", []);
-  expect(diagnoseEvents(run.events)[0]?.story.because).toMatch(/"topology" had named n1 as n0's neighbour\./);
+  expect(diagnoseEvents(run.events)[0]?.story.because).toMatch(
+    /"topology" message listed n1 as n0's neighbour\./,
+  );
 });
 
 test.each([
@@ -205,7 +207,7 @@ test("does not ask a node to keep its peers' values if no peer's message reached
   expect(diagnoseEvents(run.events)[0]?.story.because).toBe("");
 });
 
-/** n0 tells n1 of 20 values and of 5. `between` runs before the last reads, in which n2 lacks 5. */
+/** n0 sends n1 20 values, and value 5. `between` runs before the last reads, in which n2 lacks 5. */
 function explainMissingAtN2(between: (run: RunBuilder) => void): Finding["story"] | undefined {
   const run = new RunBuilder();
   for (const [index, value] of VALUES.entries()) {
@@ -262,7 +264,7 @@ test("counts the lost messages with a value, and shows where their sender sent i
   expect(story?.because).toBe(
     "n0 sent 2 messages containing value 5 to n2 during a partition. No message containing it ever reached n2.",
   );
-  expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 tells n1 again");
+  expect(story?.steps.map(({ sentence }) => sentence)).toContain("n0 resends the value to n1");
 });
 
 test("does not deny another node's later attempt, which was lost too", () => {

@@ -29,10 +29,10 @@ test("shows the add of a lost value, the last read with it, and a read without i
   expect(finding?.operations).toStrictEqual([0, 1, 7, 9]);
   expect(finding?.story.headline).toBe("Value 7 was acknowledged, but is missing from some final reads.");
   expect(finding?.story.steps.map(({ sentence }) => sentence)).toStrictEqual([
-    "process 0 gives 7",
+    "process 0 sends value 7",
     "the node acknowledges it",
-    "process 0 reads: 7 is there",
-    "process 2 reads: 7 is missing",
+    "process 0 reads: value 7 is present",
+    "process 2 reads: value 7 is missing",
   ]);
 });
 
@@ -63,9 +63,11 @@ function addAndRead(
 
 test("a value that one node lacks in the end is an error, and under Maelstrom's verdict a warning", () => {
   const run = addAndRead(["n1", [], true], ["n0", [7], true]);
-  expect(summarize(run.diagnose(checkSetFull))[0]).toMatch(/^error lost-element: n1 never heard of 7/);
+  expect(summarize(run.diagnose(checkSetFull))[0]).toMatch(
+    /^error lost-element: Value 7 .* never reached n1/,
+  );
   expect(summarize(run.diagnose(checkSetFull, { maelstromCompat: true }))[0]).toMatch(
-    /^warning stale-element: n1/,
+    /^warning stale-element: Value 7 .* n1/,
   );
 });
 

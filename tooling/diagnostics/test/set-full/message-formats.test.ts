@@ -111,7 +111,9 @@ test("does not claim to know what messages in an ambiguous format carried", () =
     const gossip = generateLossyGossip(AMBIGUOUS_FORMAT, seed);
     for (const storyCase of listCases(gossip)) {
       expect(findFalseStatements(gossip, storyCase)).toEqual([]);
-      expect(`${storyCase.headline} ${storyCase.because}`).not.toMatch(/ told | to tell |heard/);
+      expect(`${storyCase.headline} ${storyCase.because}`).not.toMatch(
+        /n\d+ sent value | had sent it | received value |never reached/,
+      );
     }
   });
 });

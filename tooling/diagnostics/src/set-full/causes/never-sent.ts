@@ -25,7 +25,7 @@ import { type Phrase, phrase } from "../../wording/phrase.ts";
 import { findProcessedPosition, listHolders, type MissingValue } from "../missing-value.ts";
 import type { MissingValueCause } from "./missing-value-cause.ts";
 
-/** The quotation shares the story's word limit with the cause before it. */
+/** A longer quotation would bury the cause before it. */
 const MAX_QUOTED_LOG_WORDS = 9;
 
 export function explainNeverSent(missing: MissingValue): MissingValueCause | undefined {
