@@ -52,7 +52,7 @@ async function measureLoad(url: string): Promise<readonly number[]> {
 async function measureSeedChanges(url: string): Promise<readonly number[]> {
   const { page } = await load(url);
   await page.getByRole("button", { name: "Settings" }).click();
-  const button = page.getByRole("button", { name: "Another seed" });
+  const button = page.getByRole("button", { name: "New seed" });
   const samplesMs = await button.evaluate(async (element: HTMLElement, count) => {
     const readSettings = () =>
       document.querySelector("header:has(~ section > .verdict) span + span")?.textContent;

@@ -42,7 +42,7 @@ browserTest("a new explanation scrolls to the top, and unfinished code does not 
   await panel.evaluate((element) => element.scrollTo(0, 300));
   expect(await panel.evaluate(({ scrollTop }) => scrollTop)).toBe(300);
   await page.getByRole("button", { name: "Settings" }).click();
-  await page.getByRole("button", { name: "Another seed" }).click();
+  await page.getByRole("button", { name: "New seed" }).click();
   await page.locator(".explanation header", { hasText: "seed 4" }).waitFor();
   expect(await panel.evaluate(({ scrollTop }) => scrollTop)).toBe(0);
 
@@ -69,7 +69,7 @@ browserTest(
   async () => {
     const { page, errors } = await openPage(`${PAGE_URL}#3b`);
     await waitForStatus(page, /never heard/);
-    await page.getByRole("button", { name: "Cut the network" }).focus();
+    await page.getByRole("button", { name: "Add partition" }).focus();
     await page.keyboard.press("Enter");
     const startSlider = page.getByRole("slider", { name: /begins/ });
     await startSlider.focus();
@@ -78,7 +78,7 @@ browserTest(
     await expect
       .poll(async () => Number(await startSlider.getAttribute("aria-valuenow")))
       .toBeCloseTo(from + 0.1);
-    await page.getByRole("button", { name: "n0: move it across the cut" }).focus();
+    await page.getByRole("button", { name: "n0: move to the other side of the partition" }).focus();
     await page.keyboard.press("ArrowRight");
     await page.keyboard.press("Enter");
     const readPressed = (name: string) =>
@@ -112,13 +112,13 @@ browserTest(
 browserTest("code survives back, forward, reload and a shared link", async () => {
   const { page } = await openPage(`${PAGE_URL}#1`);
   await page.getByRole("button", { name: "2 Unique ids" }).click();
-  await page.getByRole("heading", { name: "Never the same id twice" }).waitFor();
+  await page.getByRole("heading", { name: "Generate unique ids" }).waitFor();
   await page.locator(".cm-content").click();
   await page.keyboard.press("ControlOrMeta+Home");
   await page.keyboard.insertText("// mine\n");
   const ownLine = page.locator(".cm-line", { hasText: "// mine" });
   await page.goBack();
-  await page.getByRole("heading", { name: "Say it back" }).waitFor();
+  await page.getByRole("heading", { name: "Echo a message" }).waitFor();
   await page.goForward();
   await ownLine.waitFor();
   await page.reload();
@@ -154,8 +154,8 @@ browserTest(
     await page.reload();
     await waitForStatus(page, /^Solved/);
     expect(await readCode(page)).toBe(code);
-    await page.getByRole("button", { name: "Start again" }).click();
-    await page.getByRole("button", { name: "Back to my node" }).click();
+    await page.getByRole("button", { name: "Reset code" }).click();
+    await page.getByRole("button", { name: "Restore my code" }).click();
     await expect.poll(() => readCode(page)).toBe("// mine");
     expect(errors).toEqual([]);
   },
@@ -164,7 +164,7 @@ browserTest(
 browserTest("a phone shows the name, Share and the current challenge without scrolling", async () => {
   const width = 390;
   const { page } = await openIsolatedPage(`${PAGE_URL}#6a`, { viewport: { width, height: 844 } });
-  for (const text of ["Gossip Glomers", "Share", "Take home", "6 Transactions"]) {
+  for (const text of ["Gossip Glomers", "Share", "Download project", "6 Transactions"]) {
     const element = page.locator(".top-bar").getByText(text, { exact: true });
     await expect
       .poll(async () => {

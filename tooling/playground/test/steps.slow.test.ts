@@ -19,11 +19,11 @@ browserTest(
       await page.locator(".hint:focus", { hasText: stage }).waitFor();
     }
     await page.getByRole("button", { name: "Show a solution" }).click();
-    await page.locator(".grade", { hasText: "Solved. This node passes the official run" }).waitFor();
+    await page.locator(".grade", { hasText: "Solved. This node passes the official test" }).waitFor();
     await page.locator(".step-summary", { hasText: /flooding.*packages\/broadcast/ }).waitFor();
     await waitForStatus(page, /^Solved/);
     await page.getByRole("button", { name: "(slowest)" }).click();
-    await page.locator(".way", { hasText: /everywhere after \d+ ms/ }).waitFor();
+    await page.locator(".way", { hasText: /on all nodes after \d+ ms/ }).waitFor();
     await page.getByRole("button", { name: "Next: 3c" }).click();
     await waitForStatus(page, /n1, n2 and n4 never heard of/);
     expect(await page.evaluate(() => document.activeElement?.getAttribute("aria-label"))).toBe(
@@ -39,8 +39,8 @@ browserTest("the first result appears before the page has loaded, and early clic
   const { baseUrl, close } = await servePage(rest);
   const { page, errors } = await openIsolatedPage("about:blank");
   await page.goto(`${baseUrl}#3c`, { waitUntil: "commit" });
-  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
-  await page.getByRole("button", { name: "Take home" }).click();
+  await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
+  await page.getByRole("button", { name: "Download project" }).click();
   await page.getByRole("button", { name: "Show a solution" }).click();
   const download = page.waitForEvent("download");
   sendRest();
@@ -91,7 +91,9 @@ browserTest("an uncaught rpc timeout is marked, with advice", async () => {
   const workspace = createWorkspace(step);
   const code = editSolution("3c", AWAIT_WITHOUT_CATCH);
   const { page } = await openPage(`${PAGE_URL}${await encodeLink({ ...workspace, code })}`);
-  await page.locator(".explanation", { hasText: /No reply to “broadcast” came.*Catch the error/ }).waitFor();
+  await page
+    .locator(".explanation", { hasText: /“broadcast” request to .* timed out.*Catch the error/ })
+    .waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.rpc(" }).waitFor();
 });
 
@@ -109,7 +111,7 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
     };
   });
   await page.getByRole("button", { name: "Settings" }).click();
-  await page.getByRole("button", { name: "Another seed" }).click();
+  await page.getByRole("button", { name: "New seed" }).click();
   const running = page.locator(".explanation", { hasText: /^Running 25 nodes for 3 seconds …$/ });
   await page.locator("body", { has: running, hasNot: page.locator(".limits b") }).waitFor();
   const code = editSolution("3d", ...SEND_ONCE);
@@ -119,9 +121,9 @@ browserTest("a slow run hides the last result, and a failed hard run is shown un
   await page.locator(".grade", { hasText: "n0 is partitioned from the other nodes" }).waitFor();
   await page.locator(".explanation h1", { hasText: "never heard of" }).waitFor();
   await page.locator(".cm-line.has-note", { hasText: "node.send(" }).waitFor();
-  await page.getByRole("button", { name: "Heal the network" }).click();
+  await page.getByRole("button", { name: "Remove partition" }).click();
   await page.getByRole("button", { name: "Show that run" }).click();
-  await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
+  await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
   expect(errors).toEqual([]);
 });
 
@@ -138,7 +140,7 @@ browserTest(
       }).observe(document.body, { childList: true, subtree: true });
     });
     await page.getByRole("button", { name: "Show a solution" }).click();
-    await page.getByRole("heading", { name: "Tell the others" }).waitFor();
+    await page.getByRole("heading", { name: "Forward every value" }).waitFor();
     await page.locator(".steps button", { hasText: "3a" }).locator(".check-mark").click();
     await page.locator(".grade", { hasText: "Solved." }).waitFor();
     // This node passes the short runs, but not the official one, which lasts more than 15 s.

@@ -70,7 +70,7 @@ browserTest("Maelstrom's runs open from a dropped folder, a zip and a tar.gz", a
     await uploadMethods[index]?.(run);
     await page.locator(".explanation h1", { hasText: getExpectedHeadline(run) }).waitFor();
     expect(await page.locator(".explanation .verdict").textContent()).toBe(
-      { true: "Valid", false: "Invalid", unknown: "Unknown" }[`${checkOnDisk(run).valid}`],
+      { true: "Valid", false: "Failed", unknown: "Unknown" }[`${checkOnDisk(run).valid}`],
     );
   }
   expect(errors).toEqual([]);
@@ -92,7 +92,7 @@ browserTest(
     // Several workloads have reads, so the history does not determine one.
     await waitForReason("choose the workload above");
     await page.getByLabel("Workload").selectOption("lin-kv");
-    await page.locator(".explanation .verdict", { hasText: "Invalid" }).waitFor();
+    await page.locator(".explanation .verdict", { hasText: "Failed" }).waitFor();
     await chooseFile(page, "history.edn", "(nothing <b>of</b> the kind)");
     await waitForReason("history.edn, line 1");
     await chooseFile(page, "run.zip", zipSync({ "history.edn": Buffer.from(history) }).subarray(0, 50));
@@ -106,11 +106,11 @@ browserTest(
     rmSync(folder, { recursive: true });
     await waitForReason("tar czhf run.tgz latest");
     await chooseFile(page, "results.edn", "{:valid? true}");
-    await waitForReason("It holds no run");
+    await waitForReason("No run found");
     await chooseFile(page, "run.7z", "7z");
     await waitForReason("only .zip, .tar and .tar.gz");
     await chooseFile(page, "picture.png", "");
-    await waitForReason("It holds no run");
+    await waitForReason("No run found");
     expect(await page.locator(".lesson").isVisible()).toBe(false);
     await page.getByRole("button", { name: "Back to your node" }).click();
     await page.locator(".code:focus").waitFor();

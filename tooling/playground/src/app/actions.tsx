@@ -44,8 +44,8 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
       <button type="button" onClick={share}>
         Share
       </button>
-      <button type="button" title="Download this node, to go on in a terminal" onClick={takeHome}>
-        Take home
+      <button type="button" title="Download this node to continue in a terminal" onClick={takeHome}>
+        Download project
       </button>
     </span>
   );

@@ -171,7 +171,7 @@ function describeStatus(runState: RunState, stepRun: DisplayedRun | null, gradin
   const failure = describeFailure(stepRun.response);
   if (failure !== null) return failure;
   if (grading?.failure != null) {
-    return `The run is valid, but another run fails: ${grading.failure.headline}`;
+    return `The run is valid, but another test failed: ${grading.failure.headline}`;
   }
   return grading !== null && hasPassed(grading) ? "Solved." : "The run is valid.";
 }

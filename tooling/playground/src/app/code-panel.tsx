@@ -45,9 +45,9 @@ export function CodePanel({ sectionRef, step, onReplace, ...editorProps }: Props
       <div class="editor-bar">
         <b>{SOURCE_FILE}</b>
         <span class="keyboard-hint">{hasPressedTab && "Esc, then Tab leaves the editor"}</span>
-        {renderReplaceButton("Start again", getStarterCode(step))}
+        {renderReplaceButton("Reset code", getStarterCode(step))}
         {renderReplaceButton("Show a solution", getSolution(step))}
-        {renderReplaceButton("Back to my node", loadCode("earlier", step.id))}
+        {renderReplaceButton("Restore my code", loadCode("earlier", step.id))}
       </div>
       {bundle !== null && <Editor key={step.id} createEditor={bundle.createCodeEditor} {...editorProps} />}
     </section>

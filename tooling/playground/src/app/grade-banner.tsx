@@ -1,5 +1,5 @@
 /** The progress or result of grading, above the explanation of the displayed run. */
-import { COURSE_ENDING, getTask } from "@gossip-glomers/engine";
+import { COURSE_ENDING, getTask, nameRun } from "@gossip-glomers/engine";
 import type { JSX } from "preact";
 import { describeFailure, explainMissedGoal, type GradingRun } from "../lessons/grading.ts";
 import { getNextStep, getPart, type Step } from "../lessons/steps.ts";
@@ -24,19 +24,21 @@ function describeRun(run: GradingRun): { readonly condition: string; readonly in
   switch (run.planned?.kind) {
     case undefined:
       return {
-        condition: "With the step’s own settings",
-        introduction: "Your settings went well, but not those of the step, as in this run.",
+        condition: "With the default settings",
+        introduction:
+          "The node passed with your settings, but failed with the default settings, shown below.",
       };
     case "hard":
     case "follow-up":
       return {
-        condition: `In the ${run.planned.name} run`,
-        introduction: `The short run went well, but not this one. ${run.planned.difference ?? ""}`.trim(),
+        condition: `In the ${nameRun(run.planned.name)}`,
+        introduction:
+          `The short run passed, but the ${nameRun(run.planned.name)} failed. ${run.planned.difference ?? ""}`.trim(),
       };
     case "official":
       return {
-        condition: "In the official run",
-        introduction: "The short run went well, but not this longer one, the official run.",
+        condition: "In the official test",
+        introduction: "The short run passed, but the longer official test failed.",
       };
   }
 }
@@ -48,11 +50,11 @@ export function GradeBanner(props: Props): JSX.Element {
   return (
     <p class="grade">
       <span>
-        The short run went well. Now the hard runs, which provoke common bugs, and the official run:{" "}
-        {grading.passedRuns} of {grading.totalRuns} runs done
+        The short run passed. Running the extra tests and the official test: {grading.passedRuns} of{" "}
+        {grading.totalRuns} done
       </span>
       <progress
-        aria-label="The hard runs and the official run"
+        aria-label="Test progress"
         max={grading.totalRuns}
         value={grading.passedRuns + grading.runProgress}
       />
@@ -69,7 +71,7 @@ function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Elemen
     return (
       <p class="grade">
         <span>
-          <b class="bad">Not good enough yet.</b> {introduction}
+          <b class="bad">Not solved yet.</b> {introduction}
         </span>
         {onEndPreview !== null && (
           <button type="button" class="button" onClick={onEndPreview}>
@@ -82,7 +84,7 @@ function Failed(props: Props & { readonly failure: GradingFailure }): JSX.Elemen
   return (
     <p class="grade">
       <span>
-        <b class="bad">Not good enough yet.</b> <strong>{`${condition}: ${failure.headline}`}</strong>
+        <b class="bad">Not solved yet.</b> <strong>{`${condition}: ${failure.headline}`}</strong>
         {failure.cause !== "" && <span class="cause">{failure.cause}</span>}
       </span>
       <button type="button" class="button" onClick={() => onShowFailure(failure)}>
@@ -103,8 +105,8 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
           <b class="good">
             <CheckMark /> Solved.
           </b>{" "}
-          This node passes the official run.
-          {doesDisplayedRunFail && " The run below asks more of it."}
+          This node passes the official test.
+          {doesDisplayedRunFail && " The run below has stricter conditions."}
           {warning !== null && (
             <span class="cause">
               Warning: {warning.headline} {warning.because}
@@ -124,8 +126,9 @@ function Solved({ grading, step, displayed, onSelectStep }: Props): JSX.Element 
       {nextStep === null && (
         <p class="step-summary">
           That was the last step. <Markup text={COURSE_ENDING.text} /> To read and test it, see{" "}
-          <code>{COURSE_ENDING.guide}</code>. To run your node on Maelstrom, press <b>Take home</b>, and build
-          the project with <code>npm install && npm run build</code>. Its README has Maelstrom’s command.
+          <code>{COURSE_ENDING.guide}</code>. To run your node on Maelstrom, press <b>Download project</b>,
+          and build the project with <code>npm install && npm run build</code>. Its README has Maelstrom’s
+          command.
         </p>
       )}
     </>

@@ -6,10 +6,10 @@ import type { Step } from "../lessons/steps.ts";
 import { CodeBlock, Markup } from "./markup.tsx";
 
 const STAGES = [
-  { stage: "question", label: "A question" },
-  { stage: "idea", label: "The idea" },
-  { stage: "api", label: "The API" },
-  { stage: "solution", label: "A solution" },
+  { stage: "question", label: "Question" },
+  { stage: "idea", label: "Idea" },
+  { stage: "api", label: "API" },
+  { stage: "solution", label: "Solution" },
 ] as const;
 
 /** The later stages are about our JavaScript API, and do not apply to a program on disk. */

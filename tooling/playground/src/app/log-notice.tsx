@@ -10,7 +10,7 @@ export function LogNotice({ run }: { readonly run: Run }): JSX.Element | null {
   const showLogs = () => document.getElementById("logs")?.scrollIntoView();
   return (
     <p class="log-notice">
-      <span>What the nodes have printed is under “Node logs”, below.</span>
+      <span>The nodes’ log output is under “Node logs”, below.</span>
       <button type="button" class="button" onClick={showLogs}>
         Show the logs
       </button>

@@ -83,7 +83,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
         class={isCut ? "link is-cut" : intactClass}
         {...getButtonProps(nodes.length + index, isCut, toggle)}
       >
-        <title>{`${a.name} and ${b.name}: ${count} messages. Click to ${isCut ? "heal" : "cut"} this link.`}</title>
+        <title>{`${a.name} and ${b.name}: ${count} messages. Click to ${isCut ? "reconnect" : "disconnect"} this link.`}</title>
         <path class="line" d={path} style={isCut ? "" : getStrokeStyle(count)} />
         {isCut && traffic?.lossyLinks.has(key) && <LossMark x={(a.x + b.x) / 2} y={(a.y + b.y) / 2} />}
         <path class="hit-area" d={path} />
@@ -97,7 +97,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
     const move = (): void => onChange(moveToOtherSide(cutLinks, name, nodes));
     return (
       <g key={name} class="node" {...getButtonProps(index, isInMinority, move)}>
-        <title>{`${name}: move it across the cut`}</title>
+        <title>{`${name}: move to the other side of the partition`}</title>
         <circle cx={x} cy={y} r={sizes.nodeRadius} />
         {!isLarge && <NodeLabel position={position} isOnlyNode={nodes.length === 1} />}
         <circle class="hit-area" cx={x} cy={y} r={sizes.hitRadius} />
@@ -112,7 +112,7 @@ export function NetworkDiagram({ nodes, traffic, cutLinks, onChange }: Props): J
       width={WIDTH}
       height={HEIGHT}
       role="group"
-      aria-label="The network: cut it here"
+      aria-label="Network partition editor"
     >
       {services.map(renderServiceLinks)}
       {links.map(renderLink)}

@@ -25,12 +25,12 @@ export function OpenRun({ onUpload }: Props): JSX.Element {
       </button>
       <div id="open-run" popover="auto" ref={menu}>
         <button type="button" onClick={() => openDialog("folder")}>
-          Choose its folder
+          Choose a folder
         </button>
         <button type="button" onClick={() => openDialog("files")}>
           Choose files or an archive
         </button>
-        <p>Or drop it anywhere on the page. Nothing is uploaded.</p>
+        <p>Or drop the files anywhere on the page. Nothing is uploaded.</p>
         <input
           type="file"
           multiple

@@ -129,21 +129,21 @@ function ProgramPanel(props: ProgramPanelProps): JSX.Element {
       <h2>{program.name}</h2>
       <p>
         {program.kind === "bin"
-          ? "It runs again whenever you save a script or rebuild a compiled program."
-          : "It runs again whenever you save. Nodes take no time here, so real time decides the official limits."}{" "}
-        If it is for another challenge, choose that at the top.
+          ? "The test reruns whenever you save a script or rebuild a compiled program."
+          : "The test reruns whenever you save. Virtual time ignores processing time, so the official limits must be checked in real time."}{" "}
+        To test a different challenge, select it at the top.
       </p>
       <p>
-        {isOfficialRun ? "This is the challenge’s official run." : "This is a short run."}{" "}
+        {isOfficialRun ? "This is the challenge’s official test." : "This is a short run."}{" "}
         <button type="button" class="link" onClick={onToggleOfficialRun}>
-          {isOfficialRun ? "Back to the short run" : "Make the official run"}
+          {isOfficialRun ? "Back to the short run" : "Run the official test"}
         </button>
       </p>
-      <p>The official run in a terminal:</p>
+      <p>To run the official test in a terminal:</p>
       <pre>{`glomers challenges ${step.id} --${program.kind} ${shellQuote(program.name)}`}</pre>
       {repeatCommand !== undefined && (
         <>
-          <p>The command that repeats the last run:</p>
+          <p>To repeat the last run:</p>
           <pre>{repeatCommand}</pre>
         </>
       )}

@@ -37,7 +37,7 @@ export function Reference({ step }: Props): JSX.Element {
 export function ExampleMessages({ step }: Props): JSX.Element {
   return (
     <>
-      <p>What a client sends, and what your node must answer:</p>
+      <p>Client requests, and the replies that your node must send:</p>
       <dl class="messages">
         {getExampleExchanges(step).map(([request, reply], index) => (
           <div key={index}>

@@ -60,7 +60,7 @@ export function RunControls(props: RunControlsProps): JSX.Element {
           <span class="run-status">{describeRunStatus(props)}</span>
           {canPartition && (
             <button type="button" class="secondary" onClick={togglePartition}>
-              {partition === null ? "Cut the network" : "Heal the network"}
+              {partition === null ? "Add partition" : "Remove partition"}
             </button>
           )}
           <button
@@ -114,7 +114,7 @@ const NUMBER_SETTINGS = [
   { flag: "--node-count", label: "Nodes", unit: "", min: 1, max: 50 },
   { flag: "--latency", label: "Latency", unit: "ms", min: 0, max: 2000 },
   { flag: "--rate", label: "Requests", unit: "per second", min: 1, max: 1000 },
-  { flag: "--time-limit", label: "Length", unit: "s", min: 1, max: 60 },
+  { flag: "--time-limit", label: "Duration", unit: "s", min: 1, max: 60 },
 ] as const;
 
 function Settings(props: Pick<RunControlsProps, "workspace" | "onChangeSettings">): JSX.Element {
@@ -138,9 +138,9 @@ function Settings(props: Pick<RunControlsProps, "workspace" | "onChangeSettings"
       ))}
       <p>
         <button type="button" class="link" onClick={() => onChangeSettings({ seed: workspace.seed + 1 })}>
-          Another seed
+          New seed
         </button>{" "}
-        gives other requests at other times. The same seed gives the same ones.
+        The seed determines which requests clients send, and when.
       </p>
     </div>
   );

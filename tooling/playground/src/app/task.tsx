@@ -35,7 +35,7 @@ export function Task(props: TaskProps): JSX.Element {
       {step === FIRST_STEP && !isExternalProgram && (
         <p>
           <button type="button" class="link" onClick={() => onSelectStep(PREVIEW_STEP)}>
-            Look ahead: what happens when a network breaks?
+            Look ahead: what happens in a network partition?
           </button>{" "}
           To come back, choose “1&nbsp;{step.challenge}” at the top.
         </p>
@@ -56,7 +56,7 @@ function Limits({ limits, hasPartition }: Pick<TaskProps, "limits" | "hasPartiti
             {value !== null && (
               <b class={violation === null ? "good" : "bad"}>
                 {value}
-                <span class="visually-hidden">{violation === null ? ", kept" : ", not kept"}</span>
+                <span class="visually-hidden">{violation === null ? ", met" : ", not met"}</span>
               </b>
             )}
           </li>
@@ -64,12 +64,12 @@ function Limits({ limits, hasPartition }: Pick<TaskProps, "limits" | "hasPartiti
       </ul>
       {showsLatency && (
         <p class="aside">
-          The challenge cannot see a number arrive. It only sees the last read that still missed it, which is
-          earlier. So these times can be shorter than a message takes.
+          Latency is measured up to the last read that missed a value, which happens before the value arrives.
+          So it can be lower than the network delay.
         </p>
       )}
       {hasPartition && hasOfficialLimits && (
-        <p class="aside">These limits do not apply while the network is cut.</p>
+        <p class="aside">These limits do not apply during a partition.</p>
       )}
     </>
   );

@@ -191,7 +191,7 @@ function EdgeHandle({ edge, partition, scale, onChange }: EdgeHandleProps): JSX.
       class="edge"
       role="slider"
       tabindex={0}
-      aria-label={edge === "from" ? "The cut begins, in seconds" : "The cut ends, in seconds"}
+      aria-label={edge === "from" ? "Partition start, in seconds" : "Partition end, in seconds"}
       aria-valuemin={0}
       aria-valuemax={scale.durationSeconds}
       aria-valuenow={partition[edge]}

@@ -16,7 +16,7 @@ interface Props {
 }
 
 const NO_FILES: UploadedFiles = new Map();
-const NO_RUN_FOUND = "It holds no run: no history.edn, history.txt or trace.jsonl, and no other history.";
+const NO_RUN_FOUND = "No run found. Expected history.edn, history.txt, trace.jsonl or another history file.";
 
 export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
   const [files, setFiles] = useState(NO_FILES);
@@ -29,7 +29,7 @@ export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
   useEffect(() => {
     let isCurrent = true;
     const showFailure = (because: string): void => {
-      if (isCurrent) setResponse(createStoppedRun("This cannot be judged.", because));
+      if (isCurrent) setResponse(createStoppedRun("These files cannot be checked.", because));
     };
     const onRead = (uploaded: UploadedFiles): void => {
       if (isCurrent) setFiles(uploaded);
@@ -67,7 +67,7 @@ export function UploadedRun({ upload, runner, onClose }: Props): JSX.Element {
       </div>
       <div class="explanation">
         {response === null ? (
-          <p>Judging it here, in your browser …</p>
+          <p>Checking the run in your browser …</p>
         ) : (
           <Explanation response={response} run={run} />
         )}
@@ -106,7 +106,7 @@ function RunMenu({ files, paths, selectedPath, onSelect }: RunMenuProps): JSX.El
       </label>
       {runs.length > 1 && invalidCount > 0 && (
         <span class="bad">
-          {invalidCount} of {runs.length} are invalid
+          {invalidCount} of {runs.length} runs failed
         </span>
       )}
     </>

@@ -63,11 +63,11 @@ function Chart({ series }: { readonly series: ValueSeries }): JSX.Element {
   const gridLines = computeTimeTicks({ from: startTime, to: times.max }, plotRight / GRID_SPACING);
   return (
     <section ref={section}>
-      <h2>{isCounter ? "The total" : `Key ${key}`} over time</h2>
+      <h2>{isCounter ? "Counter value" : `Key ${key}`} over time</h2>
       <p class="legend">
-        Grey: {isCounter ? "the sum of acknowledged adds" : "the last acknowledged write"}. Blue: what each
-        node answered.
-        {wrongReads.length > 0 && " Red: the answer shown above."}
+        Grey: {isCounter ? "the sum of acknowledged adds" : "the last acknowledged write"}. Blue: the value
+        that each node returned.
+        {wrongReads.length > 0 && " Red: the reply shown above."}
       </p>
       <svg
         class="value-chart"

@@ -27,7 +27,7 @@ const REQUEST_TYPES: readonly ReferenceEntry[] = [...WORKLOADS].flatMap(([import
   Object.keys(workloadContracts[workload]).map((type) => ({
     name: `${importName}.${type}`,
     parameters: "",
-    description: "What clients send. Nodes can send it to each other, too.",
+    description: "A client request. Nodes can also send it to each other.",
   })),
 );
 
@@ -70,7 +70,10 @@ async function completeIdentifier(from: number, context: CompletionContext): Pro
   const functions = REFERENCE.filter(({ name }) => !name.includes("."));
   const options = functions.map((entry) => createCompletion(entry, entry.name));
   for (const label of WORKLOADS.keys()) {
-    options.push({ label, info: 'What clients ask. Import it from "@gossip-glomers/protocol".' });
+    options.push({
+      label,
+      info: 'The request types of a workload. Import it from "@gossip-glomers/protocol".',
+    });
   }
   const offered = new Set(options.map(({ label }) => label));
   const documentWords = (await completeAnyWord(context))?.options ?? [];

@@ -14,7 +14,7 @@ export function prepareRun({ step, code, options, seed }: Workspace): SimulateRe
   const { result } = cache;
   if (!result.ok) {
     return {
-      ...createStoppedRun(result.error, `It is on line ${result.line}.`, result.line),
+      ...createStoppedRun(result.error, `The error is on line ${result.line}.`, result.line),
       isCodeError: true,
     };
   }

@@ -107,7 +107,8 @@ function describeProblem(response: RunResponse): string | null {
 export function describeFailure(response: RunResponse): string | null {
   if (response.kind === "stopped") return response.headline;
   const { valid, findings } = response.data;
-  if (valid !== true) return findings[0]?.story.headline ?? "Nobody can say whether the run is valid.";
+  if (valid !== true)
+    return findings[0]?.story.headline ?? "The checker could not determine whether the run is valid.";
   return explainViolatedLimit(response)?.headline ?? null;
 }
 
@@ -119,7 +120,7 @@ function findWarning(response: RunResponse): LimitExplanation | null {
   const thrown = data.findings.find(({ kind }) => kind === "uncaught-error");
   if (thrown === undefined) return null;
   if (error === null) return { headline: thrown.story.headline, because: "" };
-  return { headline: `Line ${error.line} threw an error, and the node went on:`, because: error.text };
+  return { headline: `Line ${error.line} threw an error, and the node kept running:`, because: error.text };
 }
 
 /** Explains the first goal of the lesson that a run misses. That is a warning, and fails nothing. */
@@ -138,7 +139,7 @@ export function explainViolatedLimit(
   if (response.kind === "stopped" || response.data.valid !== true) return null;
   for (const { metric, violation, cause, isGoal } of response.limits) {
     if (violation === null || isGoal === true) continue;
-    const label = metric === null ? "Valid, but not what the step asks for" : "Valid, but over a limit";
+    const label = metric === null ? "Valid, but a requirement is not met" : "Valid, but over a limit";
     // An error in the code is a likelier cause than anything that the trace shows.
     return { label, headline: violation, because: response.error?.text ?? cause };
   }

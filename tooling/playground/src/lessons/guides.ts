@@ -39,7 +39,7 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   },
   "3a": {
     api: { text: "`seen` is a JavaScript `Set`. Its method `add` ignores a value that it already has." },
-    solution: { text: "In `broadcast`, add the number to the set.", code: "seen.add(message);" },
+    solution: { text: "In `broadcast`, add the value to the set.", code: "seen.add(message);" },
   },
   "3b": {
     api: {
@@ -73,17 +73,17 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   },
   "3e": {
     api: {
-      text: "`message` makes a message type, `node.on` handles it, and `node.every` runs a task repeatedly. A retry sends the same list again, so do not change a list that you have sent.",
+      text: "`message` defines a message type, `node.on` handles it, and `node.every` runs a task repeatedly. A retry sends the same list again, so do not change a list that you have sent.",
       code: '// Add `message` to the import. Then, above server:\nconst gossip = message<{ values: readonly Json[] }>("gossip");',
     },
     solution: {
-      text: "Let `sendUntilAcknowledged` send a list of `values` as `gossip`. In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
+      text: "Make `sendUntilAcknowledged` send a list of `values` as `gossip`. In `broadcast`, only call `receive(message, src)`. Then add this before `node.serve`:",
       code: "const batches = new Map<string, Json[]>();\n\nfunction receive(value: Json, src: string): void {\n  if (seen.has(value)) return;\n  seen.add(value);\n  for (const neighbour of neighbours) {\n    if (neighbour === src) continue;\n    const batch = batches.get(neighbour) ?? [];\n    batch.push(value);\n    batches.set(neighbour, batch);\n  }\n}\n\nnode.every(400, () => {\n  for (const [neighbour, batch] of batches) sendUntilAcknowledged(neighbour, batch);\n  batches.clear();\n});\n\nnode.on(gossip, ({ values }, { src }) => {\n  for (const value of values) receive(value, src);\n  return {};\n});",
     },
   },
   "4": {
     api: {
-      text: "`kv.cas` (compare-and-set) is such a conditional write. `kv.update` does the whole loop: it reads, calls your function, tries a `cas`, and repeats if that fails.",
+      text: "`kv.cas` (compare-and-set) is a conditional write. `kv.update` does the whole loop: it reads, calls your function, tries a `cas`, and retries if that fails.",
       code: 'await kv.update("visits", (visits = 0) => visits + 1);',
     },
     solution: {
@@ -107,11 +107,11 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   },
   "5c": {
     api: {
-      text: "`node.nodeIds[0]` is the same name on every node. A node can send another the request that it got, such as `kafka.send`. `node.rpc` returns the answer, which a handler can return as its own.",
+      text: "`node.nodeIds[0]` is the same name on every node. A node can forward a request, such as `kafka.send`, to another node. `node.rpc` returns the reply, which a handler can return as its own.",
       code: "const getLeader = (): string => node.nodeIds[0] ?? node.id;\nconst isFollower = (): boolean => node.id !== getLeader();",
     },
     solution: {
-      text: "Go back to the maps and handlers of 5a, with which step 5b starts. Then begin each of the four handlers like this one:",
+      text: "Go back to the maps and handlers of 5a (the starter code of 5b). Then begin each of the four handlers like this one:",
       code: "send({ key, msg }) {\n  if (isFollower()) return node.rpc(getLeader(), kafka.send, { key, msg });",
     },
   },
@@ -120,13 +120,13 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       text: "`Map.get` returns `undefined` for a missing key, and `??` replaces that with another value.",
     },
     solution: {
-      text: "Remove the line that throws, and answer `null` instead.",
+      text: "Remove the line that throws, and return `null` instead.",
       code: 'results.push(["r", key, current ?? null]);',
     },
   },
   "6b": {
     api: {
-      text: "`message` makes a message type, and `node.on` handles it. `node.rpc` waits for a reply, and throws if none comes. `node.send` does neither.",
+      text: "`message` defines a message type, and `node.on` handles it. `node.rpc` waits for a reply, and throws if none comes. `node.send` does neither.",
       code: '// Add `message` to the import. Then, above server:\nconst replicate = message<{ key: Json; value: Json }>("replicate");',
     },
     solution: {
@@ -140,7 +140,7 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
       code: 'const replicate = message<{ writes: Write[] }>("replicate");',
     },
     solution: {
-      text: "Let `sendUntilAcknowledged` send a list, as `{ writes }`. In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
+      text: "Make `sendUntilAcknowledged` send a list, as `{ writes }`. In `txn`, push each write to a new list `writes` instead of sending it. Then use these:",
       code: "// After the loop in txn:\nfor (const peer of node.peers) sendUntilAcknowledged(peer, writes);\n// Instead of the old node.on:\nnode.on(replicate, ({ writes }) => {\n  for (const write of writes) apply(write);\n  return {};\n});",
     },
   },

@@ -17,12 +17,12 @@ export const LIMIT_WORDING: { readonly [Metric in MetricName]?: LimitWording } =
     describeValue: (value) => `${value} messages per operation`,
   },
   "median latency": {
-    describeLimit: (bound) => `half of the numbers show in every read within ${bound}`,
-    describeValue: (value) => `Half of the numbers took ${value} or more to show in every read`,
+    describeLimit: (bound) => `median latency under ${bound} (until a value is in every read)`,
+    describeValue: (value) => `Median latency is ${value}`,
   },
   "max latency": {
-    describeLimit: (bound) => `all of them within ${bound}`,
-    describeValue: (value) => `The slowest number took ${value} to show in every read`,
+    describeLimit: (bound) => `maximum latency under ${bound}`,
+    describeValue: (value) => `Maximum latency is ${value}`,
   },
 };
 

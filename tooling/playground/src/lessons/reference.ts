@@ -13,32 +13,32 @@ export const REFERENCE: readonly ReferenceEntry[] = [
     name: "node.serve",
     parameters: "(workload, handlers)",
     description:
-      "Answers each kind of request that clients make. A handler gets the request, and then `{ src }`, the name of its sender. It returns the reply: an object, or nothing.",
+      "Registers a handler for each type of client request. A handler gets the request, and then `{ src }`, the name of its sender. It returns the reply: an object, or nothing.",
     example: "node.serve(echo, {\n  echo({ echo }) { return { echo }; },\n});",
   },
   {
     name: "node.send",
     parameters: "(name, type, content)",
-    description: "Sends a message without waiting for an answer. It may be lost.",
+    description: "Sends a message without waiting for a reply. It may be lost.",
     example: 'node.send("n1", broadcast.broadcast, { message: 7 });',
   },
   {
     name: "node.rpc",
     parameters: "(name, type, content)",
-    description: "Sends a message and waits for the answer. Throws if none comes within a second.",
+    description: "Sends a message and waits for the reply. Throws if none comes within a second.",
     example:
-      'try {\n  await node.rpc("n1", broadcast.broadcast, { message: 7 });\n} catch {\n  // No answer: it may have arrived or not.\n}',
+      'try {\n  await node.rpc("n1", broadcast.broadcast, { message: 7 });\n} catch {\n  // No reply: the request may still have arrived.\n}',
   },
   {
     name: "message",
     parameters: "(name)",
-    description: 'Makes a type of message of your own. Import it from "@gossip-glomers/protocol".',
+    description: 'Defines a custom message type. Import it from "@gossip-glomers/protocol".',
     example: 'const gossip = message<{ values: Json[] }>("gossip");',
   },
   {
     name: "node.on",
     parameters: "(type, handler)",
-    description: "Answers messages of one type. What the handler returns is the answer.",
+    description: "Registers a handler for one message type. The handler’s return value is the reply.",
     example:
       "node.on(gossip, ({ values }) => {\n  for (const value of values) seen.add(value);\n  return {};\n});",
   },
@@ -74,46 +74,46 @@ export const REFERENCE: readonly ReferenceEntry[] = [
   {
     name: "node.every",
     parameters: "(ms, task)",
-    description: "Runs a task again and again, with a pause in between.",
+    description: "Runs a task repeatedly, with a delay between runs.",
     example: "node.every(500, () => sendBatches());",
   },
   {
     name: "node.log.info",
     parameters: "(text)",
     description: "Writes a line to the node logs, below the run. console.log does so too.",
-    example: 'node.log.info("n1 has not answered");',
+    example: 'node.log.info("n1 has not replied");',
   },
   {
     name: "seqKv",
     parameters: "(node)",
     description:
-      'The store seq-kv, whose answers may be out of date. Import it from "@gossip-glomers/kv-client".',
+      'A client for the seq-kv store, whose reads may be stale. Import it from "@gossip-glomers/kv-client".',
     example: "const kv = seqKv<number>(node);",
   },
   {
     name: "linKv",
     parameters: "(node)",
     description:
-      'The store lin-kv, whose answers are never out of date. Import it from "@gossip-glomers/kv-client".',
+      'A client for the lin-kv store, whose reads are never stale. Import it from "@gossip-glomers/kv-client".',
     example: "const kv = linKv<number>(node);",
   },
   {
     name: "kv.readOr",
     parameters: "(key, fallback)",
-    description: "Reads a value, or gives the fallback if the key has none.",
+    description: "Reads a value, or returns the fallback if the key does not exist.",
     example: 'const total = await kv.readOr("total", 0);',
   },
   {
     name: "kv.write",
     parameters: "(key, value)",
-    description: "Writes a value over whatever was there.",
+    description: "Sets a key, overwriting any existing value.",
     example: 'await kv.write("total", 7);',
   },
   {
     name: "kv.update",
     parameters: "(key, change)",
     description:
-      "Reads a value, and writes the changed one with kv.cas. If somebody was faster, it starts over. Creates the key if there is none.",
+      "Reads a value, and writes the changed one with kv.cas. Retries on a conflict. Creates the key if it does not exist.",
     example: 'await kv.update("visits", (visits = 0) => visits + 1);',
   },
   {
@@ -132,7 +132,7 @@ export const REFERENCE: readonly ReferenceEntry[] = [
   {
     name: "kv.sync",
     parameters: "()",
-    description: "Has later reads of seq-kv show everything that was written until now.",
+    description: "Ensures that later seq-kv reads include all writes so far.",
     example: "await kv.sync();",
   },
 ];

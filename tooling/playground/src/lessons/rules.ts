@@ -7,12 +7,12 @@
 import type { LimitResult } from "../worker/messages.ts";
 
 const RULES = {
-  "own-values": { text: "a node answers from its own numbers, and not from a store", isGoal: false },
-  "no-resends": { text: "no number is sent again to a node that has had it for a second", isGoal: true },
+  "own-values": { text: "each node serves reads from its own memory, not from a store", isGoal: false },
+  "no-resends": { text: "no value is resent to a node that has had it for a second", isGoal: true },
   "stored-before-ack": { text: "every add is in seq-kv before it is acknowledged", isGoal: true },
   "no-crashes": { text: "no request makes a handler throw", isGoal: true },
   "atomic-visibility": {
-    text: "a transaction that sees one write of another one sees all of them",
+    text: "a transaction that sees one of another transaction’s writes sees all of them",
     isGoal: true,
   },
 } as const;

@@ -33,36 +33,36 @@ export const STEPS: readonly [Step, ...Step[]] = [
   {
     id: "1",
     challenge: "Echo",
-    title: "Say it back",
+    title: "Echo a message",
     starterText:
-      "This node’s reply is wrong. The run shows what a client sent and what it got, and the editor marks the line that answered. Change the code until the run is valid: it runs as you type.",
+      "This node’s reply is wrong. The run shows what a client sent and received, and the editor marks the line that replied. Change the code until the run is valid: it runs as you type.",
     relevantApi: ["node.serve"],
     options: "-w echo --node-count 1 --time-limit 5 --rate 3",
   },
   {
     id: "2",
     challenge: "Unique ids",
-    title: "Never the same id twice",
+    title: "Generate unique ids",
     starterText:
-      "This node never repeats an id of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can they avoid each other’s ids without talking?",
+      "This node never repeats an id of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can the nodes avoid duplicate ids without exchanging messages?",
     relevantApi: ["node.id"],
     options: "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --at '1-3s cut n0'",
   },
   {
     id: "3a",
     challenge: "Broadcast",
-    title: "Remember every number",
+    title: "Store every value",
     starterText:
-      "When `broadcast` returns, the node replies “ok”. That *acknowledges* the number: it is a promise that later reads will show it. This node does not keep its promise.",
+      "When `broadcast` returns, the node replies “ok”. That *acknowledges* the value: it is a promise that later reads will return it. This node does not keep its promise.",
     relevantApi: ["node.serve"],
     options: `${BROADCAST_OPTIONS} --node-count 1`,
   },
   {
     id: "3b",
     challenge: "Broadcast",
-    title: "Tell the others",
+    title: "Forward every value",
     starterText:
-      "Nodes share no memory, so a node knows only what reaches it in a message. At the start, `topology` gives each node a few *neighbours*, through which all others can be reached. Spread each number, and make sure that the spreading ends.",
+      "Nodes share no memory, so a node knows only what reaches it in a message. At the start, `topology` gives each node a few *neighbours*, through which all others can be reached. Forward each value, and make sure that it does not circulate forever.",
     relevantApi: ["node.send", "node.id"],
     options: `${BROADCAST_OPTIONS} --node-count 5`,
   },
@@ -71,7 +71,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Broadcast",
     title: "Survive a partition",
     starterText:
-      "This node worked in 3b. But the network never tells a sender that a message was lost, or when a partition ends. How can a node be sure that its neighbour has a number? [You can drag the partition, or click a connection to cut it.]",
+      "This node worked in 3b. But the network never tells a sender that a message was lost, or when a partition ends. How can a node be sure that its neighbour has received a value? [You can drag the partition, or click a link to disconnect it.]",
     relevantApi: ["node.rpc", "node.after"],
     options: `${BROADCAST_OPTIONS} --node-count 5 --at '2-6s cut n0 n3'`,
   },
@@ -80,7 +80,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Broadcast",
     title: "Fast, with few messages",
     starterText:
-      "This node is correct, but too slow and too talkative. The `neighbours` form a grid of five by five, but you need not use them: any node can send to any other. Which way should a number take?",
+      "This node is correct, but it is too slow and sends too many messages. The `neighbours` form a 5 × 5 grid, but you need not use them: any node can send to any other. Which route should a value take?",
     relevantApi: ["node.peers", "node.nodeIds"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 50`,
   },
@@ -89,7 +89,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Broadcast",
     title: "Even fewer messages",
     starterText:
-      "Telling 24 nodes about one number costs 24 messages and 24 replies, and this node does no more than that. But a message type of your own can hold anything. How can you trade time for messages?",
+      "Sending one value to 24 nodes costs 24 messages and 24 replies, and this node does no more than that. But a custom message type can hold anything. How can you trade latency for fewer messages?",
     relevantApi: ["message", "node.on", "node.every"],
     options: `${LARGE_BROADCAST_OPTIONS} --rate 100`,
   },
@@ -107,7 +107,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
     challenge: "Log",
     title: "A log on one node",
     starterText:
-      "An offset must mean the same message in every answer. This node’s answers contradict each other.",
+      "An offset must mean the same message in every reply. This node’s replies contradict each other.",
     relevantApi: ["node.serve"],
     options: `${KAFKA_OPTIONS} --node-count 1`,
   },
@@ -123,26 +123,27 @@ export const STEPS: readonly [Step, ...Step[]] = [
   {
     id: "5c",
     challenge: "Log",
-    title: "Ask less often",
+    title: "Fewer store requests",
     starterText:
-      "This node asks the store for every `send` and every `poll`. What does it need the store for, and could something cheaper do that job?",
+      "This node calls the store on every `send` and every `poll`. What does it need the store for, and could something cheaper do that job?",
     relevantApi: ["node.rpc", "node.nodeIds"],
     options: `${KAFKA_OPTIONS} --node-count 2`,
   },
   {
     id: "6a",
     challenge: "Transactions",
-    title: "Several things at once",
-    starterText: "Every transaction must succeed, including the very first. Some of this node’s do not.",
+    title: "Single-node transactions",
+    starterText:
+      "Every transaction must succeed, including the very first. On this node, some transactions fail.",
     relevantApi: ["node.serve"],
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 1`,
   },
   {
     id: "6b",
     challenge: "Transactions",
-    title: "Always answer",
+    title: "Stay available",
     starterText:
-      "This node keeps its writes to itself, so a client of the other node never sees them. How can it share them, and still always answer?",
+      "This node does not replicate its writes, so a client of the other node never sees them. How can it replicate them, and still reply to every request?",
     relevantApi: ["message", "node.send", "node.on", "node.peers"],
     // Read uncommitted allows nodes that share nothing. Only the final phase shows that a write never arrives.
     options: `${TXN_OPTIONS} --consistency-models read-uncommitted --node-count 2 --final-phase --recovery 2 --at '2-3s cut n0'`,
@@ -150,9 +151,9 @@ export const STEPS: readonly [Step, ...Step[]] = [
   {
     id: "6c",
     challenge: "Transactions",
-    title: "All of it or nothing",
+    title: "All or nothing",
     starterText:
-      "On one node, this code runs a transaction without interruption. Why can a client of the other node see half of it?",
+      "On one node, this code runs a transaction without interruption. Why can a client of the other node see only some of its writes?",
     relevantApi: ["message", "node.on"],
     options: `${OVERTAKING_TXN_OPTIONS} --consistency-models read-committed --node-count 2`,
   },

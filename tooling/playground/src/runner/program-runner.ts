@@ -37,14 +37,14 @@ export const programRunner: Runner = {
         body: JSON.stringify(request),
       });
       if (!httpResponse.ok) {
-        const because = `It answered with the HTTP status ${httpResponse.status}.`;
-        return createStoppedRun("glomers play did not make this run.", because);
+        const because = `It returned HTTP status ${httpResponse.status}.`;
+        return createStoppedRun("glomers play could not run the test.", because);
       }
       const response: RunResponse | null = await httpResponse.json();
       return response;
     } catch {
       // The connection was refused, or broke off during the response.
-      return createStoppedRun("glomers play has ended.", "Start it again in your terminal.");
+      return createStoppedRun("glomers play is no longer running.", "Start it again in your terminal.");
     }
   },
   // The server cancels a run when the next one begins.

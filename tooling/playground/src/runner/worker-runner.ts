@@ -125,6 +125,6 @@ function leavesMuchGarbage(request: RunRequest): boolean {
 }
 
 function explainTimeout(timeoutMs: number): StoppedRun {
-  const because = `There was no answer within ${timeoutMs / 1000} seconds, so the run was ended.`;
+  const because = `It was stopped after ${timeoutMs / 1000} seconds without a result.`;
   return createStoppedRun("The run took too long.", because);
 }

@@ -36,7 +36,7 @@ export async function unpackFiles(files: readonly NamedFile[]): Promise<Uploaded
 
 function addFile(contents: Map<string, Uint8Array>, path: string, bytes: Uint8Array): void {
   if (IGNORED_PATH.test(path)) return;
-  if (UNSUPPORTED_ARCHIVE.test(path)) throw new Error("of archives, only .zip, .tar and .tar.gz open here");
+  if (UNSUPPORTED_ARCHIVE.test(path)) throw new Error("only .zip, .tar and .tar.gz archives are supported");
   if (path.endsWith(".zip")) addZip(contents, bytes);
   else if (path.endsWith(".tar")) addTar(contents, bytes);
   else if (path.endsWith(".tgz") || path.endsWith(".tar.gz")) addTar(contents, gunzip(bytes));

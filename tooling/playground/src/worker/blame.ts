@@ -52,7 +52,10 @@ export function blameRootCause(
   if (value === undefined || hasShown(run, nodeLackingValue, value)) return null;
   const line = findReceivingHandler(value, nodeLackingValue, run, lines);
   if (line === null) return null;
-  return { line, text: `A message with ${value} came here, but ${nodeLackingValue} never showed it` };
+  return {
+    line,
+    text: `This handler received value ${value}, but no read on ${nodeLackingValue} returned it`,
+  };
 }
 
 /** Returns the first line of a message's handler or, for a reply without one, the line that awaited it. */

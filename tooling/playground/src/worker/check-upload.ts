@@ -28,7 +28,7 @@ export function checkUpload({ files, path, workload }: CheckRequest): RunRespons
     };
   } catch (error) {
     if (!(error instanceof StoreError || error instanceof OptionError)) throw error;
-    return createStoppedRun("This cannot be judged.", describeFailure(error, path));
+    return createStoppedRun("These files cannot be checked.", describeFailure(error, path));
   }
 }
 

@@ -98,11 +98,11 @@ describe("the marked line", () => {
 
   test("of a value that was not stored is the handler that received it, not the read", async () => {
     expect(await explainStarter("3a")).toMatchObject({
-      note: "A message with 0 came here, but n0 never showed it",
+      note: "This handler received value 0, but no read on n0 returned it",
       markedLine: expect.stringContaining("broadcast({ message }) {"),
     });
     expect(await explainSolution("3e", ["values) receive(value, src)", "values) value"])).toMatchObject({
-      note: expect.stringMatching(/^A message with 0 came here, but n\d+ never showed it$/),
+      note: expect.stringMatching(/^This handler received value 0, but no read on n\d+ returned it$/),
       markedLine: expect.stringContaining("node.on(gossip"),
     });
   });

@@ -97,8 +97,8 @@ function findResend({ run, nodes }: RuleContext): ReturnType<RuleCheck> {
         firstDeliveries.set(key, deliveredAt);
       } else if (at - firstDeliveredAt > RESEND_GRACE_NS) {
         return {
-          headline: `${src} sent ${value} to ${dest} again, more than a second after it had arrived.`,
-          because: "Messages that repeat old numbers grow without end.",
+          headline: `${src} sent value ${value} to ${dest} again, more than a second after it had arrived.`,
+          because: "Messages that repeat old values grow without bound.",
         };
       }
     }

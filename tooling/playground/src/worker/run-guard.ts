@@ -111,7 +111,7 @@ export class RunGuard {
     this.#stop(
       createStoppedRun(
         `${error.src} has no handler for “${request && bodyField(request, "type")}”.`,
-        `${this.#notSupportedCount} messages were answered with such an error. node.on adds a handler.`,
+        `${this.#notSupportedCount} requests failed with this kind of error. Add a handler with node.on.`,
         request === undefined ? null : this.#lines.getCallingLine(request.id),
       ),
     );

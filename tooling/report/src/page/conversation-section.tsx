@@ -9,7 +9,7 @@ export function ConversationSection({ run }: { readonly run: Run }): JSX.Element
   if (rows.length === 0) return null;
   return (
     <section id="conversation">
-      <h2>The conversation</h2>
+      <h2>Messages by type</h2>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keys must be able to scroll it on a phone */}
       <div class="scrolls" tabIndex={0}>
         <table>

@@ -20,7 +20,7 @@ const LANE_HEIGHT = { compact: 18, tall: 44 };
 /** The fraction of a lane's height that is hatched during a partition. */
 const HATCH_FRACTION = 0.6;
 const LANE_LABEL = { nameOffset: 24, startOffset: 40, baseline: 5 };
-/** The label "everywhere after …" stays inside the diagram, and hides tick labels that are too close. */
+/** The label "on all nodes after …" stays inside the diagram, and hides tick labels that are too close. */
 const END_LABEL = { halfWidth: 76, clearance: 100 };
 const HEAL_LABEL = { gap: 6, baseline: 14, lineOverhang: 18 };
 const DROP_MARK = { slant: 5, size: 8, labelOffset: 14, labelBaseline: 4 };
@@ -109,7 +109,7 @@ export function PropagationDiagram({ propagation, data }: Props): JSX.Element {
           starts at
         </text>
         <text class="completion" x={endLabelX} y={AXIS_BASELINE}>
-          everywhere after {formatDuration(to - from)}
+          on all nodes after {formatDuration(to - from)}
         </text>
       </svg>
     </div>
@@ -185,7 +185,7 @@ function HealMarker({
         x={labelOnRight ? x + HEAL_LABEL.gap : x - HEAL_LABEL.gap}
         y={bottom + HEAL_LABEL.baseline}
       >
-        the network is whole again
+        partition heals
       </text>
     </g>
   );

@@ -71,10 +71,10 @@ export function RunExplorer(props: Props): JSX.Element {
   return (
     <>
       <section id="run">
-        <h2>The whole run</h2>
+        <h2>Timeline</h2>
         {tracks.extent.to === 0 || data.isUntimed ? (
           <p class="lead">
-            There is no diagram, because{" "}
+            There is no timeline, because{" "}
             {data.isUntimed ? "the history has no times" : "the run's messages were not recorded"}.
           </p>
         ) : (

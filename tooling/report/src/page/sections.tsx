@@ -8,7 +8,7 @@ import { clamp } from "./geometry.ts";
 export function MetricsSection({ metrics: { challenge, rows } }: { readonly metrics: Metrics }): JSX.Element {
   return (
     <section>
-      <h2>{challenge === null ? "Figures" : `Limits of challenge ${challenge}`}</h2>
+      <h2>{challenge === null ? "Metrics" : `Limits of challenge ${challenge}`}</h2>
       <table>
         <tbody>
           {rows.map(({ label, text, limit }) => (

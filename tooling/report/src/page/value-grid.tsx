@@ -62,14 +62,14 @@ export function ValueGrid({ coverage, selectedValue, onSelectValue }: Props): JS
     <section ref={ref} id="values">
       <h2>Values by node</h2>
       <p class="lead">
-        One column per value, in the order in which clients sent them. In the end,{" "}
-        {values.filter(isMissingSomewhere).length} of {values.length} are missing somewhere. Click one to see
-        why.
+        One column per value, in the order in which clients sent them. At the end of the run,{" "}
+        {values.filter(isMissingSomewhere).length} of {values.length} values are missing on at least one node.
+        Click one to see why.
       </p>
       <p class="legend">
-        <span class="origin">got it from a client</span>
-        <span class="present">got it from another node</span>
-        <span class="missing">lacks it</span>
+        <span class="origin">received from a client</span>
+        <span class="present">received from another node</span>
+        <span class="missing">missing</span>
       </p>
       <div
         class="values"

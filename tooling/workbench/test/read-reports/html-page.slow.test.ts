@@ -90,7 +90,7 @@ async function open(url: string, viewport = DESKTOP): Promise<void> {
   await page.setViewportSize(viewport);
   await page.goto(url);
   // This section appears last, once the trace is loaded.
-  await page.getByRole("heading", { name: "The whole run" }).waitFor();
+  await page.getByRole("heading", { name: "Timeline" }).waitFor();
 }
 
 /** Returns the rule and the element of each accessibility violation that axe finds. */
@@ -176,7 +176,7 @@ describe.runIf(hasBrowser)("the page", () => {
       expect(readTitle(readFileSync(fileURLToPath(valid), "utf8"))).toMatch(/\w.*\.$/);
 
       await open(await runAndWritePage(unreplicatedNodes[workload], `${args} --node-count 3`));
-      expect(await page.locator(".verdict").textContent()).toBe("Invalid");
+      expect(await page.locator(".verdict").textContent()).toBe("Failed");
       expect(await readHeadline()).toMatch(/\w.*\.$/);
       expect(await isStepOnFirstScreen()).toBe(true);
       await page.setViewportSize(PHONE);
@@ -313,6 +313,42 @@ describe.runIf(hasBrowser)("the page", () => {
     await page.setViewportSize(PHONE);
     const codeCell = await page.locator(".execution td").nth(1).boundingBox();
     expect(codeCell?.width).toBeGreaterThan(PHONE.width * 0.8);
+    expect(await findViolations()).toEqual([]);
+  });
+
+  it("shows the listing's lines with short file names, and the whole execution on request", async () => {
+    const judged = await runUniqueIds(3);
+    const steps = judged.findings[0]?.story.steps ?? [];
+    const file = "internal/ids/main.go";
+    const passCount = 30;
+    const requests = steps.filter(({ role }) => role === "request");
+    const executions = requests.map(({ node = "", at, message = null }): Execution => {
+      const line = {
+        file,
+        line: 1,
+        role: "normal",
+        values: [],
+        messages: [],
+        facts: [],
+        visits: [],
+      } as const;
+      const reply = steps.find((step) => step.node === node && step.role !== "request")?.message;
+      const loop = Array.from({ length: passCount }, () => line);
+      const lines = [...loop, { ...line, line: 2, messages: reply === undefined ? [] : [reply] }];
+      return { node, at, message, lines, omittedLineCount: 0, hasEnded: true, crashedAt: null };
+    });
+    const run = mkdtempSync(join(folder, "listing-"));
+    writeCodeFile(run, { sources: [{ file, text: "id++\nreply(id)" }], executions });
+    await open(writePage(run, judged) ?? "");
+
+    const execution = page.locator(".execution").first();
+    const listed = await execution.locator(".place").allTextContents();
+    expect(listed).toContain("main.go:2");
+    expect(listed.length).toBeLessThanOrEqual(2);
+
+    await execution.getByRole("button", { expanded: false }).click();
+    expect(await execution.locator("tr").count()).toBe(passCount + 1);
+    expect(await execution.locator(".listed .place").allTextContents()).toEqual(listed);
     expect(await findViolations()).toEqual([]);
   });
 

@@ -37,7 +37,7 @@ test.skipIf(!hasBrowser)(
     const officialRequest = page.waitForRequest(
       (sent) => sent.postData()?.includes("--time-limit 10") === true,
     );
-    await page.getByRole("button", { name: "Make the official run" }).click();
+    await page.getByRole("button", { name: "Run the official test" }).click();
     await officialRequest;
     await page.getByRole("button", { name: "Back to the short run" }).click();
     await page.locator(".run-status", { hasText: "in real time" }).waitFor();
@@ -54,7 +54,7 @@ test.skipIf(!hasBrowser)(
     // Ctrl-C ends the server cleanly, and the page says so.
     play.kill("SIGINT");
     expect((await play.finished).code).toBe(0);
-    await page.locator(".explanation h1", { hasText: "glomers play has ended" }).waitFor();
+    await page.locator(".explanation h1", { hasText: "glomers play is no longer running" }).waitFor();
   },
 );
 

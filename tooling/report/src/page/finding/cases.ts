@@ -95,5 +95,5 @@ export function describeOmissions(
   const parts: string[] = [];
   if (nodeCount > 0) parts.push(pluralize(nodeCount, "node"));
   if (messageCount > 0) parts.push(pluralize(messageCount, "message"));
-  return parts.length === 0 ? null : `Left out: ${joinWithAnd(parts)}`;
+  return parts.length === 0 ? null : `${joinWithAnd(parts)} hidden`;
 }

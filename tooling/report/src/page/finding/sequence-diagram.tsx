@@ -65,7 +65,7 @@ export function SequenceDiagram(props: Props): JSX.Element {
                 type="button"
                 class="time"
                 tabIndex={index === selectedIndex ? 0 : -1}
-                title="Show this in the whole run"
+                title="Show in the timeline"
                 onClick={() => onShowSpan(findSpanAround(steps, step.at))}
               >
                 {timeLabel}

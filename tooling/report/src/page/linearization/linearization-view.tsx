@@ -63,7 +63,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
                 <th>{hasNodes ? "node" : "process"}</th>
                 <th>operation</th>
                 <th>result</th>
-                <th>state after it</th>
+                <th>resulting state</th>
               </tr>
             </thead>
             <tbody>
@@ -92,7 +92,7 @@ export function LinearizationView({ linearization }: { readonly linearization: L
       </div>
       <p class="legend">
         A bar runs from a request to its reply, and a dot marks where the operation takes effect. A dotted
-        line has no reply.{witnessCount > 1 && " The operations in bold contradict each other."}
+        line is a request with no reply.{witnessCount > 1 && " The operations in bold contradict each other."}
       </p>
       <div aria-live="polite">{selected !== null && <RowDetails row={selected} />}</div>
     </div>
@@ -178,7 +178,7 @@ function RowDetails({ row }: { readonly row: OperationRow }): JSX.Element {
     `operation ${row.invocation} of process ${row.process}: ${row.call}`,
     `result: ${row.result}`,
   ];
-  if (row.state !== null) lines.push(`state after it: ${row.state}`);
+  if (row.state !== null) lines.push(`resulting state: ${row.state}`);
   return <pre>{lines.join("\n")}</pre>;
 }
 
@@ -202,7 +202,7 @@ function Alternatives({ blocked, linearization }: AlternativesProps): JSX.Elemen
         <thead>
           <tr>
             <th>{hasMoreStates ? "some possible states" : "possible states"}</th>
-            <th>the model's result for {abbreviateMiddle(blocked.call, MAX_CELL_CHARS)}</th>
+            <th>expected result of {abbreviateMiddle(blocked.call, MAX_CELL_CHARS)}</th>
           </tr>
         </thead>
         <tbody>
@@ -212,12 +212,12 @@ function Alternatives({ blocked, linearization }: AlternativesProps): JSX.Elemen
                 {abbreviateState(state)}
               </td>
               <td class="value good" title={allowed.join(" or ")}>
-                {allowed.length === 0 ? "it cannot happen" : allowed.map(abbreviateResult).join(" or ")}
+                {allowed.length === 0 ? "not possible" : allowed.map(abbreviateResult).join(" or ")}
               </td>
             </tr>
           ))}
           <tr class="blocked">
-            <td>the client got</td>
+            <td>actual result</td>
             <td class="value" title={blockedResult}>
               {abbreviateResult(blockedResult)}
             </td>

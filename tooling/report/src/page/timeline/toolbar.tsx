@@ -34,14 +34,14 @@ export function Toolbar(props: Props): JSX.Element {
         {formatCount(operationCount, "operation")}
         {followed !== null &&
           tracks.messages.length > 0 &&
-          `. In all, ${formatCount(followed.messageIds.size, "message")} contained ${followed.query}`}
+          `. In total, ${formatCount(followed.messageIds.size, "message")} contained ${followed.query}`}
       </span>
       <span class="keys">
         {followed !== null && followed.receivedAt.size > 0 && <span>blue: has {followed.query}</span>}
         {tracks.messages.some(({ isLost }) => isLost) && <span>red: lost</span>}
         {tracks.operations.some(({ isOk }) => !isOk) && <span>red rings: failed</span>}
         {hasPartitions && <span>hatched: cut off</span>}
-        <span>drag to zoom, double-click for all</span>
+        <span>drag to zoom, double-click to reset</span>
       </span>
     </div>
   );
