@@ -21,7 +21,7 @@ const LANE_HEIGHT = { compact: 18, tall: 44 };
 const HATCH_FRACTION = 0.6;
 const LANE_LABEL = { nameOffset: 24, startOffset: 40, baseline: 5 };
 /** The label "on all nodes after …" stays inside the diagram, and hides tick labels that are too close. */
-const END_LABEL = { halfWidth: 76, clearance: 100 };
+const END_LABEL = { halfWidth: 82, clearance: 106 };
 const HEAL_LABEL = { gap: 6, baseline: 14, lineOverhang: 18 };
 const DROP_MARK = { slant: 5, size: 8, labelOffset: 14, labelBaseline: 4 };
 
