@@ -33,7 +33,7 @@ const GUIDES: Readonly<Record<string, PlaygroundGuide>> = {
   "2": {
     api: { text: "`node.id` is the node’s name, such as n0. No two nodes have the same name." },
     solution: {
-      text: "Make the id from both the name and the count.",
+      text: "Make the ID from both the name and the count.",
       code: "return { id: `${node.id}-${count}` };",
     },
   },

@@ -42,9 +42,9 @@ export const STEPS: readonly [Step, ...Step[]] = [
   {
     id: "2",
     challenge: "Unique ids",
-    title: "Generate unique ids",
+    title: "Generate unique IDs",
     starterText:
-      "This node never repeats an id of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can the nodes avoid duplicate ids without exchanging messages?",
+      "This node never repeats an ID of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can the nodes avoid duplicate IDs without exchanging messages?",
     relevantApi: ["node.id"],
     options: "-w unique-ids --node-count 3 --time-limit 5 --rate 10 --availability total --at '1-3s cut n0'",
   },
