@@ -111,7 +111,7 @@ browserTest(
 
 browserTest("code survives back, forward, reload and a shared link", async () => {
   const { page } = await openPage(`${PAGE_URL}#1`);
-  await page.getByRole("button", { name: "2 Unique ids" }).click();
+  await page.getByRole("button", { name: "2 Unique IDs" }).click();
   await page.getByRole("heading", { name: "Generate unique IDs" }).waitFor();
   await page.locator(".cm-content").click();
   await page.keyboard.press("ControlOrMeta+Home");

@@ -45,7 +45,7 @@ export function Actions({ workspace, step, onUpload }: Props): JSX.Element {
         Share
       </button>
       <button type="button" title="Download this node to continue in a terminal" onClick={takeHome}>
-        Download project
+        Download<span class="wide-only"> project</span>
       </button>
     </span>
   );

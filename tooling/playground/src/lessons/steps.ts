@@ -41,7 +41,7 @@ export const STEPS: readonly [Step, ...Step[]] = [
   },
   {
     id: "2",
-    challenge: "Unique ids",
+    challenge: "Unique IDs",
     title: "Generate unique IDs",
     starterText:
       "This node never repeats an ID of its own, and yet the run fails. Every node runs the same code, with its own copy of each variable. How can the nodes avoid duplicate IDs without exchanging messages?",
